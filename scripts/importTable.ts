@@ -172,6 +172,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   'highlight.js': ['web/manual'],
   minisearch: ['web/site'],
   '@codemirror': ['web/editor'],
+  fflate: ['export', 'web/panels'],
   gifenc: ['web/panels'],
   luaparse: ['engine/lua'],
   sirv: ['node/cli'],

@@ -117,7 +117,7 @@ test('a packed month of logs opens on its last incident, and is shared without n
     `${head}:00.000 # Cluster state changed: fail`,
     `${head}:09.000 # Cluster state changed: ok`,
   ]);
-  const packed = [...gzipSync(month.join('\n'))];
+  const packed = [month.slice(0, 2), month.slice(2)].flatMap((part) => [...gzipSync(`${part.join('\n')}\n`)]); // as `cat` joins two files
   await openPage(page, '?autoplay=no');
   const dataTransfer = await page.evaluateHandle(
     (files) => {

@@ -2,6 +2,7 @@
 import type { Scanned } from '../../../audit/logs';
 import { isGzip, MOST_LOG_BYTES, readLogOrText } from '../../../audit/read';
 import { isNotText } from '../../../runs/transcript';
+import { gunzip } from './gunzip';
 
 type Text = Scanned['rest'];
 
@@ -29,26 +30,5 @@ export async function textsOf(sources: readonly (File | string)[]): Promise<Text
 
 async function bytesOf(file: File, room: number): Promise<Uint8Array | null> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return isGzip(bytes) ? unpacked(bytes, room) : bytes;
-}
-
-/** A browser unpacks each piece at once, and it may grow a thousandfold. */
-const PIECE = 16_384;
-
-async function unpacked(bytes: Uint8Array<ArrayBuffer>, room: number): Promise<Uint8Array | null> {
-  let [sent, length] = [0, 0];
-  const pieces = new ReadableStream<BufferSource>({
-    pull: (stream) =>
-      sent < bytes.length ? stream.enqueue(bytes.subarray(sent, (sent += PIECE))) : stream.close(),
-  });
-  const reader = pieces.pipeThrough(new DecompressionStream('gzip')).getReader();
-  const parts: Uint8Array[] = [];
-  for (let step = await reader.read(); !step.done; step = await reader.read()) {
-    length += step.value.length;
-    if (length > room) return reader.cancel().then(() => null);
-    parts.push(step.value);
-  }
-  const all = new Uint8Array(length);
-  for (const part of parts.toReversed()) all.set(part, (length -= part.length));
-  return all;
+  return isGzip(bytes) ? gunzip(bytes, room) : bytes;
 }

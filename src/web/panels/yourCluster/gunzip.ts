@@ -1,0 +1,55 @@
+// Unpacks a gzip file, also one of several members, as `cat a.gz b.gz` makes it.
+// A browser checks the CRC, but reads only one member. fflate checks nothing, so it only finds where the members begin.
+import { Gunzip } from 'fflate';
+
+type Bytes = Uint8Array<ArrayBuffer>;
+
+/** Each piece is unpacked at once, and it may grow a thousandfold. */
+const PIECE = 16_384;
+
+/** Null if it has more than `room` bytes. It throws if the file is damaged. */
+export async function gunzip(bytes: Bytes, room: number): Promise<Uint8Array | null> {
+  try {
+    return await unpack([bytes], room);
+  } catch {
+    const members = membersOf(bytes, room);
+    return members && unpack(members, room);
+  }
+}
+
+function membersOf(bytes: Bytes, room: number): Bytes[] | null {
+  const starts = [0];
+  let length = 0;
+  const stream = new Gunzip((part) => void (length += part.length));
+  stream.onmember = (offset) => void starts.push(offset);
+  for (let sent = 0; sent < bytes.length; sent += PIECE) {
+    stream.push(bytes.subarray(sent, sent + PIECE));
+    if (length > room) return null;
+  }
+  return starts.map((start, index) => bytes.subarray(start, starts[index + 1]));
+}
+
+function readerOf(member: Bytes) {
+  let sent = 0;
+  const pieces = new ReadableStream<BufferSource>({
+    pull: (stream) =>
+      sent < member.length ? stream.enqueue(member.subarray(sent, (sent += PIECE))) : stream.close(),
+  });
+  return pieces.pipeThrough(new DecompressionStream('gzip')).getReader();
+}
+
+async function unpack(members: readonly Bytes[], room: number): Promise<Uint8Array | null> {
+  const parts: Uint8Array[] = [];
+  let length = 0;
+  for (const member of members) {
+    const reader = readerOf(member);
+    for (let step = await reader.read(); !step.done; step = await reader.read()) {
+      length += step.value.length;
+      if (length > room) return reader.cancel().then(() => null);
+      parts.push(step.value);
+    }
+  }
+  const all = new Uint8Array(length);
+  for (const part of parts.toReversed()) all.set(part, (length -= part.length));
+  return all;
+}
