@@ -77,3 +77,7 @@ test('a lesson that cannot be read says where', () => {
     err: expect.stringMatching(/^mine\.md:13:1: expected /),
   });
 });
+
+test('a lesson that is too large for the page is refused, by its bytes', () => {
+  expect(() => check(`${LESSON}\n${'가'.repeat(90_000)}`)).toThrow(/mine\.md: it is too large.* 256 kB/);
+});

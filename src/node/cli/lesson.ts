@@ -5,10 +5,11 @@ import { shortcutsIn } from '../../lessons/play/fewest';
 import type { Lesson } from '../../lessons/lesson';
 import { parseLesson } from '../../lessons/format/parse';
 import { scriptOf } from '../../lessons/play/script';
+import { limits } from '../../runs/share/refusal';
 import { describeHint, isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { textIn } from './input';
-import { parseRange } from './options';
+import { parseRange, UsageError } from './options';
 import type { Arguments } from './options';
 
 const USUAL = '1..40';
@@ -16,6 +17,10 @@ const USUAL = '1..40';
 export function lesson({ files: [file = '-'], values }: Arguments): number {
   const { first, last } = parseRange('seeds', values.get('seeds') ?? USUAL);
   const { name, text } = textIn(file, values.get('encoding'));
+  if (Buffer.byteLength(text) > limits.bytes)
+    throw new UsageError(
+      `${name}: it is too large; the page opens a lesson of at most ${limits.bytes / 1024} kB`,
+    );
   const print = ({ line, column, message }: Mistake): string => `${name}:${line}:${column}: ${message}\n`;
   const read = parseLesson(text);
   if (isMistake(read)) {
