@@ -10,7 +10,7 @@ import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
 import { isOn, parseInfo } from './info';
 import type { PictureCache, PluginOptions } from './options';
-import { movingSourcesOf, stillsOf } from './pictures';
+import { OVER_BUDGET, movingSourcesOf, stillsOf } from './pictures';
 import type { Attributes, MarkedRun } from './pictures';
 
 export const LANGUAGE = 'hashslot';
@@ -110,7 +110,8 @@ function embed({ info, transcript }: Block, site: Attributes, animating: Animati
       if (!(animate === undefined ? animating.animate : isOn(animate))) return figure;
       const sources = obstacleIn(figure, hasSteps) ?? draw();
       if (typeof sources !== 'string') return { ...figure, player: { ...player, loading: 'click' }, sources };
-      const ignored = animate === undefined ? [] : [inOption('animate', `it is ignored: ${sources}`)];
+      const isExpected = animate === undefined && sources !== OVER_BUDGET;
+      const ignored = isExpected ? [] : [inOption('animate', `it is ignored: ${sources}`)];
       return { ...figure, warnings: [...warnings, ...ignored] };
     },
   };

@@ -1,5 +1,6 @@
 // The pictures inside a code block's element: its still, and with `animate` the run as a moving picture.
 // Boundary: attributes of <img> and <source>; block.ts has checked the run and the options.
+import { gzipSync, strToU8 } from 'fflate';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { NO_HEADLINE, stageViewNames } from '../../runs/share/query';
@@ -73,6 +74,14 @@ export function stillsOf(run: MarkedRun, query: Query) {
   };
 }
 
+/** What a block's moving pictures may add to its page, kB with gzip. */
+const BUDGET_KB = 150;
+
+export const OVER_BUDGET = `its moving picture would add more than ${BUDGET_KB} kB with gzip to the page; shorten it with t= or until=`;
+
+const isOverBudget = (sources: readonly Attributes[]): boolean =>
+  gzipSync(strToU8(sources.map(({ srcset }) => srcset).join(''))).length > BUDGET_KB * 1000;
+
 /** The `<source>` elements of a figure that moves, or why it cannot. */
 export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attributes[] | string {
   if (query.view && !stageViewNames.some((name) => name === query.view))
@@ -83,11 +92,13 @@ export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attribut
   const source = (media: string, figure: Figure) => ({ media, srcset: escaped(figure), ...sizeOf(figure) });
   const wide = draw(widthOf(query));
   if (isTooMuch(wide)) return `a moving picture has at most ${movingLimits[wide.exceeds]} ${wide.exceeds}`;
+  if (isOverBudget([source(WITH_MOTION, wide)])) return OVER_BUDGET;
   const narrow = wide.width > NARROW ? draw(NARROW) : null;
   if (!narrow || isTooMuch(narrow)) return [source(WITH_MOTION, wide)];
-  return [
+  const sources = [
     source(`${WITH_MOTION} and ${ON_PHONES}`, narrow),
     source(WITH_MOTION, wide),
     stillForPhones(run, query, escaped),
   ];
+  return isOverBudget(sources) ? OVER_BUDGET : sources;
 }
