@@ -243,6 +243,12 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await soon(isMoving).toBe(false);
     await press('.motion');
     await soon(isMoving).toBe(true);
+    await page.evaluate(() => (document.documentElement.style.colorScheme = 'dark'));
+    const address = () => page.evaluate(() => document.querySelector('img')?.currentSrc ?? '');
+    await soon(async () => (await address()).endsWith('#dark')).toBe(true);
+    const dark = await address();
+    await page.evaluate(() => (document.documentElement.style.colorScheme = 'light'));
+    await expectColours(dark, shards.dark);
     await press('[part=play]');
     await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
   });

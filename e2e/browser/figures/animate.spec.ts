@@ -61,3 +61,23 @@ test('under reduced motion it is a still, and the keyboard takes over', async ({
   await takeOver(page).press('Enter');
   await expect(page.locator('iframe')).toBeFocused();
 });
+
+test('the picture has the scheme of its page, also where images do not inherit it', async ({ page }) => {
+  await expect(takeOver(page)).toBeVisible();
+  await page.emulateMedia({ colorScheme: 'dark' });
+  const paper = () =>
+    picture(page).evaluate(async (image: HTMLImageElement) => {
+      await image.decode().catch(() => undefined); // its address may change meanwhile
+      const context = document.createElement('canvas').getContext('2d');
+      context?.drawImage(image, 0, 0);
+      const [red = 0, , , alpha] = context?.getImageData(2, 2, 1, 1).data ?? [];
+      return alpha && (red < 128 ? 'dark' : 'light');
+    });
+  for (const scheme of ['dark', 'light']) {
+    await picture(page).evaluate((image, wanted) => {
+      document.documentElement.style.colorScheme = wanted;
+      image.style.colorScheme = wanted === 'dark' ? 'light' : 'dark';
+    }, scheme);
+    await expect.poll(paper).toBe(scheme);
+  }
+});

@@ -6,7 +6,7 @@ import type { Placed, Style } from './cascade';
 import colors from './colors.css?raw';
 import { SheetElement } from './sheet';
 
-/** `auto` follows the reader's system. `target` is light, and dark with `#dark` behind the picture's address. */
+/** `target` is light, and `auto` follows the reader's system. `#dark` or `#light` behind the picture's address overrides both. */
 export type Scheme = 'light' | 'dark' | 'auto' | 'target';
 
 export interface Printer {
@@ -61,8 +61,9 @@ function darkRules(body: string, scheme: Scheme): string {
   const rules = [...new Set(lists)]
     .filter((name) => /^[fs]-/.test(name))
     .map((name) => `.${name}{${name.startsWith('f') ? 'fill' : 'stroke'}:#${name.slice(2)}}`);
-  if (scheme === 'target') return rules.map((rule) => `:root:target ${rule}`).join('');
-  return scheme === 'auto' ? `@media (prefers-color-scheme:dark){${rules.join('')}}` : '';
+  const within = (selector: string): string => rules.map((rule) => `${selector} ${rule}`).join('');
+  const bySystem = `@media (prefers-color-scheme:dark){${within('#light:not(:target)')}}`;
+  return within(':root:target') + (scheme === 'auto' ? bySystem : '');
 }
 
 interface Styled extends Placed {
@@ -146,13 +147,14 @@ export function createPrinter(css: string, scheme: Scheme): Printer {
       const rules = darkRules(drawn, scheme) + more;
       return [
         `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" role="img"`,
-        scheme === 'target' ? ' id="dark"' : '',
+        scheme === 'target' || scheme === 'auto' ? ' id="dark"' : '',
         language ? ` xml:lang="${language}"` : '',
         `${attributesOf(root.own, scheme)} style="font-variant-numeric:tabular-nums" xml:space="preserve">`,
         `<title>${xmlText(title)}</title>`,
         description ? `<desc>${xmlText(description)}</desc>` : '',
         rules && `<style>${rules}</style>`,
-        `${drawn}</svg>\n`,
+        scheme === 'auto' ? `<g id="light">${drawn}</g>` : drawn,
+        '</svg>\n',
       ].join('');
     },
   };

@@ -10,6 +10,7 @@ import type { FigureState } from './directed';
 import { createFrame } from './frame';
 import { LONGEST_TEXT } from './messages';
 import type { Cue, ToFrame, ToPage } from './messages';
+import { setPictureScheme } from './pictureScheme';
 import { Poster } from './poster';
 import { schemeAt } from './scheme';
 import { Sleep } from './sleep';
@@ -18,6 +19,8 @@ import { styleElement, stylePicture } from './style';
 import { inLanguage } from './support';
 import { watchTranscript } from './transcript';
 import type { CommandReply, Happening, HashslotPlayerEvents, On, Totals } from './types';
+
+const PRINT_EVENTS = ['beforeprint', 'afterprint'];
 
 declare global {
   interface HTMLElementTagNameMap {
@@ -40,6 +43,11 @@ export class HashslotPlayer extends HTMLElement {
   readonly #slot = document.createElement('slot');
   readonly #probe = document.createElement('i');
   readonly #alert = document.createElement('p');
+  #isPrinting = false;
+  readonly #onPrint = ({ type }: Event): void => {
+    this.#isPrinting = type === 'beforeprint';
+    this.#update();
+  };
   readonly #poster = new Poster(this, this.#slot, () => void this.play().catch(() => undefined)); // the element shows the reason
   readonly #observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
   readonly #channel = new Channel();
@@ -76,6 +84,7 @@ export class HashslotPlayer extends HTMLElement {
       const hasPicture = this.#slot.assignedElements().some(({ localName }) => localName !== 'script');
       this.#slot.classList.toggle('picture', hasPicture);
       this.#poster.update();
+      if (this.isConnected) setPictureScheme(this, schemeAt(this.#probe));
     };
     this.#probe.ontransitionend = () => this.#update();
     directed.set(this, {
@@ -98,10 +107,12 @@ export class HashslotPlayer extends HTMLElement {
     this.#isWanted = loading === 'eager';
     this.#update();
     this.#observer.observe(this);
+    for (const type of PRINT_EVENTS) addEventListener(type, this.#onPrint);
   }
 
   disconnectedCallback(): void {
     this.#observer.disconnect();
+    for (const type of PRINT_EVENTS) removeEventListener(type, this.#onPrint);
     this.#unload();
   }
 
@@ -234,6 +245,7 @@ export class HashslotPlayer extends HTMLElement {
     this.#poster.update(this.#texts);
     const scheme = schemeAt(this.#probe);
     this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
+    setPictureScheme(this, this.#isPrinting ? 'light' : scheme);
     this.#slot.style.height = this.hasAttribute('bare') ? `${heightOf(this)}px` : '';
     const maxWidth = maxWidthOf(this.getAttribute('width'));
     this.#slot.style.maxWidth = maxWidth;
