@@ -81,7 +81,11 @@ const hasGapFrom = (stream: Stream, id: StreamId, { lagSeesDeletions }: LagRules
   (lagSeesDeletions || stream.maxDeletedId >= firstIdOf(stream));
 
 /** How many entries were ever added up to this id, or null if that cannot be known. */
-function addedUpTo(stream: Stream, id: StreamId, { lagSeesDeletions }: LagRules): number | null {
+export function addedUpTo(
+  stream: Stream,
+  id: StreamId,
+  { lagSeesDeletions }: Pick<LagRules, 'lagSeesDeletions'>,
+): number | null {
   const { entriesAdded, length, lastId, maxDeletedId } = stream;
   if (entriesAdded === 0) return 0;
   if (id > lastId) return null;

@@ -1,5 +1,5 @@
 // Reads a payload of DUMP, from here or from a real server. Source: SPEC K20; rdbLoadObject, verifyDumpPayload.
-// Boundary: types that are not simulated, and formats that 7.0 no longer writes, are refused as bad data.
+// Boundary: types that are not simulated, and formats that Redis 5 no longer writes, are refused as bad data.
 import { parseDouble } from '../collections/doubles';
 import type { Parameters } from '../config/parameters';
 import { EMPTY_HASH, setFields } from '../keyspace/hash';
@@ -17,6 +17,7 @@ import type { Source } from './stream';
 import { TYPES } from './types';
 import type { Reader } from './footer';
 import { readsFormat } from '../../versions';
+import { readZiplist } from './ziplist';
 
 /** The value, or what is wrong: the payload itself, or its content. */
 export type Read = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
@@ -68,6 +69,13 @@ export function readValue(reading: Reading, parameters: Parameters): Value {
       return zsetOf(readScored(reading), parameters);
     case TYPES.zsetListpack:
       return zsetOf(paired(unpacked(readString(reading))), parameters);
+    case TYPES.quicklistOf5:
+      return listOf(some(readTexts(reading, 1).flatMap((node) => unpacked(node, readZiplist))));
+    case TYPES.hashZiplist:
+      return hashOf(unpacked(readString(reading), readZiplist), parameters);
+    case TYPES.zsetZiplist:
+      return zsetOf(paired(unpacked(readString(reading), readZiplist)), parameters);
+    case TYPES.streamOf5:
     case TYPES.stream:
     case TYPES.streamWithActiveTimes:
     case TYPES.streamOf88:
@@ -177,8 +185,8 @@ function readNodes(reading: Reading): string[] {
   return elements;
 }
 
-function unpacked(text: string): string[] {
-  const elements = readListpack(text);
+function unpacked(text: string, read = readListpack): string[] {
+  const elements = read(text);
   if (elements === null) throw BAD;
   return elements;
 }

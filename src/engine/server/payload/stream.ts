@@ -14,7 +14,14 @@ import {
   withNode,
 } from '../keyspace/stream';
 import type { ConsumerGroup, Stream, StreamEntry, StreamNode } from '../keyspace/stream';
-import { createGroup, findKeyed, withConsumerSeen, withGroup, withPending } from '../keyspace/streamGroups';
+import {
+  addedUpTo,
+  createGroup,
+  findKeyed,
+  withConsumerSeen,
+  withGroup,
+  withPending,
+} from '../keyspace/streamGroups';
 import { MAX_PART, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { readListpack, writeListpack } from './listpack';
@@ -72,8 +79,9 @@ const idFromRaw = (raw: string): StreamId => idOfNumber(readUnsigned(raw, false)
 const readId = ({ length }: Source): StreamId => idOf(length(), length());
 const readTime = ({ bytes }: Source): number => Number(readSigned(bytes(TIME_BYTES)));
 const counter = (value: bigint): number => Math.min(Number(value), Number.MAX_SAFE_INTEGER);
+const counterOrNull = (value: bigint): number | null => (value === MAX_PART ? null : counter(value));
 
-/** K67. What newer types have added is read and dropped. */
+/** K67. What newer types have added is read and dropped. The counters that the oldest type lacks are estimated. */
 export function readStream(source: Source, type: number): Stream {
   let stream = EMPTY_STREAM;
   for (let left = source.length(); left > 0; left--) {
@@ -82,11 +90,13 @@ export function readStream(source: Source, type: number): Stream {
     stream = withNode(stream, stream.nodes.length, node);
   }
   if (Number(source.length()) !== stream.length) source.refuse();
-  const lastId = readId(source);
-  readId(source); // the first id, which the entries tell
-  stream = { ...stream, lastId, maxDeletedId: readId(source), entriesAdded: counter(source.length()) };
+  stream = { ...stream, lastId: readId(source), entriesAdded: stream.length };
+  if (type !== TYPES.streamOf5) {
+    readId(source); // the first id, which the entries tell
+    stream = { ...stream, maxDeletedId: readId(source), entriesAdded: counter(source.length()) };
+  }
   for (let left = source.length(); left > 0; left--) {
-    const group = readGroup(source, type);
+    const group = readGroup(source, type, stream);
     if (findKeyed(stream.groups, group.key) !== null) source.refuse();
     stream = withGroup(stream, group);
   }
@@ -141,10 +151,15 @@ function readNode({ text, refuse }: Source): StreamNode {
   return { ...head, entries, live, bytes: entries.reduce((sum, entry) => sum + entryBytes(head, entry), 0) };
 }
 
-function readGroup(source: Source, type: number): ConsumerGroup {
+function readGroup(source: Source, type: number, stream: Stream): ConsumerGroup {
   const { length, text, bytes, refuse } = source;
-  const [name, lastId, read] = [text(), readId(source), length()];
-  let group = createGroup(name, lastId, read === MAX_PART ? null : counter(read));
+  const name = text();
+  const lastId = readId(source);
+  const read =
+    type === TYPES.streamOf5
+      ? addedUpTo(stream, lastId, { lagSeesDeletions: false })
+      : counterOrNull(length());
+  let group = createGroup(name, lastId, read);
   const unowned = new Map<StreamId, { readonly deliveredAt: number; readonly deliveries: number }>();
   for (let left = length(); left > 0; left--)
     unowned.set(idFromRaw(bytes(ID_BYTES)), { deliveredAt: readTime(source), deliveries: counter(length()) });
@@ -158,7 +173,7 @@ function readGroup(source: Source, type: number): ConsumerGroup {
   }
   for (let left = length(); left > 0; left--) {
     const [consumer, seenAt] = [text(), readTime(source)];
-    const activeAt = type === TYPES.stream ? seenAt : readTime(source);
+    const activeAt = type < TYPES.streamWithActiveTimes ? seenAt : readTime(source);
     readOwned(consumer, seenAt, activeAt, length());
   }
   // Entries that XNACK has released have no consumer. XPENDING shows an empty name for them.

@@ -1,4 +1,4 @@
-// The types of values in an RDB file of Redis 7.0, and newer ones. Source: RDB_TYPE_… in rdb.h.
+// The types of values in an RDB file of Redis 5 or later. Source: RDB_TYPE_… in rdb.h.
 
 export const TYPES = {
   string: 0,
@@ -7,6 +7,10 @@ export const TYPES = {
   hash: 4,
   zset: 5,
   intset: 11,
+  zsetZiplist: 12,
+  hashZiplist: 13,
+  quicklistOf5: 14,
+  streamOf5: 15,
   hashListpack: 16,
   zsetListpack: 17,
   quicklist: 18,
