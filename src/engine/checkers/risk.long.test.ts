@@ -223,3 +223,27 @@ test('[W11] overwritten writes are at risk too, if a copy that a replica cannot 
   expect(after.lost).toBeGreaterThan(before.lost + 100);
   expect(before.atRisk + before.lost).toBe(after.atRisk + after.lost);
 });
+
+test('[W11] a replaced master that still takes writes is not chosen when its successor dies', () => {
+  const config = {
+    replicas: 3,
+    'down-after-milliseconds': 1500,
+    'failover-timeout': 180_000,
+    rate: 20,
+    keys: 100,
+  };
+  const simulation = create({ deployment: 'sentinel', ...config }, 270_417_166);
+  simulation.runUntil(2_640_328 as never);
+  act(simulation, { type: 'command', id: 's1', argv: ['SENTINEL', 'FAILOVER', 'mymaster'] });
+  until(simulation, 3.5);
+  act(simulation, { type: 'kill', id: 'n3' });
+  until(simulation, 4.625);
+  act(simulation, { type: 'kill', id: 'n2' });
+  until(simulation, 5.75);
+  act(simulation, { type: 'workload', rate: 0 });
+  const before = until(simulation, 6);
+  const { lost } = until(simulation, 20);
+  expect(lost).toBeGreaterThan(0);
+  expect(before.lost).toBe(0);
+  expect(before.atRisk).toBeGreaterThanOrEqual(lost);
+});

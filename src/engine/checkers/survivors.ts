@@ -6,6 +6,7 @@ import type { RunState } from '../kernel/state';
 import { currentAddress } from '../sentinel/addresses';
 import { sentinelOutlook } from './sentinelOutlook';
 import { newestOf, suitableReplicas, watchersIn } from './sentinelReach';
+import type { Watcher } from './sentinelReach';
 import { mastersIn, serversOf } from './world';
 import type { SeenServer } from './world';
 
@@ -46,21 +47,30 @@ function bySentinels(run: RunState, servers: readonly SeenServer[]): readonly Se
     return master && isRunningMaster(master) ? [master] : null;
   }
   const { leader, missedBy, replica } = outlook;
-  const suitable = watchers
-    .filter(({ name }) => name === leader || missedBy.includes(name))
-    .flatMap((watcher) => suitableReplicas(run, watcher));
+  const choosing = watchers.filter(({ name }) => name === leader || missedBy.includes(name));
+  const suitable = choosing.flatMap((watcher) => suitableReplicas(run, watcher));
   const candidates = servers.filter(({ index, name }) =>
     replica ? name === replica : suitable.includes(index),
   );
   const priorityOf = ({ server }: SeenServer): number => server.parameters['replica-priority'];
   const best = Math.min(...candidates.map(priorityOf));
   const masterOf = mastersIn(servers);
-  return candidates
-    .filter((seen) => priorityOf(seen) === best)
+  const equals = candidates.filter((seen) => priorityOf(seen) === best);
+  const furthest = Math.max(0, ...equals.map(({ server }) => (server.master ? server.offset : 0)));
+  return equals
+    .filter((seen) => seen.server.master !== null || reportedOffset(run, choosing, seen) >= furthest)
     .map((seen) => {
       // Until its promotion, a replica still gets what its master has.
       const source = masterOf(seen);
       const isFed = source?.status === 'up' && seen.server.master?.state === 'connected';
       return isFed && !isCut(run.paths, source.index, seen.index) ? source : seen;
     });
+}
+
+/** Q8. Sentinels read no offset from a master. They rank it by what it has last reported as a replica, if it ever was one. */
+function reportedOffset(run: RunState, watchers: readonly Watcher[], { index }: SeenServer): number {
+  const reports = watchers
+    .flatMap(({ group }) => [...group.replicas.values()])
+    .filter(({ address }) => listenerAt(run, address) === index);
+  return Math.max(0, ...reports.map(({ offset }) => offset));
 }
