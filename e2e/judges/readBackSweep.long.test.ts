@@ -40,7 +40,8 @@ test.each(sweep(300, 40))(
   },
 );
 
-test.each(sweep(100, 24))('[W5] each missing element is counted, seed %i', (seed) => {
+// In the last seed, a person brings a lost element back from the old file of the key's former owner.
+test.each([...sweep(100, 24), 270417034])('[W5] each missing element is counted, seed %i', (seed) => {
   const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => pushesOf(seed, run));
   expect(wrong, transcript).toEqual([]);
 });

@@ -125,6 +125,20 @@ interface Elements {
   readonly renamings: Renaming[];
   /** The key and the element of each LPOP and SPOP. */
   readonly popped: [string, string][];
+  /** By key: the server that has last handed it over, and its elements then. */
+  readonly handed: Map<string, { readonly by: string; readonly elements: readonly string[] }>;
+  /** The key of each element that a person may have brought back after its loss. */
+  readonly recovered: Map<string, string>;
+}
+
+/** W6. A server that hands over the same key twice in a row has found it in an old file, and the target had lost it. */
+function expectHanded({ lists, handed, recovered }: Elements, argv: readonly string[], notes: Note[]): void {
+  const note = notes.find((each) => each.type === 'reply');
+  if (argv[0] !== 'MIGRATE' || note?.reply.type !== 'simple' || note.reply.text !== 'OK') return;
+  const key = argv[3] ?? '';
+  const before = handed.get(key);
+  if (before?.by === note.process) for (const element of before.elements) recovered.set(element, key);
+  handed.set(key, { by: note.process, elements: lists.get(key) ?? [] });
 }
 
 function expectPopped({ lists, popped }: Elements, [name, key = '']: readonly string[], notes: Note[]): void {
@@ -140,7 +154,7 @@ type Count = 'exactly' | 'atLeast';
 /** One write is lost or at risk for each element that is missing, was popped twice or has come back, and each renaming that has not lasted. */
 function wrongElements(
   simulation: Simulation,
-  { lists, renamings, popped }: Elements,
+  { lists, renamings, popped, recovered }: Elements,
   repairs: readonly Action[],
   count: Count,
 ): string[] {
@@ -167,7 +181,8 @@ function wrongElements(
   missing += jobs.filter(([key, element]) => isFound(key, `"${element}"`)).length;
   missing += popped.length - jobs.length;
   const excess = writesLost + writesAtRisk - missing;
-  if (excess === 0 || (excess > 0 && count === 'atLeast')) return [];
+  const back = [...recovered].filter(([element, key]) => isFound(key, `"${element}"`)).length;
+  if (excess >= 0 && (excess <= back || count === 'atLeast')) return [];
   return [`${writesLost} lost and ${writesAtRisk} at risk, but ${missing} writes are missing`];
 }
 
@@ -194,7 +209,13 @@ export function wrongValues(
 ): { readonly wrong: string[]; readonly transcript: string } {
   const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
   const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
-  const elements: Elements = { lists: new Map(), renamings: [], popped: [] };
+  const elements: Elements = {
+    lists: new Map(),
+    renamings: [],
+    popped: [],
+    handed: new Map(),
+    recovered: new Map(),
+  };
   const idOf = (_: string, name: string): string =>
     simulation.survey().nodes.find((node) => node.name === name)?.id ?? '';
   pass(simulation, 2 * STEP);
@@ -209,6 +230,7 @@ export function wrongValues(
     const isAnswered = (): boolean => notes.some(({ type }) => type === 'reply');
     for (let waited = 0; waited < SETTLING && !isAnswered(); waited += STEP) pass(simulation, STEP);
     expectAfter(keys, action.argv, notes, before);
+    expectHanded(elements, action.argv, notes);
     const [name, key = '', element = ''] = action.argv;
     if (!notes.some(({ type }) => type === 'writeAcknowledged')) continue;
     expectElements(elements.lists, action.argv);
