@@ -3,6 +3,7 @@ import { reading } from '../../src/i18n/en/reading';
 import { actions } from './actions';
 import { audit } from './audit';
 import { commandLine } from './commandLine';
+import { constantTable } from './constantInfo';
 import { course } from './course';
 import { directives } from './directives';
 import { facts } from './facts';
@@ -24,7 +25,7 @@ export const pages: Readonly<Record<string, Regions>> = {
   'docs/guide.md': { keys: table(['key', 'what it does'], keys) },
   'docs/simulated.md': { timing },
   'docs/class.md': { course },
-  'docs/reference/differences.md': { differences: differences.join('\n') },
+  'docs/reference/differences.md': { differences: differences.join('\n'), constant: constantTable },
   'docs/versions.md': { failovers },
   'docs/reference/actions.md': actions,
   'docs/reference/audit.md': audit,

@@ -17,7 +17,6 @@ const remarks: Readonly<Record<string, string>> = {
   FCALL: 'finds no function, since none can be loaded',
   FCALL_RO: 'finds no function, since none can be loaded',
   'FUNCTION RESTORE': 'not with a library',
-  'CLUSTER SLOT-STATS': 'only `key-count`',
   LOLWUT: 'draws no picture',
   MIGRATE: 'not in a transaction or a script',
   'MODULE LOAD': 'refused as not allowed',

@@ -14,5 +14,7 @@ export function onSlotsMoved({ cluster, server }: NodeState, out: Outbox): void 
   const { resetsMovedSlots } = traitsOf(server);
   todo.left = null;
   if (resetsMovedSlots && cluster.unclaimed.count > 0) cluster.unclaimed = without(cluster.unclaimed, moved);
+  for (const slot of server.traffic.slots.keys())
+    if (contains(moved, slot)) server.traffic.slots.delete(slot); // S34
   leaveSlots(server, (slot) => contains(resetsMovedSlots ? moved : slots, slot), why, out);
 }

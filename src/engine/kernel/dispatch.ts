@@ -233,8 +233,8 @@ function fire(at: Dispatcher, index: number, life: number, setting: Timer): void
 
 function mixDelivery(run: RunState, connection: number, end: End, message: Message): void {
   const { hash, now } = run;
-  const word =
-    Math.imul(connection * 2 + end + 1, 0x85ebca6b) ^ (message.bytes + (message.kind.charCodeAt(0) << 20));
+  const bytes = message.bytes - (message.unhashed ?? 0);
+  const word = Math.imul(connection * 2 + end + 1, 0x85ebca6b) ^ (bytes + (message.kind.charCodeAt(0) << 20));
   const first = Math.imul(hash[0] ^ word ^ now, 0x01000193) >>> 0; // xor takes the low 32 bits of the time
   hash[0] = first;
   hash[1] = (Math.imul(hash[1], 0x2545f491) + (first ^ (first >>> 15))) >>> 0;

@@ -30,6 +30,8 @@ export interface Message {
   readonly immutable: true;
   readonly kind: string;
   readonly bytes: number;
+  /** C94. So many of its bytes do not enter the hash of the run. */
+  readonly unhashed?: number;
 }
 
 /** What every note has. Each folder declares its own notes (kernel/notes.ts, server/notes.ts, …). */

@@ -22,6 +22,7 @@ import { closeIdleSockets } from './migrate/sockets';
 import { stepFailover } from './replication/failover';
 import { closeOverfull } from './replication/outputLimits';
 import { loadArrivedCopy } from './replication/receive';
+import { takeSample } from './diagnosis/usage';
 
 /** R1. Replication runs once a second, or ten times while a failover is under way. Then comes the deployment's cron. */
 export function serverCron<P extends ServerProcess>(
@@ -31,6 +32,7 @@ export function serverCron<P extends ServerProcess>(
 ): void {
   const { server } = process;
   if (server.shutdown !== null) cronForShutdown({ process, reports: deployment, out }, server.shutdown);
+  if (isDue(server, 100)) takeSample(server, out.now);
   closeOverfull(server, out);
   closeIdleClients(server, out);
   redirectWaiting(process, deployment, out);

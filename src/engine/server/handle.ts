@@ -3,7 +3,7 @@
 import { onSignal } from './clients/shutdown';
 import type { SignalOrder } from './clients/shutdown';
 import { NO_NOTE } from '../kernel/process';
-import type { ConnectionId, Input, Outbox } from '../kernel/process';
+import type { ConnectionId, Duration, Input, Outbox } from '../kernel/process';
 import type { Deployment } from './deployment';
 import { answerThoseWhoWaitForReplicas, onBlockedTimer } from './clients/blocking';
 import { countClients, createClient } from './clients/client';
@@ -35,6 +35,7 @@ import { onFailoverAnswer, stepFailover } from './replication/failover';
 import { closeOverfull } from './replication/outputLimits';
 import { resumeStream, untilPause } from './replication/pausedStream';
 import { answerThoseWhoWaitForSync } from './clients/waitForSync';
+import { countInput } from './diagnosis/usage';
 
 /** Handles any input of a process that holds a server. */
 export function handleServer<P extends ServerProcess>(
@@ -45,6 +46,7 @@ export function handleServer<P extends ServerProcess>(
 ): void {
   const { server } = process;
   const { persistence } = server;
+  if (input.type === 'message' && input.port === 'client') countInput(server, input.message);
   if (persistence.loading !== null && isRead(persistence.loading, out))
     finishLoading(process, out, deployment);
   if (persistence.loading !== null) handleWhileLoading(process, input, out, deployment);
@@ -57,6 +59,7 @@ export function handleServer<P extends ServerProcess>(
   }
   flushStream(server, out);
   if (server.hasNewBlock) closeOverfull(server, out);
+  server.times.busy += out.spend(0 as Duration);
 }
 
 function beforeSleep<P extends ServerProcess>(process: P, out: Outbox, deployment: Deployment<P>): void {

@@ -27,6 +27,7 @@ import { PING } from './replication/stream';
 import { DEFAULT_VERSION } from '../versions';
 import type { Version } from '../versions';
 import { traitsOf } from '../versions';
+import { createTimes, createTraffic } from './diagnosis/shapes';
 
 export interface ServerOptions {
   readonly runId: string;
@@ -102,6 +103,8 @@ export const settledServer = (options: ServerOptions): ServerState => ({
   pubsub: createPubSub(),
   monitors: [],
   statistics: createStatistics(),
+  traffic: createTraffic(),
+  times: createTimes(),
   slowlog: { nextId: 0, entries: [] },
   latency: new Map(),
   serviceTime: options.serviceTime ?? usualServiceTime,

@@ -9,7 +9,7 @@ import type { Request, StreamMessage } from './messages';
 import type { ParameterName, Parameters } from './config/parameters';
 import type { Migrations } from './migrate/shapes';
 import type { OpenSlots, Erasure, Mark, Persistence, RdbFile } from './persistence/shapes';
-import type { LatencyEvent, Slowlog } from './diagnosis/shapes';
+import type { LatencyEvent, Slowlog, Times, Traffic } from './diagnosis/shapes';
 import type { ServiceTime } from './clients/serviceTime';
 import type {
   Blocked,
@@ -321,6 +321,8 @@ export interface ServerState {
   pauses: Map<PausePurpose, Pause>;
   readonly caches: Caches;
   readonly statistics: Statistics;
+  traffic: Traffic;
+  readonly times: Times;
   readonly slowlog: Slowlog;
   /** Slow events by their names, see latency-monitor-threshold. */
   readonly latency: Map<string, LatencyEvent>;

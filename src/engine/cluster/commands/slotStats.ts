@@ -1,5 +1,5 @@
-// CLUSTER SLOT-STATS: the number of keys in each slot of this node's shard. Source: SPEC S34; clusterSlotStatsCommand.
-// Boundary: the figures of cluster-slot-stats-enabled (processor time, bytes) are not simulated.
+// CLUSTER SLOT-STATS: the keys, memory, time and bytes of each slot of this node's shard. Source: SPEC S34; clusterSlotStatsCommand.
+// Boundary: server/diagnosis/slotUsage.ts counts.
 import { SLOTS, countKeysInSlot } from '../../server';
 import { parseLong } from '../../server/commands/integers';
 import type { Reply } from '../../server/reply';
@@ -8,33 +8,71 @@ import { myShard } from '../cluster';
 import { eachRange, slotsOf } from '../slots';
 import type { NodeCall, NodeCommand } from './subcommand';
 import { INVALID_SLOT, SYNTAX_ERROR, parseSlot, subcommand, wrongArguments } from './subcommand';
+import { measuresSlots } from '../../server/diagnosis/slotUsage';
+import type { SlotMeasure } from '../../server/diagnosis/slotUsage';
+import { databaseAt, slotEntries } from '../../server/keyspace/dataset';
+import { memoryUsage } from '../../server/keyspace/memory';
+import type { ServerState } from '../../server/state';
+import { traitsOf } from '../../versions';
 
-type Counted = readonly [slot: number, keys: number];
+interface Metric {
+  readonly name: string;
+  readonly needs?: SlotMeasure;
+  readonly of: (server: ServerState, slot: number) => number;
+}
+
+const memoryOf: Metric['of'] = ({ dataset }, slot) =>
+  (slotEntries(databaseAt(dataset, 0), slot) ?? []).reduce((sum, entry) => sum + memoryUsage(entry, true), 0);
+
+const metrics: readonly Metric[] = [
+  { name: 'key-count', of: countKeysInSlot },
+  { name: 'memory-bytes', needs: 'mem', of: memoryOf },
+  { name: 'cpu-usec', needs: 'cpu', of: ({ traffic }, slot) => traffic.slots.get(slot)?.usec ?? 0 },
+  { name: 'network-bytes-in', needs: 'net', of: ({ traffic }, slot) => traffic.slots.get(slot)?.input ?? 0 },
+  {
+    name: 'network-bytes-out',
+    needs: 'net',
+    of: ({ traffic }, slot) => traffic.slots.get(slot)?.output ?? 0,
+  },
+];
+
+const metricsOf = (server: ServerState): readonly Metric[] =>
+  metrics
+    .filter(({ needs }) => needs === undefined || measuresSlots(server, needs))
+    .filter(({ needs }) => needs !== 'mem' || traitsOf(server).changeLists.includes('redis'));
 
 function slotStats(call: NodeCall): Reply {
   const { argv, process } = call;
-  const all: Counted[] = [];
+  const all: number[] = [];
   eachRange(slotsOf(process.cluster.ownership, myShard(process.cluster)), (first, last) => {
-    for (let slot = first; slot <= last; slot++) all.push([slot, countKeysInSlot(process.server, slot)]);
+    for (let slot = first; slot <= last; slot++) all.push(slot);
   });
   const how = argv[2]?.toLowerCase();
-  if (how === 'slotsrange' && argv.length === 5) return inRange(all, argv);
-  return how === 'orderby' ? inOrder(all, argv) : wrongArguments(argv);
+  if (how === 'slotsrange' && argv.length === 5) return inRange(all, call);
+  return how === 'orderby' ? inOrder(all, call) : wrongArguments(argv);
 }
 
-const replyOf = (counted: readonly Counted[]): Reply =>
-  array(counted.map(([slot, keys]) => array([integer(slot), map([[bulk('key-count'), integer(keys)]])])));
+function replyOf(server: ServerState, slots: readonly number[]): Reply {
+  const shown = metricsOf(server);
+  const figuresOf = (slot: number): Reply =>
+    map(shown.map(({ name, of }) => [bulk(name), integer(of(server, slot))]));
+  return array(slots.map((slot) => array([integer(slot), figuresOf(slot)])));
+}
 
-function inRange(all: readonly Counted[], argv: readonly string[]): Reply {
+function inRange(all: readonly number[], { argv, process: { server } }: NodeCall): Reply {
   const [first, last] = [parseSlot(argv[3] ?? ''), parseSlot(argv[4] ?? '')];
   if (first === null || last === null) return INVALID_SLOT;
   if (first > last) return error(`ERR Start slot number ${first} is greater than end slot number ${last}`);
-  return replyOf(all.filter(([slot]) => slot >= first && slot <= last));
+  return replyOf(
+    server,
+    all.filter((slot) => slot >= first && slot <= last),
+  );
 }
 
-/** S34. The fullest slots come first, and equal ones in the order of their numbers. */
-function inOrder(all: readonly Counted[], argv: readonly string[]): Reply {
-  if (argv[3]?.toLowerCase() !== 'key-count') return error('ERR Unrecognized sort metric for ORDERBY.');
+/** S34. The slots with the highest figures come first, and equal ones in the order of their numbers. */
+function inOrder(all: readonly number[], { argv, process: { server } }: NodeCall): Reply {
+  const metric = metricsOf(server).find(({ name }) => name === argv[3]?.toLowerCase());
+  if (metric === undefined) return error('ERR Unrecognized sort metric for ORDERBY.');
   const limits: number[] = [];
   const signs: number[] = [];
   for (let i = 4; i < argv.length; i++) {
@@ -49,7 +87,13 @@ function inOrder(all: readonly Counted[], argv: readonly string[]): Reply {
     if (limits.length > 1 || signs.length > 1)
       return error('ERR Multiple filters of the same type are disallowed.');
   }
-  return replyOf(all.toSorted((a, b) => (signs[0] ?? -1) * (a[1] - b[1])).slice(0, limits[0]));
+  const sorted = all
+    .map((slot) => ({ slot, figure: metric.of(server, slot) }))
+    .toSorted((a, b) => (signs[0] ?? -1) * (a.figure - b.figure));
+  return replyOf(
+    server,
+    sorted.slice(0, limits[0]).map(({ slot }) => slot),
+  );
 }
 
 export const slotStatsCommand: NodeCommand = subcommand('slot-stats', slotStats);

@@ -59,13 +59,14 @@ export interface SlotSync extends Message {
 
 const CONTROL_BYTES = 42; // CLUSTER SYNCSLOTS and one more word
 
+/** Returns the bytes that it has sent. */
 export function tell(
   { connection, flow, why }: Task,
   step: SyncStep,
   out: Outbox,
   data?: Pick<SlotSync, 'commands'> & { readonly from: Extent | null },
-): void {
-  if (connection === null) return;
+): number {
+  if (connection === null) return 0;
   const commands = data?.commands ?? [];
   const message: SlotSync = {
     immutable: true,
@@ -77,6 +78,7 @@ export function tell(
     aside: { cause: why, from: data?.from ?? null },
   };
   out.send(connection, message);
+  return message.bytes;
 }
 
 /** A1. */

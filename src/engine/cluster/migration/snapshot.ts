@@ -77,7 +77,8 @@ export function sendKeys(server: ServerState, task: Task, snapshot: Snapshot, ou
   const upTo = isLast ? ends.length : ends.findLastIndex((end) => end <= flushed) + 1;
   const commands = snapshot.commands.slice(task.sent, upTo);
   task.sent = upTo;
-  if (isLast || commands.length > 0) tell(task, isLast ? 'lastKeys' : 'keys', out, { commands, from });
+  if (isLast || commands.length > 0)
+    server.traffic.output += tell(task, isLast ? 'lastKeys' : 'keys', out, { commands, from });
   if (isLast) task.snapshot = null;
   else setTimer(endsAt, out);
   return isLast;

@@ -74,7 +74,8 @@ function sendWrites(node: NodeState, task: Task, out: Outbox): void {
     count += 1;
   }
   const commands = held.splice(0, count);
-  tell(task, 'writes', out, { commands, from: held.length === 0 ? extentOf(node.server) : null });
+  const from = held.length === 0 ? extentOf(node.server) : null;
+  node.server.traffic.output += tell(task, 'writes', out, { commands, from });
   if (task.phase === 'paused') confirmPause(node, task, out);
 }
 

@@ -1,6 +1,6 @@
 // INFO and ROLE of a sentinel. Source: SPEC Q14; sentinelInfoCommand, sentinelRoleCommand.
 import { inOwnVersion } from '../../server/reports/newerFields';
-import { clientLines, cpuLines, serverLines } from '../../server/reports/sections';
+import { clientLines, serverLines } from '../../server/reports/sections';
 import { statsLines } from '../../server/reports/stats';
 import { array, bulk } from '../../server/reply';
 import type { Reply } from '../../server/reply';
@@ -8,6 +8,7 @@ import { announced } from '../addresses';
 import { turnIn } from './ask';
 import type { SentinelCall } from './ask';
 import { traitsOf } from '../../versions';
+import { cpuLines, measuredBytes } from '../../server/reports/usage';
 
 type Lines = (call: SentinelCall) => readonly string[];
 
@@ -60,7 +61,9 @@ export function info(call: SentinelCall): Reply {
     .map(([title, lines]) =>
       [`# ${title}`, ...inOwnVersion(lines(call), call)].map((line) => `${line}\r\n`).join(''),
     );
-  return bulk(texts.join('\r\n'));
+  const text = texts.join('\r\n');
+  call.unhashed = measuredBytes(text, call);
+  return bulk(text);
 }
 
 export const role = ({ process: { sentinel } }: SentinelCall): Reply =>

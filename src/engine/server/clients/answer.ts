@@ -12,12 +12,19 @@ export const inProtocol = ({ protocol }: Connected, reply: Reply): Reply =>
   protocol === 2 ? inResp2(reply) : inResp3(reply);
 
 /** C56. The answer to one request. A client that wants no answers is still told what it has subscribed to. */
-export function answer(client: Connected, reply: Reply, aside: ReplyMessage['aside'], out: Outbox): void {
+export function answer(
+  client: Connected,
+  reply: Reply,
+  aside: ReplyMessage['aside'],
+  out: Outbox,
+  unhashed = 0,
+): void {
   const { replies } = client;
   if (replies === 'skip') client.replies = 'on'; // a client that waits is answered long after its command
   if (replies === 'off' || replies === 'skip')
     return reply.type === 'push' ? pushTo(client, reply, out, aside.cause) : undefined;
-  send(client, createReply(inProtocol(client, reply), aside), out);
+  const message = createReply(inProtocol(client, reply), aside);
+  send(client, unhashed === 0 ? message : { ...message, unhashed }, out);
 }
 
 const PEAK_LASTS = 5_000_000; // µs

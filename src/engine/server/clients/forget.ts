@@ -15,6 +15,7 @@ export function forgetClient(server: ServerState, connection: ConnectionId, out:
   const client = server.clients.get(connection);
   if (client === undefined) return;
   server.clients.delete(connection);
+  server.traffic.output += client.bytesOut;
   unblock(server, client, out);
   unwatch(server, client);
   unsubscribeAll(server, client);

@@ -30,6 +30,8 @@ export const createCall = <P extends ServerProcess>(
   work: 0,
   time: 0,
   timeInside: 0,
+  unhashed: 0,
+  routedKey: null,
   hasCountedErrors: false,
   wrote: null,
   hasSwapped: false,

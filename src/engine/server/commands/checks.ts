@@ -125,6 +125,7 @@ const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused | null =
         )
       : keysOf(found.command, call.argv);
   if (keys.length === 0) return null;
+  call.routedKey = keys[0] ?? null;
   const verdict = deployment.route(call.process, queryOf(asked, keys), call.out);
   if (verdict.type === 'here') return null;
   return {

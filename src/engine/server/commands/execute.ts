@@ -42,6 +42,7 @@ import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
 import type { Found } from './lookup';
 import type { Call } from './table';
 import { traitsOf } from '../../versions';
+import { measureSlot } from '../diagnosis/slotUsage';
 
 /** Carries a request out and answers it. A request of a waiting client is kept until its waiting ends. */
 export function execute<P extends ServerProcess>(
@@ -142,8 +143,10 @@ function processCommand<P extends ServerProcess>(
   const refused = refuse(asked);
   if (refused !== null) return reject(process.server, client, { ...refused, exchange, found }, out);
   if (isPaused(asked)) return postpone(process.server, client, request);
+  const endMeasuring = measureSlot(call);
   if (client.transaction === null || atOnce.has(found.name)) carryOut(call, found, deployment);
   else queue(client, client.transaction, request, out);
+  endMeasuring?.();
 }
 
 /** C41. After MULTI all other commands are queued for EXEC. */
@@ -200,7 +203,7 @@ function carryOut<P extends ServerProcess>(
   if (server.offset !== offset || !traitsOf(server).waitsForOwnWrite) client.writeOffset = server.offset;
   if (reply !== null) {
     const write = whole.wrote === null ? null : writeOf(mark, whole, whole.wrote);
-    answer(client, reply, { exchange, cause: whole.because, write }, out);
+    answer(client, reply, { exchange, cause: whole.because, write }, out, whole.unhashed);
     for (const further of whole.further) pushTo(client, further, out);
   }
   if (server.pubsub.own.length > 0) sendOwnMessages(server, client, out);
@@ -240,6 +243,7 @@ function runQueued<P extends ServerProcess>(
   const call = createCall({ ...exec, ...asRequested(queued), denyBlocking: true });
   const reply = run(call, found);
   adopt(exec, call);
+  exec.unhashed += call.unhashed;
   return reply;
 }
 

@@ -62,6 +62,10 @@ export interface Call<P extends ServerProcess> {
   time: number;
   /** J7. Microseconds that the commands of its script have spent. */
   timeInside: number;
+  /** C94. The bytes of its answer that the hash leaves out. */
+  unhashed: number;
+  /** S34. The first key by which it was routed, or null. */
+  routedKey: string | null;
   /** J6. The errors in its answer are in the statistics already. */
   hasCountedErrors: boolean;
   /** C7. The first key that it has changed, or null. */

@@ -34,6 +34,7 @@ import {
   unsimulatedNamesOf,
   unsimulatedValue,
 } from './unsimulated';
+import { resetTraffic } from '../diagnosis/usage';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -189,7 +190,7 @@ function rewrite({ process: { server } }: ServerCall): Reply {
 }
 
 /** C61. Source: resetServerStats, resetCommandTableStats, resetErrorTableStats. */
-function resetStatistics({ process: { server } }: ServerCall): Reply {
+function resetStatistics({ process: { server }, out }: ServerCall): Reply {
   const { persistence } = server;
   server.commandsProcessed = 0;
   server.connectionsReceived = 0;
@@ -198,6 +199,7 @@ function resetStatistics({ process: { server } }: ServerCall): Reply {
   server.keyspaceHits = 0;
   server.keyspaceMisses = 0;
   Object.assign(server.statistics, createStatistics());
+  resetTraffic(server, out.now);
   Object.assign(persistence, { saves: 0, rewrites: 0, forks: 0 });
   persistence.aof.delayedSyncs = 0;
   return OK;

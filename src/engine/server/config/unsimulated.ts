@@ -147,5 +147,5 @@ export function changeUnsimulated(
 /** X3. Whether the version has the parameter, and this value of it is accepted and changes nothing here. */
 export function isIdle(given: string, text: string, version: Version): boolean {
   const read = readUnsimulated(given, text, undefined, version);
-  return !isObjection(read) && read.value !== find(given, version)?.preset;
+  return !isObjection(read) && read.value !== find(given, version)?.preset && !hasMark(given, '+', version);
 }

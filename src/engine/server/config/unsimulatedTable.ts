@@ -5,6 +5,7 @@
 //   ^  a running server needs certificates to change it, and there are none
 //   #  only redis.conf can set it        *  only with enable-protected-configs
 //   ~  a pattern does not find it        ?  it is gone: redis.conf may still have the line, and CONFIG does not know it
+//   +  a report follows its value, so it does have an effect
 import type { ChangeList } from '../../versions';
 
 export const unsimulatedTable = `
@@ -179,7 +180,7 @@ server-cpulist/server_cpulist#
 @choice CN off
 tls-auth-clients-user off
 @statistics
-cluster-slot-stats-enabled no
+cluster-slot-stats-enabled+ no
 @flag
 hide-user-data-from-log no
 key-memory-histograms no
@@ -218,7 +219,7 @@ log-format legacy
 @choice legacy iso8601 milliseconds
 log-timestamp-format legacy
 @flag
-cluster-slot-stats-enabled no
+cluster-slot-stats-enabled+ no
 dynamic-hz? yes
 enable-debug-assert#~ no
 hide-user-data-from-log yes

@@ -75,6 +75,7 @@ const MICROSECONDS = 1_000_000;
 function sleep(call: ServerCall): Reply {
   const seconds = Number.parseFloat(call.argv[2] ?? '');
   if (Number.isFinite(seconds) && seconds > 0) call.time += Math.floor(seconds * MICROSECONDS);
+  call.process.server.times.asleep += call.time;
   return OK;
 }
 

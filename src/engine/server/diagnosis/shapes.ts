@@ -33,3 +33,56 @@ export interface LatencyEvent {
   /** The oldest first. */
   samples: readonly LatencySample[];
 }
+
+/** C92. The totals of commands and bytes at one instant. */
+export interface Sample {
+  readonly immutable: true;
+  readonly at: number;
+  readonly commands: number;
+  readonly input: number;
+  readonly output: number;
+  readonly replInput: number;
+  readonly replOutput: number;
+}
+
+/** S34. What the requests for one slot have cost. */
+export interface SlotUsage {
+  usec: number;
+  input: number;
+  output: number;
+}
+
+/** C92. Bytes since the start or CONFIG RESETSTAT. */
+export interface Traffic {
+  input: number;
+  /** Without the `bytesOut` of clients that are still connected. */
+  output: number;
+  replInput: number;
+  replOutput: number;
+  /** The number of commands from our master's stream. */
+  applied: number;
+  /** The oldest comes first. */
+  readonly samples: Sample[];
+  readonly slots: Map<number, SlotUsage>;
+}
+
+export const createTraffic = (): Traffic => ({
+  input: 0,
+  output: 0,
+  replInput: 0,
+  replOutput: 0,
+  applied: 0,
+  samples: [],
+  slots: new Map(),
+});
+
+/** C93. Microseconds since the start. */
+export interface Times {
+  busy: number;
+  /** The part of `busy` in which it has slept, or waited for its disk. */
+  asleep: number;
+  /** The work of children that have ended. */
+  children: number;
+}
+
+export const createTimes = (): Times => ({ busy: 0, asleep: 0, children: 0 });

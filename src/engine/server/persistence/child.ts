@@ -12,6 +12,7 @@ import { savedHistory, takeRdb } from './rdbFile';
 import { hasSavePoints } from './savePoints';
 import type { Child, RdbFile } from './shapes';
 import { stallLeft } from './stall';
+import { spendAsleep } from '../diagnosis/usage';
 
 export const hasChild = ({ persistence }: ServerState): boolean => persistence.child !== null;
 
@@ -48,7 +49,8 @@ export function saveInBackground(server: ServerState, out: Outbox): RdbFile {
 export function saveNow(server: ServerState, out: Outbox): void {
   const { persistence } = server;
   const file = takeRdb(server, savedHistory(server));
-  out.spend((writingTime(file, server) + stallLeft(server, out.now)) as Duration);
+  out.spend(writingTime(file, server));
+  spendAsleep(server, stallLeft(server, out.now), out);
   replaceRdb(server, file, out.now);
   settleChanges(server, server.dirty);
   persistence.lastSave = unixTime(server, out.now);
@@ -79,6 +81,7 @@ export function reapChild(server: ServerState, out: Outbox): Child | null {
   const { child } = persistence;
   if (child === null || (child.endsAt > out.now && !child.isKilled)) return null;
   persistence.child = null;
+  server.times.children += Math.min(writingTime(child.file, server), out.now - child.startedAt);
   if (child.type !== 'rdb') return child;
   const now = unixTime(server, out.now);
   persistence.lastSaveTook = now - unixTime(server, child.startedAt);

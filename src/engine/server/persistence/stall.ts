@@ -4,6 +4,7 @@ import type { Outbox } from '../../kernel/process';
 import { after } from '../../kernel/time';
 import type { Duration, Instant } from '../../kernel/time';
 import type { ServerState } from '../state';
+import { spendAsleep } from '../diagnosis/usage';
 
 /** D14. A later stall can only prolong the present one. A child that writes to the disk ends that much later. */
 export function stallDiskOf({ persistence }: ServerState, now: Instant, stall: Duration): void {
@@ -40,12 +41,12 @@ export function waitForDisk(server: ServerState, out: Outbox): void {
   const left = stallLeft(server, out.now);
   if (left === 0 || aof.state !== 'on' || aof.buffered === 0) return;
   if (server.parameters.appendfsync === 'always') {
-    out.spend(left);
+    spendAsleep(server, left, out);
     return;
   }
   const since = aof.unwritten?.since ?? null;
   if (since === null || out.now - since < POSTPONED_FOR) return;
   aof.delayedSyncs += 1;
   aof.unwritten = null;
-  out.spend(left);
+  spendAsleep(server, left, out);
 }

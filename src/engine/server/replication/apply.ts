@@ -65,6 +65,7 @@ export function applyStream<P extends ServerProcess>(
   const { statistics, offset: begins } = server;
   const from = server.master?.at ?? ourMaster.from;
   const client = { ...ourMaster, from };
+  server.traffic.applied += commands.length;
   let inTransaction = false;
   let index = -1;
   let unit = 0; // where the command begins, or the transaction that it belongs to

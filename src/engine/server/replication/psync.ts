@@ -15,6 +15,7 @@ import { startHistory } from './history';
 import { endOfStream, flushStream } from './stream';
 import { joinCopy, startCopy } from './transfer';
 import { pair, pairsAtOnce } from './channels';
+import { sendToReplica } from '../diagnosis/usage';
 
 const NO_MASTER_LINK = error("NOMASTERLINK Can't SYNC while not connected with my master");
 
@@ -100,7 +101,7 @@ function continueStream(
       write: null,
     }),
   );
-  if (commands.length > 0) out.send(connection, endOfStream(server, commands));
+  if (commands.length > 0) sendToReplica(server, connection, endOfStream(server, commands), out);
   return true;
 }
 

@@ -350,7 +350,9 @@ export function acknowledge(
   offset = server.offset,
 ): void {
   const synced = syncedOffsetOf(server);
-  ask(link, ['REPLCONF', 'ACK', String(offset), ...(synced < 0 ? [] : ['FACK', String(synced)])], out);
+  const argv = ['REPLCONF', 'ACK', String(offset), ...(synced < 0 ? [] : ['FACK', String(synced)])];
+  server.traffic.output += respBytes(argv);
+  ask(link, argv, out);
 }
 
 const NEWLINE: NewlineMessage = { immutable: true, kind: 'newline', bytes: 1 };

@@ -8,6 +8,7 @@ import type { Scope } from '../keyspace/changes';
 import { ANY_DB, appendToFile, isAppending } from '../persistence/aof';
 import type { AttachedReplica, ServerState } from '../state';
 import { traitsOf } from '../../versions';
+import { sendToReplica } from '../diagnosis/usage';
 
 const MULTI: readonly string[] = ['MULTI'];
 const EXEC: readonly string[] = ['EXEC'];
@@ -144,7 +145,8 @@ export function feedReplicas(server: ServerState, message: StreamMessage, out: O
   for (const { connection, replica } of server.clients.values()) {
     if (replica === null) continue;
     if (replica.held !== null) replica.held.push(sent);
-    else if (replica.state === 'online' || replica.state === 'beside') out.send(connection, sent);
+    else if (replica.state === 'online' || replica.state === 'beside')
+      sendToReplica(server, connection, sent, out);
   }
 }
 
@@ -160,7 +162,7 @@ export function sendHeldStream(
   replica.held = null;
   replica.startsOnAck = false;
   replica.isBehind = false;
-  if (commands.length > 0) out.send(connection, endOfStream(server, commands));
+  if (commands.length > 0) sendToReplica(server, connection, endOfStream(server, commands), out);
   // R32. An offset of 0 would look like that of a replica without data.
   if (server.offset === 0 && server.master === null && traitsOf(server).pingsEmptyStream)
     append(server, PING);

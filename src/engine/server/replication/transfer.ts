@@ -19,6 +19,7 @@ import type { AttachedClient } from './attached';
 import { flushStream, sendHeldStream } from './stream';
 import { copyFormat, traitsOf } from '../../versions';
 import { awaitPartner, mainChannelOf, pairsAtOnce } from './channels';
+import { sendToReplica } from '../diagnosis/usage';
 
 /** R10. 100 MB/s, a copy between two machines of one rack; Redis sets no limit (ours). */
 export const BYTES_PER_US = 100;
@@ -144,7 +145,7 @@ export function onSocketsTimer(server: ServerState, out: Outbox): void {
   // Nobody is left to write to. The child learns it when it writes, which it does piece by piece.
   if (readers.length === 0 && written >= PIECE) return killSave(server);
   for (const { connection, replica } of readers) {
-    out.send(connection, createPart(replica, file, { upTo: written, isLast, size: null }));
+    sendToReplica(server, connection, createPart(replica, file, { upTo: written, isLast, size: null }), out);
     replica.sent = written;
   }
   if (!isLast) setPartTimer(SOCKETS_TIMER, 0, endsAt, out);
@@ -158,7 +159,7 @@ export function onFileTimer(server: ServerState, key: number, out: Outbox): void
   const file = client.replica.file;
   const upTo = Math.min(file.bytes, replica.sent + PART * BYTES_PER_US);
   const isLast = upTo === file.bytes;
-  out.send(connection, createPart(replica, file, { upTo, isLast, size: file.bytes }));
+  sendToReplica(server, connection, createPart(replica, file, { upTo, isLast, size: file.bytes }), out);
   replica.sent = upTo;
   if (!isLast) return setPartTimer(FILE_TIMER, key, fileEnd(file, upTo, out), out);
   putOnline(server, client, out);

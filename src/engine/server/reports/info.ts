@@ -12,8 +12,9 @@ import { inOwnVersion } from './newerFields';
 import { engineLines, keySizeLines, moduleLines, threadLines, tlsLines } from './newerSections';
 import { persistenceLines } from './persistence';
 import { replicationLines } from './replication';
-import { clientLines, cpuLines, keyspaceLines, serverLines } from './sections';
+import { clientLines, keyspaceLines, serverLines } from './sections';
 import { commandStatsLines, errorStatsLines, latencyStatsLines, statsLines } from './stats';
+import { cpuLines, measuredBytes } from './usage';
 
 type ServerCall = Call<ServerProcess>;
 
@@ -77,13 +78,12 @@ function isAsked({ name, usual }: Section, words: readonly string[]): boolean {
   );
 }
 
-const info = (call: ServerCall): Reply =>
-  verbatim(
-    infoText(
-      call,
-      call.argv.slice(1).map((word) => word.toLowerCase()),
-    ),
-  );
+function info(call: ServerCall): Reply {
+  const words = call.argv.slice(1).map((word) => word.toLowerCase());
+  const text = infoText(call, words);
+  call.unhashed = measuredBytes(text, call);
+  return verbatim(text);
+}
 
 export const infoText = (reported: Reported, words: readonly string[]): string =>
   sections

@@ -9,6 +9,7 @@ import type { Reported } from '../commands/table';
 import { identityOf } from '../identity';
 import { unixTime } from '../persistence/clock';
 import type { Connected, ServerState } from '../state';
+import { inSeconds } from './usage';
 
 /** By the name of a field: the lines that take its place, given its value. */
 type Changes = Readonly<Record<string, (line: string, reported: Reported) => readonly string[]>>;
@@ -159,7 +160,9 @@ const valkey: Changes = {
     ...deniedLines(server),
     'acl_access_denied_db:0',
   ]),
-  used_cpu_user_main_thread: followedBy(() => ['used_active_time_main_thread:0.000000']),
+  used_cpu_user_main_thread: followedBy(({ times }) => [
+    `used_active_time_main_thread:${inSeconds(times.busy)}`,
+  ]),
   db: (line) => [`${line},keys_with_volatile_items=0`],
 };
 

@@ -1,4 +1,4 @@
-// The sections of INFO about the whole server: server, clients, memory, stats, CPU, keyspace.
+// The sections of INFO about the whole server: server, clients, keyspace.
 // Source: SPEC C10; genRedisInfoString. Fields about the machine say that it is simulated, or 0.
 import { traitsOf } from '../../versions';
 import { toMs } from '../../kernel/time';
@@ -64,12 +64,6 @@ export const clientLines: Lines = ({ process, process: { server }, reports }) =>
     `clients_in_timeout_table:${blocked.filter((client) => client.blocked?.until != null).length}`,
   ];
 };
-
-/** Processor time is not simulated. */
-export const cpuLines: Lines = () =>
-  ['sys', 'user', 'sys_children', 'user_children', 'sys_main_thread', 'user_main_thread'].map(
-    (name) => `used_cpu_${name}:0.000000`,
-  );
 
 export const keyspaceLines: Lines = ({ process: { server } }) =>
   server.dataset.databases.flatMap((database, db) => {

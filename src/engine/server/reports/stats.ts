@@ -3,13 +3,17 @@
 import type { Reported } from '../commands/table';
 import { reachOf } from '../clients/statistics';
 import type { ServerState } from '../state';
+import { trafficLines } from './usage';
 
 type Lines = (reported: Reported) => readonly string[];
 
-export const statsLines: Lines = ({ process: { server } }) => [
-  `total_connections_received:${server.connectionsReceived}`,
-  `total_commands_processed:${server.commandsProcessed}`,
-  ...trafficLines,
+export const statsLines: Lines = (reported) => [
+  `total_connections_received:${reported.process.server.connectionsReceived}`,
+  ...trafficLines(reported),
+  ...counterLines(reported),
+];
+
+const counterLines: Lines = ({ process: { server } }) => [
   `rejected_connections:${server.statistics.turnedAway}`,
   `sync_full:${server.syncFull}`,
   `sync_partial_ok:${server.syncPartialOk}`,
@@ -49,19 +53,6 @@ export const statsLines: Lines = ({ process: { server } }) => [
   'io_threaded_writes_processed:0',
   'reply_buffer_shrinks:0',
   'reply_buffer_expands:0',
-];
-
-/** Traffic is not counted. */
-const trafficLines: readonly string[] = [
-  'instantaneous_ops_per_sec:0',
-  'total_net_input_bytes:0',
-  'total_net_output_bytes:0',
-  'total_net_repl_input_bytes:0',
-  'total_net_repl_output_bytes:0',
-  'instantaneous_input_kbps:0.00',
-  'instantaneous_output_kbps:0.00',
-  'instantaneous_input_repl_kbps:0.00',
-  'instantaneous_output_repl_kbps:0.00',
 ];
 
 const sum = (numbers: Iterable<number>): number => {
