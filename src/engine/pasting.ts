@@ -1,2 +1,4 @@
-// Which lines of a pasted block are commands, for code outside the engine. Boundary: a door; the syntax is the terminal's.
+// Which lines of a pasted block are commands, and what completes a line, for code outside the engine.
+// Boundary: a door; the syntax is the terminal's.
 export { withoutOutput } from './terminal/pastedOutput';
+export { programCompletions } from './terminal/programs/names';

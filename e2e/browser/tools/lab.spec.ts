@@ -21,3 +21,21 @@ test('the lab begins empty, and follows its servers from one deployment to the n
   await expect(page.locator('.hs-stage')).toHaveAttribute('data-deployment', 'cluster');
   await expect(page.locator('.hs-stage')).not.toContainText('6379');
 });
+
+test('[T21] a benchmark leaves the page free, and Ctrl-C ends it', async ({ page }) => {
+  await page.goto('?scenario=lab');
+  const input = page.locator('.terminal-entry input');
+  const output = page.getByRole('log');
+  await input.fill(
+    'redis-server --daemonize yes; redis-benchmark -t get -n 100 -q; redis-benchmark -n 100000 -c 1',
+  );
+  await input.press('Enter');
+  await expect(output).toContainText(/GET: [\d.]+ requests per second/);
+  await input.press('Control+c');
+  await input.fill('echo status $?');
+  await input.press('Enter');
+  await expect(output).toContainText('status 130');
+  await input.fill('redis-b');
+  await input.press('Tab');
+  await expect(input).toHaveValue('redis-benchmark');
+});

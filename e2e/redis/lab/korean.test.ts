@@ -21,7 +21,8 @@ const syntax = [
   'set -u',
   'xargs',
   'port 6380',
-  'time ls',
+  'ls | time ls',
+  'redis-benchmark 2>&1 | head -3',
   '[[ a =~ b ]]',
   'docker exec a redis-cli ping',
   'ls -R',
@@ -40,6 +41,7 @@ test.each([
   'redis-cli debug segfault',
   'redis-cli debug sleep 0',
   'redis-cli -h store ping',
+  'echo "port 1 # a" > f; redis-server f',
 ])('the hint after `%s` is in Korean', (line) => {
   const printed = openShell().paste(`redis-server --daemonize yes; ${line}`).split('\n');
   expect(shellLine(printed.at(-1) ?? '')).toMatch(/^힌트: /);

@@ -77,6 +77,19 @@ export function installStockFiles(files: Files, version: Version): void {
     if (!files.has(`${folder}/${file}`)) writeFile(files, `${folder}/${file}`, text);
 }
 
+/** Where a Mac has its packages: with Apple's processors, and with Intel's. */
+export const HOMEBREW = ['/opt/homebrew', '/usr/local'] as const;
+
+/** Fills the folder etc there, unless it exists. */
+export function installHomebrewFiles(files: Files, prefix: string, version: Version): void {
+  const folder = `${prefix}/etc`;
+  if (files.has(folder)) return;
+  makeDirectory(files, folder, true);
+  const sentinel = `${traitsOf({ version }).programPrefix}-sentinel`;
+  for (const [file, text] of stockFilesOf(version))
+    writeFile(files, `${folder}/${file.replace('sentinel', sentinel)}`, text);
+}
+
 /** The absolute path without `.`, `..` and a last slash. `~` is the shell's affair. */
 export function resolvePath(cwd: string, path: string): string {
   const parts: string[] = [];

@@ -1,5 +1,5 @@
 // redis-cli as a program of the shell: starts a session or an operator, hands it its inputs, and takes what it prints to the
-// screen, a pipe or a file. Source: main of redis-cli 7.0.15. Boundary: session.ts and operator/ talk to the servers.
+// screen, a pipe or a file. Source: main of redis-cli 7.0.15. Boundary: session.ts, benchmark/ and operator/ talk to the servers.
 import { NO_NOTE } from '../kernel/process';
 import type { Input, NoteNumber, Outbox } from '../kernel/process';
 import { versionOfProgram } from '../machine/programs';
@@ -12,6 +12,8 @@ import { createOperator, isAtWork, ownProgram } from '../operator/state';
 import type { OperatorState } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { PushMessage, ReplyMessage } from '../server/messages';
+import { disconnect, onBenchmarkInput } from './benchmark/run';
+import type { Benchmark } from './benchmark/state';
 import { formatPiped } from './format';
 import { hintOnAddress, hintOnError, hintOnPeer } from './hints';
 import type { TerminalNote } from './notes';
@@ -53,7 +55,7 @@ export function startCli(call: Call): number | Wait {
   const { terminal, job, streams } = call;
   const version = versionOfProgram(call.name, terminal.version);
   const started = readOptions(
-    { version, words: call.args },
+    { version, words: call.args, shellRules: job.shellRules },
     () => takeInput(call),
     streams.output.to === 'screen',
   );
@@ -161,6 +163,10 @@ function deliver(context: Context, body: TerminalNote | OperatorNote | OutputLin
 export function toCli(context: Context, input: Input): void {
   const program = programOf(context);
   if (program === undefined) return;
+  if (program.kind === 'benchmark') {
+    const status = onBenchmarkInput(context, program, input);
+    return status === null ? undefined : finish(context, program, status);
+  }
   const out = outboxOf(context);
   if (program.kind === 'session') return goOn(context, program, onInput(program, input, out));
   operator.handle(program, input, out);
@@ -201,13 +207,14 @@ export function goOn(context: Context, session: Session, first: Outcome): void {
   if (outcome === 'exit') finish(context, session, Number(session.failed && !isInteractive(session)));
 }
 
-export function finish(context: Context, program: Session | OperatorState, status: number): void {
+export function finish(context: Context, program: Session | OperatorState | Benchmark, status: number): void {
   const { terminal } = context;
   const out = outboxOf(context);
   if (program.kind === 'session') {
     hangUp(program, out);
     out.cancelTimer(PAUSE, 0);
-  } else operator.handle(program, { type: 'action', action: { type: 'interrupt' }, cause: NO_NOTE }, out);
+  } else if (program.kind === 'benchmark') disconnect(program, out);
+  else operator.handle(program, { type: 'action', action: { type: 'interrupt' }, cause: NO_NOTE }, out);
   terminal.programs = terminal.programs.filter((other) => other !== program);
   resume(context, status);
 }

@@ -133,8 +133,6 @@ test.each([
   ['./a.sh', 'sh FILE', 'echo pwd > a.sh; sh a.sh'],
   ['less f', 'cat', 'cat redis.conf'],
   ['tee f', 'cat <<EOF, with > FILE', 'cat <<EOF > f\na\nEOF\ngrep a f'],
-  ['cut', "awk -F: '{print $2}'", "echo a:b | awk -F: '{print $2}' | grep -x b"],
-  ['tr', "sed 's/OLD/NEW/g'", "echo OLD | sed 's/OLD/NEW/g' | grep NEW"],
   ['sed d', "sed [-i] [-E] 's/OLD/NEW/g' [FILE]", "sed -i -E 's/OLD/NEW/g' redis.conf"],
   ['awk 1', "'/PATTERN/ {print $1, $2}'", "awk -F: '/port/ {print $1, $2}' redis.conf"],
   ['seq', 'seq [-w] [FIRST [STEP]] LAST', 'seq -w 1 2 10'],
@@ -177,3 +175,17 @@ test('[T15] a daemon that fails without a logfile is followed by a hint', () => 
   expect(shell.paste(`${start} --port 7001`)).toMatch(/^hint: .*nodes.conf is already used[^\n]*$/);
   expect(shell.paste(`${start} --logfile log`)).toBe('');
 });
+
+test('[T15] a comment after a setting is followed by a hint', () => {
+  const start = (line: string) => openShell().paste(`echo '${line}' > f; redis-server f`);
+  expect(start('port 7100  # mine')).toMatch(/wrong number of arguments\nhint: A comment needs its own line/);
+  expect(start('port 7100 " # mine"')).toMatch(/wrong number of arguments$/);
+});
+
+test.each(['/opt/homebrew/etc', '/usr/local/etc'])(
+  '[T20] %s has the stock files, and keeps changes',
+  (folder) => {
+    const lines = `echo port 1 >> ${folder}/redis.conf; cd ${folder}; cat redis.conf redis-sentinel.conf | grep ^port`;
+    expect(openShell().paste(lines)).toBe('port 6379\nport 1\nport 26379');
+  },
+);

@@ -46,6 +46,13 @@ export function adviceOnContainers(system: System, args: readonly string[]): str
   return `${why} Name the server by its port: ${[cli, ...port, ...rest].join(' ')}`;
 }
 
+/** `lines` are those of a server that has not started. */
+export function hintOnComment(lines: readonly string[]): string | null {
+  const quotedLine = lines.find((line) => line.startsWith(">>> '"))?.slice(5, -1) ?? '';
+  const hasComment = /[ \t]#/.test(quotedLine.replaceAll(/"[^"]*"|'[^']*'/g, '_'));
+  return hasComment ? 'hint: A comment needs its own line. After a setting, # counts as an argument.' : null;
+}
+
 export const hintOnDaemon = (why: string): string =>
   `hint: The daemon did not start, and has no logfile to say why: ${why}`;
 

@@ -11,6 +11,7 @@ import {
   afterSecondPrompt,
   afterShellPrompt,
   endsDocument,
+  isLoadLine,
   isShellLine,
 } from './pasted';
 import type { CliLine } from './pasted';
@@ -20,7 +21,7 @@ import { hangUp } from './session';
 import { addJob } from './sh/context';
 import type { Context } from './sh/context';
 import { enter } from './sh/frames';
-import { TERMINAL } from './sh/job';
+import { TERMINAL, isBefore } from './sh/job';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
 import type { Parsed } from './sh/parse';
@@ -42,7 +43,8 @@ export function onLine(terminal: TerminalState, line: string, out: Outbox): void
   const context = foreground(terminal, out);
   const program = context && programOf(context);
   const pasted = afterCliPrompt(line);
-  if (!context || !program) return pasted ? openImplied(terminal, pasted, out) : toShell(terminal, line, out);
+  if (!context || !program || program.kind === 'benchmark')
+    return pasted ? openImplied(terminal, pasted, out) : toShell(terminal, line, out);
   if (program.kind === 'operator') {
     const [, text] = spelledOut(terminal.nodes.all, ['--cluster-to', line]);
     const action = { type: 'answer', text };
@@ -50,15 +52,19 @@ export function onLine(terminal: TerminalState, line: string, out: Outbox): void
   }
   if (pasted) return toSession(context, program, pasted);
   const isUnknown = terminal.shellRules === 4 && /^[ \t]*yes(?:[ \t|]|$)/.test(line); // T19
-  if (isUnknown || (!isShellLine(line) && !(program.implied && looksLikeShell(line))))
+  const isForShell = isShellLine(line) || (!isBefore(7, terminal) && isLoadLine(line));
+  if (isUnknown || (!isForShell && !(program.implied && looksLikeShell(terminal, line))))
     return toSession(context, program, { to: null, command: line });
   if (program.implied) finish(context, program, 0);
   toShell(terminal, line, out);
 }
 
-function looksLikeShell(line: string): boolean {
+function looksLikeShell(terminal: TerminalState, line: string): boolean {
   const [first = ''] = /[^ \t]+/.exec(line) ?? [];
-  return /^(?:#|\(|\w+=)/.test(first) || (isProgram(first) && first !== 'help' && readSpec(first) === null);
+  return (
+    /^(?:#|\(|\w+=)/.test(first) ||
+    (isProgram(first, terminal) && first !== 'help' && readSpec(first) === null)
+  );
 }
 
 /** T13. A line with redis-cli's prompt, pasted at the shell's: redis-cli starts, and runs it. */

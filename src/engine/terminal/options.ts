@@ -3,6 +3,10 @@
 import type { Address } from '../kernel/process';
 import type { Duration } from '../kernel/time';
 import type { Output } from './outputs';
+import { SEARCHES } from './search/findings';
+import type { SearchMode } from './search/findings';
+import { isBefore } from './sh/job';
+import type { Typed } from './sh/job';
 import { refuse } from './sh/limits';
 import { cliName, cliVersion, schemeOf } from '../operator/words';
 import { traitsOf } from '../versions';
@@ -27,6 +31,8 @@ export interface SessionOptions {
   readonly interval?: Duration;
   /** --scan: the command is SCAN, repeated with each cursor that it returns. */
   readonly scans?: true;
+  /** The keys of that SCAN are measured instead of printed. */
+  readonly searches?: SearchMode;
 }
 
 type Started =
@@ -43,7 +49,7 @@ const UNSAFE_PASSWORD =
 const notSimulated: ReadonlySet<string> = new Set(
   (
     '-X -s -d -D -e --show-pushes --quoted-input --quoted-pattern --latency --latency-dist --latency-history --lru-test ' +
-    '--slave --replica --stat --rdb --functions-rdb --pipe --pipe-timeout --bigkeys --memkeys --memkeys-samples --hotkeys ' +
+    '--slave --replica --stat --rdb --functions-rdb --pipe --pipe-timeout --memkeys-samples ' +
     '--intrinsic-latency --eval --ldb --ldb-sync-mode --askpass --tls --sni --cacert --cert --key --insecure --help'
   ).split(' '),
 );
@@ -65,6 +71,7 @@ interface Reading {
   output: Output | null;
   interval: number;
   scans: boolean;
+  readonly searches: Set<string>;
   pattern: string | null;
   count: number | null;
   /** -4 and -6. The lab has only IPv4. */
@@ -83,12 +90,23 @@ const unrecognized = (word: string): Started =>
 /** Like atoi: reads the digits at the start. */
 const integer = (text: string): number => Number(/^[+-]?\d{1,9}/.exec(text)?.[0] ?? 0);
 
-/** `words` are the words after redis-cli; `input` takes what is piped into it. Without a terminal it prints raw. */
-export function readOptions(
-  { version, words }: { readonly version: Version; readonly words: readonly string[] },
-  input: () => string | null,
-  isTerminal: boolean,
-): Started {
+interface CommandLine extends Typed {
+  readonly version: Version;
+  /** The words after redis-cli. */
+  readonly words: readonly string[];
+}
+
+function checkSimulated(line: CommandLine, word: string): void {
+  const isOld = isBefore(7, line);
+  const isLacking = isOld && SEARCHES.some((option) => option === word);
+  const options = isOld ? SIMULATED : [SIMULATED, ...SEARCHES].join(' ');
+  if (isLacking || notSimulated.has(word) || (isLater(line) && laterNotSimulated.has(word)))
+    refuse(`${cliName(line)}: ${word} is not simulated. What is: ${options}`);
+}
+
+/** `input` takes what is piped into it. Without a terminal it prints raw. */
+export function readOptions(line: CommandLine, input: () => string | null, isTerminal: boolean): Started {
+  const { version, words } = line;
   const read: Reading = {
     version,
     ip: '127.0.0.1',
@@ -101,6 +119,7 @@ export function readOptions(
     output: isTerminal ? null : 'raw',
     interval: 0,
     scans: false,
+    searches: new Set(),
     pattern: null,
     count: null,
     families: new Set(),
@@ -114,8 +133,7 @@ export function readOptions(
     if (word === '--cluster') return { type: 'cluster', argv: words.slice(i + 1), ahead: words.slice(0, i) };
     if (!word.startsWith('-')) return begun(read, words.slice(i), input);
     if (word === '-v' || word === '--version') return said(cliVersion(read), 0);
-    if (notSimulated.has(word) || (isLater(read) && laterNotSimulated.has(word)))
-      refuse(`${cliName(read)}: ${word} is not simulated. What is: ${SIMULATED}`);
+    checkSimulated(line, word);
     if (readFlag(read, word)) continue;
     const value = words[i + 1];
     const objection = value === undefined ? null : objectionTo(read, word, value);
@@ -126,7 +144,7 @@ export function readOptions(
   return begun(read, [], input);
 }
 
-const isLater = (read: Reading): boolean => traitsOf(read).cliChecksConnection;
+const isLater = (read: Pick<Reading, 'version'>): boolean => traitsOf(read).cliChecksConnection;
 
 function objectionTo(read: Reading, word: string, value: string): string | null {
   if (word === '-u' && schemeOf(read, value) === null) return 'Invalid URI scheme';
@@ -146,6 +164,11 @@ function readFlag(read: Reading, word: string): boolean {
     case '-x':
       return (read.takesInput = true);
     case '--scan':
+      return (read.scans = true);
+    case '--bigkeys':
+    case '--memkeys':
+    case '--hotkeys':
+      read.searches.add(word);
       return (read.scans = true);
     case '--verbose':
       return true;
@@ -235,6 +258,7 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
   if (/^(?:help|\?)$/i.test(argv[0] ?? '')) return said(`${name}: help is asked for at its own prompt.`);
   const login = password === null ? [] : user === null ? [password] : [user, password];
   const resp3 = read.resp3 || (output?.endsWith('json') === true && !resp2);
+  const searches = SEARCHES.find((option) => read.searches.has(option));
   const options: SessionOptions = {
     immutable: true,
     version: read.version,
@@ -248,6 +272,7 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
     ...(output && { output }),
     ...(interval > 0 && { interval: interval as Duration }),
     ...(scans && { scans }),
+    ...(searches && { searches, repeat: 1 }),
   };
   return { type: 'session', options, warning: password !== null && warns ? UNSAFE_PASSWORD : null };
 }

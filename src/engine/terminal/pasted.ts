@@ -60,9 +60,18 @@ export const opensBlock = (line: string): boolean =>
     line,
   );
 
+const PIPE_INTO_CLI = /\|[ \t]*(?:redis|valkey)-cli(?:[ \t]|$)/;
+
 /** Such a line goes to the shell even at redis-cli's own prompt. */
 export const isShellLine = (line: string): boolean =>
   afterShellPrompt(line) !== null ||
   opensBlock(line) ||
   /^[ \t]*(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
-  (/^[ \t]*(?:echo|yes)\b/.test(line) && /\|[ \t]*(?:redis|valkey)-cli(?:[ \t]|$)/.test(line));
+  (/^[ \t]*(?:echo|yes)\b/.test(line) && PIPE_INTO_CLI.test(line));
+
+/** So does a line that makes load or measures it, since rules 7. */
+export const isLoadLine = (line: string): boolean =>
+  /^[ \t]*(?:time +(?:-p +)?)?(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:benchmark|cli)(?:[ \t]|$)/.test(
+    line,
+  ) ||
+  (/^[ \t]*(?:printf |head -c)/.test(line) && PIPE_INTO_CLI.test(line));

@@ -1,6 +1,13 @@
 // Tells the commands of a pasted session from their output. Source: SPEC T13.
 // Boundary: the page calls it before it types; a terminal gets single lines, so output never becomes part of a run.
-import { afterCliPrompt, afterSecondPrompt, afterShellPrompt, endsDocument, opensBlock } from './pasted';
+import {
+  afterCliPrompt,
+  afterSecondPrompt,
+  afterShellPrompt,
+  endsDocument,
+  isLoadLine,
+  opensBlock,
+} from './pasted';
 import { ADMINISTERS, INSTALLS, isProgram } from './programs/names';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
@@ -33,7 +40,7 @@ function endOfCommand(lines: readonly string[], from: number): number {
 
 /** Output that begins like a command: a version, a process title, a truth value, a bare path, and the start of `ls -a`. */
 const LOOKALIKE =
-  /^(?:(?:redis|valkey)-cli \d+\.\d|\S*(?:redis|valkey)-\w+ \S+:\d+(?: |$)|(?:true|false|yes|\/\S*)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
+  /^(?:(?:redis|valkey)-(?:cli|benchmark) \d+\.\d|\S*(?:redis|valkey)-\w+ \S+:\d+(?: |$)|(?:true|false|yes|\/\S*)$|\.\s+\.\.(?:\s|$)|[.:]$)/;
 const LISTS_FILES = /^(?:ls|find)\b/;
 const FILE_NAMES = /^(?:\S*\/|redis-|valkey-)\S*(?:$|\t| {2})/;
 const PRINTS_SCRIPT = /^(?:cat|head|tail|less|more) [^<>|;&]*\.sh$/;
@@ -49,6 +56,7 @@ function isCommand(line: string, before: string): boolean {
     isProgram(first) ||
     [INSTALLS, ADMINISTERS, /^[A-Z_][A-Z\d_]*=/].some((pattern) => pattern.test(first)) ||
     opensBlock(line) ||
+    isLoadLine(line) ||
     CONTINUES.test(line)
   );
 }

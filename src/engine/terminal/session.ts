@@ -2,7 +2,7 @@
 // Source: cliConnect, cliSendCommand, cliReadReply and issueCommandRepeat of redis-cli 7.0.15.
 // Boundary: cli.ts hands it its lines, and takes what it prints to the screen, a pipe or a file.
 import { NO_NOTE } from '../kernel/process';
-import type { Instant, NoteBody, NoteNumber, Outbox } from '../kernel/process';
+import type { Address, Instant, NoteBody, NoteNumber, Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import { mayWrite, readSpec } from '../server/specs/parse';
 import type { ReplyMessage } from '../server/messages';
@@ -10,6 +10,8 @@ import { createRequest } from '../server/resp';
 import type { Reply } from '../server/reply';
 import { note } from './notes';
 import { represent } from '../server/quoting';
+import { onSearchReply } from './search/steps';
+import type { Progress, Search } from './search/steps';
 import type { Job, Session, TerminalState } from './state';
 import { couldNotConnect } from '../operator/words';
 import { traitsOf } from '../versions';
@@ -17,7 +19,7 @@ import { traitsOf } from '../versions';
 /** What the session does next: it continues its job, waits for a line, or ends. */
 export type Outcome = 'on' | 'prompt' | 'exit';
 
-const CLOSED = 'Error: Server closed the connection';
+export const CLOSED = 'Error: Server closed the connection';
 const LISTENING = 'Reading messages... (press Ctrl-C to quit)';
 const SLOW_US = 500_000;
 /** The timer of -i. */
@@ -146,6 +148,7 @@ const isFirst = (session: Session): boolean =>
 
 function send(session: Session, job: Job, out: Outbox): Outcome {
   job.asking = false;
+  if (session.search) return sendSearch(session, job, session.search, out);
   if (session.options.scans) return say(session, job, 'scan', job.argv, out, job.exchange);
   const [name = ''] = job.argv;
   if (/^shutdown$/i.test(name)) session.shutdown = true;
@@ -155,6 +158,9 @@ function send(session: Session, job: Job, out: Outbox): Outcome {
   return say(session, job, step, job.argv, out, job.exchange);
 }
 
+export const whyRefused = ({ ip }: Address, out: Outbox): string =>
+  out.resolve(ip) === null ? 'Name or service not known' : 'Connection refused';
+
 /** T5. The connection was refused or closed during a job. */
 export function onLost(session: Session, job: Job, out: Outbox): Outcome {
   hangUp(session, out);
@@ -162,8 +168,7 @@ export function onLost(session: Session, job: Job, out: Outbox): Outcome {
   switch (job.step) {
     case 'connect': {
       const { ip, port } = session.to;
-      const why = out.resolve(ip) === null ? 'Name or service not known' : 'Connection refused';
-      print(couldNotConnect(session.options, `${ip}:${port}`, why), job, out);
+      print(couldNotConnect(session.options, `${ip}:${port}`, whyRefused(session.to, out)), job, out);
       return finish(session, job, out);
     }
     case 'listen':
@@ -215,6 +220,7 @@ export function onReply(
     case 'pause':
       return 'on';
     case 'scan':
+      if (session.search) return onSearched(session, job, onSearchReply(session.search, reply), out);
       return onScanned(session, job, reply, out);
     case 'reply':
     case 'listen':
@@ -318,9 +324,28 @@ function onScanned(session: Session, job: Job, reply: Reply, out: Outbox): Outco
   return say(session, job, 'scan', [name, cursor.value ?? '0', ...rest], out, job.exchange);
 }
 
+/** T22. */
+function sendSearch(session: Session, job: Job, { commands }: Search, out: Outbox): Outcome {
+  for (const argv of commands) if (say(session, job, 'scan', argv, out) === 'exit') return 'exit';
+  return 'on';
+}
+
+function onSearched(session: Session, job: Job, progress: Progress | null, out: Outbox): Outcome {
+  if (progress === null) return 'on';
+  const { lines = [], errors = [], next } = progress;
+  for (const error of errors) print(error, job, out);
+  if (lines.length > 0) printOutput(lines.join('\n'), job, out);
+  session.failed = next === 'failed';
+  return { send, pause, done: finish, failed: finish }[next](session, job, out);
+}
+
 /** Repeats the command as often as asked, or for ever if the number is below 0. With -i it pauses after each. */
 function again(session: Session, job: Job, out: Outbox): Outcome {
   if (job.repeat >= 0) job.left -= 1;
+  return pause(session, job, out);
+}
+
+function pause(session: Session, job: Job, out: Outbox): Outcome {
   if (session.options.interval !== undefined) {
     job.step = 'pause';
     out.setTimer(PAUSE, 0, after(out.now, session.options.interval));

@@ -15,7 +15,7 @@ describe('[T12] one line, and nothing else runs', () => {
     ['echo ./f > f; ./f; echo ran', '16 deep'],
     ["echo 'source f' > f; source f; echo ran", '16 deep'],
     ["echo '#!/usr/bin/python3' > f; ./f; echo ran", 'only scripts for sh'],
-    ["echo 'echo ran; time a' > f; sh f", 'time is not supported'],
+    ["echo 'echo ran; a |& b' > f; sh f", '|& is not supported'],
     ["echo 'for i in 1; do' > f; sh f", 'unexpected end of file'],
     ['./none.sh; echo ran', 'vi FILE'],
     ['exit; echo ran', 'stays open'],
@@ -28,7 +28,16 @@ describe('[T12] one line, and nothing else runs', () => {
     ['start() {\necho ran\n}', 'a function'],
     ['if [[ $X =~ ^(a|b)$ ]]; then\necho ran\nfi', '=~ is not supported'],
     ['select a in 1 2; do\necho ran\ndone', 'select is not supported'],
-    ['time for i in 1 2; do\necho ran\ndone', 'time is not supported'],
+    ['time -v echo ran', 'time [-p]'],
+    ['cat < <(echo ran)', '<(...) is not supported'],
+    ['printf %q ran', '%q is not supported'],
+    ['printf %999999999s ran', '4 MiB'],
+    ['head -c 1G /dev/urandom', '4 MiB'],
+    ['cat /dev/zero | head -c 1', 'never ends'],
+    ['tr -dc a-z < /dev/urandom | head -c 1', 'never ends'],
+    ['yes | head -c 1M', '10,000 lines'],
+    ["echo ran | tr a '[b*]'", 'only this form'],
+    ['echo ran | sort -k1.2', 'only this form'],
     ['function start\n{\necho ran\n}', 'a function'],
     ['redis::start() (\necho ran\n)', 'a function'],
     ['echo ${X%ran}', '${X%ran} is not supported'],
@@ -207,6 +216,19 @@ describe('fuzzing', () => {
       expect(shell.paste('echo ok')).toMatch(/ok$/);
     };
     fc.assert(fc.property(line, works), { numRuns: 500 });
+  });
+
+  test('[T20] [T21] any arguments are carried out or refused', () => {
+    const program = fc.constantFrom(
+      ...'printf|printf|cut -f|tr|sort -k|uniq|head -c|time|redis-benchmark'.split('|'),
+    );
+    const word = texts('% % %. * f d s x \\ 0 1 9 - , . a-z [:alpha:] [ -d -n -t -c e K', 4);
+    const shell = openShell();
+    const works = (name: string, words: readonly string[]) => {
+      const line = `(${name} ${words.map((each) => `'${each}'`).join(' ')}) <<< '1 a' > /dev/null`;
+      expect(shell.paste(`${line}\necho ok`)).toMatch(/ok$/);
+    };
+    fc.assert(fc.property(program, fc.array(word, { maxLength: 3 }), works), { numRuns: 300 });
   });
 
   test('[T11] regular expressions find what those of JavaScript find, and never hang', () => {

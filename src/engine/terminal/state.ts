@@ -6,7 +6,10 @@ import type { Instant } from '../kernel/time';
 import type { NamedNode } from '../operator/spelling';
 import type { OperatorState } from '../operator/state';
 import type { Reply } from '../server/reply';
+import type { Benchmark } from './benchmark/state';
 import type { SessionOptions } from './options';
+import { createSearch } from './search/steps';
+import type { Search } from './search/steps';
 import { createScope } from './sh/job';
 import type { Scope, ShellJob } from './sh/job';
 import type { Version } from '../versions';
@@ -66,6 +69,8 @@ export interface Session {
     readonly input: { readonly immutable: true; readonly lines: readonly string[] };
     at: number;
   } | null;
+  /** Of --bigkeys, --memkeys or --hotkeys. */
+  readonly search: Search | null;
   /** It was opened by a line that was pasted with redis-cli's prompt. A line for the shell ends it. */
   implied: boolean;
   /** Its connection was refused or lost. */
@@ -74,8 +79,8 @@ export interface Session {
   cause: NoteNumber;
 }
 
-/** A redis-cli, with the id of the shell's job that waits for it. */
-export type Running = (Session | OperatorState) & { readonly owner: number };
+/** A redis-cli or redis-benchmark, with the id of the shell's job that waits for it. */
+export type Running = (Session | OperatorState | Benchmark) & { readonly owner: number };
 
 /** The lines of a command that is not complete yet. */
 export interface Draft {
@@ -158,6 +163,7 @@ export const createSession = (options: SessionOptions, cause: NoteNumber): Sessi
   unread: [],
   job: null,
   script: null,
+  search: options.searches ? createSearch(options.searches, options) : null,
   implied: false,
   failed: false,
   cause,

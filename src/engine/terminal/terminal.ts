@@ -44,11 +44,11 @@ function handle(state: TerminalState, input: Input, out: Outbox): void {
 }
 
 const ownerOf = ({ programs }: TerminalState, connection: ConnectionId): number | undefined =>
-  programs.find((program) =>
-    program.kind === 'session'
-      ? program.connection === connection
-      : [...program.connections.values()].some(({ id }) => id === connection),
-  )?.owner;
+  programs.find((program) => {
+    if (program.kind === 'session') return program.connection === connection;
+    if (program.kind === 'benchmark') return program.clients.has(connection);
+    return [...program.connections.values()].some(({ id }) => id === connection);
+  })?.owner;
 
 // ── From one line to the next ──────────────────────────────────────────────────────────────────────────────────────
 
@@ -88,6 +88,7 @@ function promptFor(state: TerminalState, out: Outbox): Prompt | null {
   if (waits?.for === 'server') return { prompt: '', server: waits.program, waiting: state.typed.length };
   if (waits?.for === 'editor') return { prompt: '', file: waits.path, text: waits.text };
   const program = programOf(context);
+  if (program?.kind === 'benchmark') return null;
   if (program?.kind !== 'session') return program?.asks ? { prompt: program.question } : null;
   const { version } = program.options;
   return program.job === null
@@ -174,6 +175,7 @@ function interruptJob(context: Context): void {
 /** The text on the line where Ctrl-C is typed. The next prompt comes below it. */
 function unfinishedOf(program: Running): string {
   if (program.kind === 'session') return program.job === null ? promptOf(program) : '';
+  if (program.kind === 'benchmark') return '';
   return program.asks ? program.question : program.line;
 }
 

@@ -38,6 +38,10 @@ export const cliTraits = {
   deletesUnreachable: row(false, false, true),
   /** T7. The client says that it listens also when it was started with the command. */
   cliAlwaysSaysListening: row(true, false, false),
+  /** T22. --bigkeys and its like put single quotes around a key's double quotes. */
+  cliQuotesKeysTwice: row(true, false, true),
+  /** T22. --bigkeys and its like send READONLY, so they work on a replica in a cluster. */
+  cliSearchesReplicas: row(false, true, true),
   /** L8. The log has routine events as notices, names the listener's type, and has the mode before the node's id. */
   logsRoutineAsNotice: row(false, true, true),
   /** L8. The letter of the log's lines before the server has begun. */

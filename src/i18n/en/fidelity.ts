@@ -24,7 +24,7 @@ export const fidelity: Fidelity = {
     ],
     [
       'What is left out',
-      `The commands ${leftOutCommands} (a name with @ stands for a whole category); users other than the default one, modules, TLS, Lua’s coroutines and debugger, the scripts of Sentinel with their events -script-error and -script-timeout, redis-cli --cluster backup, redis-cli’s options for samples, files and delimiters (--stat, --latency, --bigkeys, --pipe, --rdb, --eval, -d …), and DEBUG besides SLEEP, SEGFAULT, OBJECT and SET-ACTIVE-EXPIRE. If you use one of them, the reply says so. Parameters that change nothing here, such as loglevel, tcp-keepalive and the lazyfree ones, are accepted and shown by CONFIG GET. A comment says that they have no effect. Values with which a run would be plainly wrong, such as another port, are refused as not simulated. The summaries of COMMAND DOCS are in our own words.`,
+      `The commands ${leftOutCommands} (a name with @ stands for a whole category); users other than the default one, modules, TLS, Lua’s coroutines and debugger, the scripts of Sentinel with their events -script-error and -script-timeout, redis-cli --cluster backup, redis-cli’s options for samples, files and delimiters (--stat, --latency, --pipe, --rdb, --eval, -d …), and DEBUG besides SLEEP, SEGFAULT, OBJECT and SET-ACTIVE-EXPIRE. If you use one of them, the reply says so. Parameters that change nothing here, such as loglevel, tcp-keepalive and the lazyfree ones, are accepted and shown by CONFIG GET. A comment says that they have no effect. Values with which a run would be plainly wrong, such as another port, are refused as not simulated. The summaries of COMMAND DOCS are in our own words.`,
     ],
     [
       'How it is checked',

@@ -24,7 +24,7 @@ export const fidelity: Fidelity = {
     ],
     [
       '구현하지 않은 부분',
-      `명령 ${leftOutCommands}(@가 붙은 이름은 해당 범주 전체), 기본 사용자 외의 사용자, 모듈, TLS, Lua 코루틴과 디버거, Sentinel 스크립트와 -script-error·-script-timeout 이벤트, redis-cli --cluster의 backup, 샘플·파일·구분자 관련 redis-cli 옵션(--stat, --latency, --bigkeys, --pipe, --rdb, --eval, -d 등), SLEEP·SEGFAULT·OBJECT·SET-ACTIVE-EXPIRE 외의 DEBUG. 요청하면 지원하지 않는다고 응답합니다. loglevel, tcp-keepalive, lazyfree 계열처럼 시뮬레이션 결과에 영향이 없는 설정은 변경할 수 있고 CONFIG GET에도 나타납니다. 이런 설정에는 효과가 없다고 표시합니다. 포트 변경처럼 실행 결과가 명백히 틀어지는 설정은 거부합니다. COMMAND DOCS의 요약은 Redis 문서를 옮기지 않고 새로 썼습니다.`,
+      `명령 ${leftOutCommands}(@가 붙은 이름은 해당 범주 전체), 기본 사용자 외의 사용자, 모듈, TLS, Lua 코루틴과 디버거, Sentinel 스크립트와 -script-error·-script-timeout 이벤트, redis-cli --cluster의 backup, 샘플·파일·구분자 관련 redis-cli 옵션(--stat, --latency, --pipe, --rdb, --eval, -d 등), SLEEP·SEGFAULT·OBJECT·SET-ACTIVE-EXPIRE 외의 DEBUG. 요청하면 지원하지 않는다고 응답합니다. loglevel, tcp-keepalive, lazyfree 계열처럼 시뮬레이션 결과에 영향이 없는 설정은 변경할 수 있고 CONFIG GET에도 나타납니다. 이런 설정에는 효과가 없다고 표시합니다. 포트 변경처럼 실행 결과가 명백히 틀어지는 설정은 거부합니다. COMMAND DOCS의 요약은 Redis 문서를 옮기지 않고 새로 썼습니다.`,
     ],
     [
       '검증 방법',

@@ -50,6 +50,30 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     '%1 is a placeholder. Replace it, with its brackets, by your own value.',
     '%1 부분은 자리 표시자입니다. 꺾쇠까지 지우고 실제 값을 넣으세요.',
   ],
+  [
+    'A comment needs its own line. After a setting, # counts as an argument.',
+    '주석은 별도의 줄에 쓰세요. 설정 뒤의 # 기호는 인자로 처리됩니다.',
+  ],
+  // redis-benchmark
+  [
+    'these figures are simulated, and say nothing about a real machine.',
+    '아래 수치는 시뮬레이션 결과이며, 실제 머신의 성능과 무관합니다.',
+  ],
+  ['the default here is %1 requests, not %2.', '여기서는 기본 요청 수가 %2개가 아니라 %1개입니다.'],
+  ['only the tests SET, GET and INCR are simulated.', 'SET, GET, INCR 테스트만 시뮬레이션합니다.'],
+  ['the test %1 is not simulated. Use %2.', '%1 테스트는 시뮬레이션하지 않습니다. %2 옵션을 쓰세요.'],
+  [
+    '%1 may be %2 to %3 in the simulation, not %4',
+    '시뮬레이션에서 %1 값의 범위는 %2~%3입니다. 입력한 값: %4',
+  ],
+  [
+    'too large for the simulation. Keep %1 times %2 within %3.',
+    '시뮬레이션하기에 너무 큽니다. %1 값과 %2 값의 곱을 %3 이하로 줄이세요.',
+  ],
+  [
+    'a command may have %1 words and %2 random numbers.',
+    '명령에는 단어를 %1개, 난수를 %2개까지 쓸 수 있습니다.',
+  ],
   // Limits
   [
     'stopped. Scripts may call each other %1 deep.',
@@ -123,6 +147,12 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   ],
   ['not needed here. Type the command without it.', '여기서는 필요 없습니다. 이 부분을 빼고 입력하세요.'],
   // Programs
+  ['%1 is not supported. Its formats here: %2', '%1 형식은 지원하지 않습니다. 쓸 수 있는 형식: %2'],
+  [
+    '%1 never ends. Begin the pipe with: %2',
+    '%1 장치는 끝까지 읽을 수 없습니다. 파이프를 이렇게 시작하세요: %2',
+  ],
+  ['yes writes only %1 lines here. Use: %2', '여기서는 yes가 %1줄만 출력합니다. 이렇게 쓰세요: %2'],
   ['%1 is not supported. Its options here: %2', '%1 옵션은 지원하지 않습니다. 쓸 수 있는 옵션: %2'],
   ['%1 is not supported. It has no options here.', '%1 옵션은 지원하지 않습니다. 옵션 없이 쓰세요.'],
   ['%1 is not simulated. What is: %2', '%1 옵션은 시뮬레이션하지 않습니다. 쓸 수 있는 옵션: %2'],

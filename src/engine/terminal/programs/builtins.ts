@@ -74,7 +74,7 @@ export function expr(call: Call): number {
 /** The next stage of a pipe begins only when this one has ended. */
 const LINES_INTO_PIPE = 10_000;
 const LINES_AT_ONCE = 50;
-const ENDED_BY_SIGPIPE = 141;
+export const ENDED_BY_SIGPIPE = 141;
 
 /** T18. */
 export function yes(call: Call): number {
@@ -111,7 +111,7 @@ export function which(call: Call): number {
   const { given, operands } = readOptions(call, call.name === 'which' ? '' : 'v');
   if (call.name !== 'which' && !given.has('v'))
     refuse('command: only this form is supported: command -v NAME');
-  const found = operands.filter((name) => isProgramName(baseName(name)));
+  const found = operands.filter((name) => isProgramName(baseName(name), call.job));
   for (const name of found) print(call, `${name.includes('/') ? '' : '/usr/bin/'}${name}\n`);
   return Number(found.length < operands.length);
 }

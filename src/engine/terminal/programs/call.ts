@@ -2,6 +2,7 @@
 import { readFile, resolvePath } from '../../machine/files';
 import { filesFor, scopeOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
+import { isDevice, readDevice, refuseDevice } from '../sh/devices';
 import type { Streams, Wait } from '../sh/job';
 import { refuse, spend } from '../sh/limits';
 
@@ -27,24 +28,32 @@ export function complain(call: Call, message: string): 1 {
 export const pathOf = (call: Call, name: string): string => resolvePath(scopeOf(call).cwd, name);
 
 /** Takes all that is piped in. Null if the input is the keyboard. */
-export function takeInput({ job, streams: { input } }: Call): string | null {
-  if (input === null) return null;
+export function takeInput({ name, job, streams: { input, device } }: Call): string | null {
+  if (input === null) return device === undefined ? null : refuseDevice(name, device);
   const text = job.buffers[input] ?? '';
   job.buffers[input] = '';
   spend(job, text.length);
   return text;
 }
 
-/** Hands over each file, or the input if none is named. Returns 1 if a file could not be read. */
+function readNamed(call: Call, name: string, deviceBytes?: number) {
+  const { input, device = name } = call.streams;
+  const source = name === '-' && input === null ? device : name;
+  if (isDevice(call, source))
+    return { text: readDevice(call, source, deviceBytes ?? refuseDevice(call.name, source)) };
+  return name === '-' ? { text: takeInput(call) } : readFile(filesFor(call, call.name), pathOf(call, name));
+}
+
+/** Hands over each file, or the input if none is named; of a device, so many bytes. Returns 1 if a file could not be read. */
 export function eachText(
   call: Call,
   names: readonly string[],
   use: (text: string, name: string) => void,
+  deviceBytes?: number,
 ): number {
   let status = 0;
   for (const name of names.length > 0 ? names : ['-']) {
-    const read =
-      name === '-' ? { text: takeInput(call) } : readFile(filesFor(call, call.name), pathOf(call, name));
+    const read = readNamed(call, name, deviceBytes);
     if ('error' in read) status = complain(call, `${name}: ${read.error}`);
     else if (read.text === null)
       refuse(

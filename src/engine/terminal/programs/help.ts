@@ -16,6 +16,8 @@ Scripts    sh FILE  ./FILE  source FILE  $1  shift  exit
 const ELSEWHERE = `Programs   redis-cli  sleep  (the scenario "lab" also has files and redis-server)
 `;
 const EVERYWHERE = `Text       echo  seq  yes  grep  head  tail  wc  xargs  sed s///  awk '{print $2}'
+Filters    printf  head -c  cut  tr  sort  uniq
+Load       redis-benchmark  time  redis-cli --bigkeys  --memkeys  --hotkeys
 Commands   a; b   a && b   a || b   a | b   a &   > FILE   <<EOF   # comment
 Values     X=1   $X   $(command)   $((X + 1))   {7000..7005}
 Loops      for port in 7000 7001; do redis-cli -p $port ping; done
@@ -25,7 +27,7 @@ Conditions if [ $X -lt 3 ]; then a; else b; fi   ! a   test  case
 
 /** With the names of the world's own programs. */
 const spelled = (text: string, { terminal }: Call): string =>
-  text.replaceAll(/redis(?=-(?:cli|server|sentinel))/g, traitsOf(terminal).programPrefix);
+  text.replaceAll(/redis(?=-(?:cli|server|sentinel|benchmark))/g, traitsOf(terminal).programPrefix);
 
 export const helpText = (call: Call): string =>
   spelled((systemOf(call.out) ? IN_THE_LAB : ELSEWHERE) + EVERYWHERE, call);
@@ -41,6 +43,10 @@ const withMaster =
     return cli === null ? `No master is running. Start one with: ${commandForServer(system)}` : advise(cli);
   };
 
+export const SEND_COMMANDS = withMaster(
+  (cli) => `To send commands, use: for i in {1..100}; do ${cli} set key$i $i; done`,
+);
+
 export const CONTAINERS = /^(?:docker|podman|kubectl|helm)/;
 
 const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
@@ -55,15 +61,11 @@ const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
   ],
   [/^redis-trib/, 'Use redis-cli --cluster.'],
   [/^create-cluster$/, (system) => `To make a cluster, use: ${commandForCluster(system)}`],
-  [
-    /^(?:ruby|python3?|node|java|go|php|(?:redis|valkey)-benchmark)$/,
-    withMaster((cli) => `To send commands, use: for i in {1..100}; do ${cli} set key$i $i; done`),
-  ],
+  [/^(?:ruby|python3?|node|java|go|php)$/, SEND_COMMANDS],
   [/\.sh$/, 'Save the script with vi FILE, and run it with sh FILE.'],
   [/^(?:netstat|ss|lsof|top|jobs)$/, 'ps aux lists the servers with their ports.'],
   [/^(?:less|more)$/, 'Use cat.'],
-  [/^(?:tee|printf)$/, 'Use echo -e or cat <<EOF, with > FILE.'],
-  [/^(?:cut|tr)$/, "Use awk -F: '{print $2}' or sed 's/OLD/NEW/g'."],
+  [/^tee$/, 'Use echo -e or cat <<EOF, with > FILE.'],
   [/^(?:watch|wait)$/, 'Use sleep, in a for loop if you like.'],
   [/^(?:exit|quit|logout|sh|bash|zsh|su)$/, 'This is the shell, and it stays open.'],
   [
@@ -86,7 +88,7 @@ export function skipOrRefuse(call: Call): number {
   return 0;
 }
 
-export function notFound({ name, args, out }: Call, instead?: string): never {
+export function notFound({ name, args, out }: Call, instead?: Advice): never {
   const system = systemOf(out) ?? refuse(`${name}: command not found`, 127);
   const found =
     instead ?? advice.find(([names]) => names.test(name))?.[1] ?? 'Type help to see what there is.';

@@ -1,26 +1,33 @@
 // The table of the shell's programs, and how a command finds its program.
 import { baseName, kindOf, resolvePath } from '../../machine/files';
 import { systemOf } from '../../machine/system';
+import { startBenchmark } from '../benchmark/run';
 import { startCli } from '../cli';
 import { programOfRules4 } from '../rules4/programs';
-import { assign, resume, scopeOf } from '../sh/context';
+import { programOfRules6 } from '../rules6/programs';
+import { assign, provideFiles, resume, scopeOf } from '../sh/context';
 import type { Context } from '../sh/context';
+import { isBefore } from '../sh/job';
 import type { Streams } from '../sh/job';
 import { refuse } from '../sh/limits';
 import { awk } from './awk';
 import { basename, breakOrContinue, date, dirname, expr, letBe, read, shift, which, yes } from './builtins';
 import type { Call, Program } from './call';
 import { test } from './conditions';
+import { cut } from './cut';
 import { cd, copyOrMove, edit, ls, mkdir, pwd, rm, touch } from './files';
 import { grep } from './grep';
 import { help, skipOrRefuse } from './help';
 import { isPrefix, isProgramName } from './names';
 import type { ProgramName } from './names';
+import { printf } from './printf';
 import { byName, kill, ps, server, sleep } from './processes';
 import { exit, runFile, set, sh, source } from './scripts';
 import { sed } from './sed';
+import { sort, uniq } from './sort';
 import { headOrTail } from './tail';
 import { cat, echo, seq, wc } from './text';
+import { tr } from './tr';
 import { xargs } from './xargs';
 
 /** Only scripts read the environment. */
@@ -46,6 +53,8 @@ const programs: Readonly<Record<ProgramName, Program>> = {
   'valkey-cli': startCli,
   'valkey-server': server,
   'valkey-sentinel': server,
+  'redis-benchmark': startBenchmark,
+  'valkey-benchmark': startBenchmark,
   cd,
   pwd,
   ls,
@@ -67,6 +76,11 @@ const programs: Readonly<Record<ProgramName, Program>> = {
   wc,
   sed,
   awk,
+  printf,
+  cut,
+  tr,
+  sort,
+  uniq,
   ps,
   kill,
   pkill: byName,
@@ -108,6 +122,11 @@ function isFile(context: Context, path: string): boolean {
   return files !== undefined && kindOf(files, resolvePath(scopeOf(context).cwd, path)) === 'file';
 }
 
+const programNamed = ({ job }: Context, name: string): Program =>
+  (isBefore(5, job) ? programOfRules4(name) : undefined) ??
+  (isBefore(7, job) ? programOfRules6(name) : undefined) ??
+  (isProgramName(name, job) ? programs[name] : skipOrRefuse);
+
 /** A program is found under any path, as in ../redis-server or src/redis-cli, unless a file is there. */
 export function execute(context: Context, words: readonly string[], streams: Streams): void {
   const first = words.findIndex((word) => !isPrefix(word));
@@ -116,8 +135,8 @@ export function execute(context: Context, words: readonly string[], streams: Str
     refuse(`${words[0]}: not needed here. Type the command without it.`);
   const isScript = isFile(context, path);
   const name = isScript ? path : baseName(path) || path;
-  const old = context.job.shellRules === 4 ? programOfRules4(name) : undefined;
-  const program = isScript ? runFile : (old ?? (isProgramName(name) ? programs[name] : skipOrRefuse));
+  const program = isScript ? runFile : programNamed(context, name);
+  provideFiles(context, args);
   context.job.streams = streams;
   const result = program({ ...context, name, args, streams });
   if (typeof result === 'number') resume(context, result);

@@ -1,5 +1,7 @@
 // The names of the shell's programs. Boundary: no code of theirs, since the page reads pasted text with these.
 import { baseName } from '../../machine/files';
+import { isBefore } from '../sh/job';
+import type { Typed } from '../sh/job';
 
 /** In pasted text, these are more likely output or redis-cli's words than commands. */
 const ofScripts = [
@@ -20,7 +22,10 @@ const ofScripts = [
   'date',
 ] as const;
 
+const sinceRules7 = ['redis-benchmark', 'valkey-benchmark', 'printf', 'cut', 'tr', 'sort', 'uniq'] as const;
+
 const names = [
+  ...sinceRules7,
   ...ofScripts,
   'redis-cli',
   'redis-server',
@@ -72,16 +77,25 @@ const names = [
 
 export type ProgramName = (typeof names)[number];
 
-export const isProgramName = (word: string): word is ProgramName =>
-  (names as readonly string[]).includes(word);
+export const isProgramName = (word: string, line: Typed): word is ProgramName =>
+  (names as readonly string[]).includes(word) &&
+  !(isBefore(7, line) && sinceRules7.some((name) => name === word));
+
+/** The line, with each name that completes the program at its end. */
+export function programCompletions(line: string): string[] {
+  const start = Math.max(...['|', ';', '&', '('].map((sign) => line.lastIndexOf(sign))) + 1;
+  const begun = line.slice(start).replace(/^ *(?:(?:time|do|then|sudo) +)*/, '');
+  const found = [...names, 'time'].filter((name) => begun !== '' && name !== begun && name.startsWith(begun));
+  return found.toSorted().map((name) => line + name.slice(begun.length));
+}
 
 /** The lab has one user, and its servers outlive their window, so these change nothing. */
 export const isPrefix = (word: string): boolean => word === 'sudo' || word === 'nohup';
 
-export const isProgram = (word: string): boolean =>
+export const isProgram = (word: string, line: Typed = {}): boolean =>
   isPrefix(word) ||
   word.startsWith('./') ||
-  (!(ofScripts as readonly string[]).includes(baseName(word)) && isProgramName(baseName(word)));
+  (!(ofScripts as readonly string[]).includes(baseName(word)) && isProgramName(baseName(word), line));
 
 /** Steps of a tutorial that the lab does not need. */
 export const INSTALLS =

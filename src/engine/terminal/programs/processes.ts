@@ -7,7 +7,7 @@ import type { Program } from '../../machine/programs';
 import { signals } from '../../machine/system';
 import type { Listed, Signal } from '../../machine/system';
 import { stopJob } from '../cli';
-import { hintOnDaemon, hintOnPeer } from '../hints';
+import { hintOnComment, hintOnDaemon, hintOnPeer } from '../hints';
 import { resume, say, scopeOf, systemFor, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
 import { isBefore } from '../sh/job';
@@ -56,7 +56,8 @@ export function server(call: Call): number | Wait {
   write(call, streams.output, textOf(launched.lines));
   if (launched.type === 'exited' && launched.untold !== undefined && streams.errors.to === 'screen')
     say(call, hintOnDaemon(launched.untold));
-  const hint = launched.peers?.map(hintOnPeer).find(Boolean);
+  const hint =
+    launched.peers?.map(hintOnPeer).find(Boolean) ?? (!isBefore(7, job) && hintOnComment(launched.lines));
   if (hint && !isBefore(6, job) && streams.errors.to === 'screen') say(call, hint);
   return launched.type === 'exited' ? launched.status : { for: 'server', program: name, pid: launched.pid };
 }

@@ -6,30 +6,38 @@ import { filesFor, write } from '../sh/context';
 import type { Context } from '../sh/context';
 import type { Followed, Wait } from '../sh/job';
 import { refuse } from '../sh/limits';
+import { ENDED_BY_SIGPIPE } from './builtins';
 import { countOf, eachText, pathOf, print, readOptions } from './call';
 import type { Call } from './call';
 
 export const TAIL = 'shell tail';
 const LOOK_EVERY_US = 100_000 as Duration;
 
-export function headOrTail(call: Call): number | Wait {
+/** `units` are the options that say how much to print. */
+export function headOrTail(call: Call, units = 'n:c:'): number | Wait {
   const isHead = call.name === 'head';
   const args = call.args.map((word, i) => (i === 0 ? word.replace(/^-(\d+)([fF]?)$/, '-$2n$1') : word));
-  const { given, operands } = readOptions({ ...call, args }, isHead ? 'n:' : 'fFn:');
+  const { given, operands } = readOptions({ ...call, args }, isHead ? units : `fF${units}`);
   const follows = (given.has('f') || given.has('F')) && operands.length > 0;
   if (follows && call.streams.output.to === 'buffer')
     refuse('tail: -f is not supported in a pipe or $(...). Use grep on the file.');
-  const wanted = given.get('n')?.at(-1) ?? '10';
+  const inBytes = given.has('c');
+  const wanted = given.get('c')?.at(-1) ?? given.get('n')?.at(-1) ?? '10';
   const isFromOtherEnd = wanted.startsWith(isHead ? '-' : '+');
-  const count = countOf(call, wanted.slice(Number(isFromOtherEnd)));
+  const count = (inBytes ? sizeOf : countOf)(call, wanted.slice(Number(isFromOtherEnd)));
   const lengths = new Map<string, number>();
-  const status = eachText(call, operands, (text, name) => {
+  const firstBytes = isHead && inBytes && !isFromOtherEnd ? count : undefined;
+  const show = (text: string, name: string): void => {
+    if (name === '-' && text.length < (firstBytes ?? 0) && followsYes(call))
+      refuse(`head: yes writes only 10,000 lines here. Use: head -c ${count} /dev/zero | tr '\\0' y`);
     if (operands.length > 1) print(call, `${lengths.size > 0 ? '\n' : ''}==> ${name} <==\n`);
     lengths.set(name, text.length);
-    const lines = text.split(/(?<=\n)/);
-    const cut = Math.max(0, isHead === isFromOtherEnd ? lines.length - count : count - Number(!isHead));
-    print(call, (isHead ? lines.slice(0, cut) : lines.slice(cut)).join(''));
-  });
+    const pieces = inBytes ? text : text.split(/(?<=\n)/);
+    const cut = Math.max(0, isHead === isFromOtherEnd ? pieces.length - count : count - Number(!isHead));
+    const kept = isHead ? pieces.slice(0, cut) : pieces.slice(cut);
+    print(call, typeof kept === 'string' ? kept : kept.join(''));
+  };
+  const status = eachText(call, operands, show, firstBytes);
   const names = given.has('F') ? operands : [...lengths.keys()];
   if (!follows || names.length === 0) return status;
   const files = names.map((name): Followed => ({
@@ -40,6 +48,19 @@ export function headOrTail(call: Call): number | Wait {
   lookAgain(call);
   return { for: 'tail', files, shown: [...lengths.keys()].at(-1) ?? '' };
 }
+
+/** 512, 1K or 1KiB; 1kB is 1000. */
+function sizeOf(call: Call, text: string): number {
+  const [, digits = text, unit = ' ', suffix] = /^(\d+)([kKmMG])(i?B)?$/.exec(text) ?? [];
+  const base = suffix === 'B' ? 1000 : 1024;
+  return (
+    countOf(call, digits) * ({ K: base, M: base * base, G: base * base * base }[unit.toUpperCase()] ?? 1)
+  );
+}
+
+/** T18. A real `yes` would have gone on. */
+const followsYes = ({ job }: Call): boolean =>
+  job.frames.some(({ node, statuses }) => node.type === 'pipe' && statuses.includes(ENDED_BY_SIGPIPE));
 
 const lookAgain = ({ job, out }: Context): void => out.setTimer(TAIL, job.id, after(out.now, LOOK_EVERY_US));
 

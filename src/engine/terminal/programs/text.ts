@@ -5,8 +5,8 @@ import { STEPS_PER_NUMBER, refuse, spend } from '../sh/limits';
 import { eachText, print, readOptions } from './call';
 import type { Call } from './call';
 
-const ESCAPED = 'abefnrtv\\';
-const MEANT = '\x07\b\x1b\f\n\r\t\v\\';
+const ESCAPED = 'abefnrtv\\"\'?';
+const MEANT = '\x07\b\x1b\f\n\r\t\v\\"\'?';
 
 export function echo(call: Call): number {
   const first = call.args.findIndex((word) => !/^-[neE]+$/.test(word));
@@ -14,14 +14,17 @@ export function echo(call: Call): number {
   const text = first === -1 ? '' : call.args.slice(first).join(' ');
   const end = flags.includes('n') ? '' : '\n';
   if (flags.lastIndexOf('e') <= flags.lastIndexOf('E')) return print(call, text + end);
-  const meant = text.replaceAll(/\\(?:x[\da-fA-F]{1,2}|0[0-7]{0,3}|[abefnrtv\\cuUE])/g, (escape) => {
+  return print(call, unescaped(call, text, /\\(?:x[\da-fA-F]{1,2}|0[0-7]{0,3}|[abefnrtv\\cuUE])/g) + end);
+}
+
+/** Replaces what `escapes` finds, since each program knows other ones. */
+export const unescaped = ({ name }: Call, text: string, escapes: RegExp): string =>
+  text.replaceAll(escapes, (escape) => {
     const letter = escape.charAt(1);
     if (ESCAPED.includes(letter)) return MEANT.charAt(ESCAPED.indexOf(letter));
-    if (letter !== 'x' && letter !== '0') refuse(`echo: ${escape} is not supported. Use \\n, \\t or \\xHH.`);
-    return String.fromCharCode(Number.parseInt(`0${escape.slice(2)}`, letter === 'x' ? 16 : 8) % 256);
+    if (!/[x0-7]/.test(letter)) refuse(`${name}: ${escape} is not supported. Use \\n, \\t or \\xHH.`);
+    return String.fromCharCode(Number(`0${letter === 'x' ? '' : 'o'}${escape.slice(1)}`) % 256);
   });
-  return print(call, meant + end);
-}
 
 export function seq(call: Call): number {
   const isPadded = call.args[0] === '-w';

@@ -1,12 +1,13 @@
 // The programs that the shell of rules 4 lacked, or in which it answered differently. Source: SPEC T19 (ours).
-// Boundary: only for lines of stored runs, so what they do never changes. A program that is added later belongs into `missing`.
+// Boundary: only for lines of stored runs, so what they do never changes. They also lack what rules 6 lack.
 import { systemOf } from '../../machine/system';
 import { commandForServer } from '../hints';
 import { print, readOptions } from '../programs/call';
 import type { Call, Program } from '../programs/call';
-import { CONTAINERS, helpText, notFound } from '../programs/help';
+import { CONTAINERS, notFound } from '../programs/help';
 import { set } from '../programs/scripts';
 import { headOrTail } from '../programs/tail';
+import { helpOfRules6 } from '../rules6/programs';
 import { refuse } from '../sh/limits';
 
 const missing = 'test [ break continue shift read let expr dirname basename which command date'.split(' ');
@@ -39,7 +40,8 @@ const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['set', setOnlyErrexit],
   [
     'help',
-    (call) => print(call, helpText(call).replaceAll(/ {2}(?:shift|yes)|^(?:Waiting|Conditions).*\n/gm, '')),
+    (call) =>
+      print(call, helpOfRules6(call).replaceAll(/ {2}(?:shift|yes)|^(?:Waiting|Conditions).*\n/gm, '')),
   ],
 ]);
 

@@ -1,12 +1,12 @@
 // What the shell's parts share while a job runs: its scope, the machine, and the way to its streams.
 import type { NoteNumber, Outbox } from '../../kernel/process';
-import { appendFile } from '../../machine/files';
+import { HOMEBREW, appendFile, installHomebrewFiles } from '../../machine/files';
 import type { Files } from '../../machine/files';
 import { systemOf } from '../../machine/system';
 import type { System } from '../../machine/system';
 import { note } from '../notes';
 import type { TerminalState } from '../state';
-import { TERMINAL } from './job';
+import { TERMINAL, isBefore } from './job';
 import type { Scope, ShellJob, Sink } from './job';
 import { Refused, checkBytes, limits, refuse, spend } from './limits';
 
@@ -82,6 +82,15 @@ export function filesFor(context: Context, what: string): Files {
   const files = systemFor(context, what).files();
   spend(context.job, files.size);
   return files;
+}
+
+/** T20. Homebrew's folders appear when a command names them, so that earlier lines find the files that they found. */
+export function provideFiles(context: Context, words: readonly string[]): void {
+  const { terminal, job, out } = context;
+  if (isBefore(7, job) || !systemOf(out)) return;
+  for (const prefix of HOMEBREW)
+    if (words.some((word) => word.startsWith(`${prefix}/etc`)))
+      installHomebrewFiles(filesFor(context, prefix), prefix, terminal.version);
 }
 
 /** Shows whole lines. */

@@ -1,5 +1,5 @@
 // A job: one command line that the shell is running. Plain data, so a checkpoint in the middle of a loop rewinds.
-import type { NoteNumber } from '../../kernel/process';
+import type { Instant, NoteNumber } from '../../kernel/process';
 import { HOME } from '../../machine/files';
 import type { Node, Word } from './syntax';
 
@@ -37,6 +37,8 @@ export type Sink =
 export interface Streams {
   /** The index of a buffer, or null for the keyboard. */
   readonly input: number | null;
+  /** It takes the keyboard's place, after `< /dev/zero`. */
+  readonly device?: string;
   readonly output: Sink;
   readonly errors: Sink;
 }
@@ -66,6 +68,8 @@ export interface Frame {
   expansion: Expansion | null;
   /** $? before the first of them, and after each. A pipe keeps those of its stages here, and `while` that of its body. */
   readonly statuses: number[];
+  /** When `time` began. */
+  since?: Instant;
   /** Its words, once they are expanded. */
   values: { readonly immutable: true; readonly all: readonly string[] } | null;
 }
@@ -86,7 +90,7 @@ export interface Followed {
 }
 
 export type Wait =
-  | { readonly for: 'redis-cli' }
+  | { readonly for: 'redis-cli' | 'redis-benchmark' }
   /** `status` is $? afterwards. */
   | { readonly for: 'sleep'; readonly seconds: number; readonly status: number }
   /** This start is tried again when its timer fires. */
@@ -117,8 +121,11 @@ export interface ShellJob {
   readonly cause: NoteNumber;
 }
 
+/** A typed line, or what runs for it. */
+export interface Typed {
+  readonly shellRules?: number | undefined;
+}
+
 /** T19. Whether the line was typed in a release before those rules. */
-export const isBefore = (
-  rules: number,
-  { shellRules }: { readonly shellRules?: number | undefined },
-): boolean => shellRules !== undefined && shellRules < rules;
+export const isBefore = (rules: number, { shellRules }: Typed): boolean =>
+  shellRules !== undefined && shellRules < rules;

@@ -3,6 +3,7 @@
 import { skipConstruct } from '../rules4/grammar';
 import type { Skipper } from '../rules4/grammar';
 import { isNotZero, readCondition, readCounter } from './brackets';
+import { isBefore } from './job';
 import { Refused, limits, refuse } from './limits';
 import {
   Incomplete,
@@ -42,7 +43,11 @@ const ENDS: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else',
 export function parse(text: string, shellRules?: number): Parsed {
   try {
     if (text.length > limits.text) refuse('sh: stopped. A command may be 256 KiB long.');
-    const parser = parserOf(`${text}\n`, { depth: 0, isRules4: shellRules === 4 });
+    const parser = parserOf(`${text}\n`, {
+      depth: 0,
+      isRules4: shellRules === 4,
+      isBeforeRules7: isBefore(7, { shellRules }),
+    });
     const node = readList(parser, []);
     return parser.refusal === null ? { type: 'parsed', node } : { type: 'refused', message: parser.refusal };
   } catch (error) {
@@ -52,11 +57,15 @@ export function parse(text: string, shellRules?: number): Parsed {
   }
 }
 
-const parserOf = (text: string, { depth, isRules4 }: Pick<Scanner, 'depth' | 'isRules4'>): Parser => ({
+const parserOf = (
+  text: string,
+  { depth, isRules4, isBeforeRules7 }: Pick<Scanner, 'depth' | 'isRules4' | 'isBeforeRules7'>,
+): Parser => ({
   text,
   at: 0,
   depth,
   isRules4,
+  isBeforeRules7,
   refusal: null,
   documents: [],
   readInner,
@@ -161,7 +170,17 @@ function readChain(parser: Parser): Node {
   return items.length === 1 ? first : listOf(items);
 }
 
+/** T20. */
+function readTimed(parser: Parser): Node {
+  const isPortable = take(parser, /[ \t]+-p(?=[ \t\n;])/y) !== null;
+  skipBlanks(parser);
+  if (take(parser, /(?=-)/y) !== null) refuse('time: only this form is supported: time [-p] COMMAND');
+  const body = take(parser, /(?=[\n;])/y) === null ? nested(parser, () => readPipe(parser)) : NOTHING;
+  return { immutable: true, type: 'time', isPortable, body };
+}
+
 function readPipe(parser: Parser): Node {
+  if (!parser.isBeforeRules7 && takeKeyword(parser, 'time')) return readTimed(parser);
   if (!parser.isRules4 && takeKeyword(parser, '!')) {
     skipBlanks(parser);
     return { immutable: true, type: 'not', body: nested(parser, () => readPipe(parser)) };
@@ -320,6 +339,7 @@ function readRedirects(parser: Parser): Redirect[] {
     }
     const sign = take(parser, /&>>?|\d{0,9}(?:<<[<-]?|>>|>&|[<>])/y);
     if (sign === null) return redirects;
+    if (!parser.isBeforeRules7 && take(parser, /[ \t]+(?=[<>]\()/y)) continue; // refused above
     const start = parser.at;
     const word = expectWord(parser);
     redirects.push(...redirectsOf(parser, sign, word, parser.text.slice(start, parser.at)));

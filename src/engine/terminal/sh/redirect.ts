@@ -1,6 +1,7 @@
 // Opens the redirections of a command, from left to right. Source: "Redirections" of bash.
 import { appendFile, readFile, resolvePath, writeFile } from '../../machine/files';
-import { filesFor, scopeOf, write } from './context';
+import { filesFor, provideFiles, scopeOf, write } from './context';
+import { isDevice } from './devices';
 import { addFields, joined } from './expand';
 import type { Expander } from './expand';
 import type { Sink, Streams } from './job';
@@ -20,12 +21,13 @@ export function redirected(
       return null;
     }
     if ('text' in opened) streams = { ...streams, input: expander.job.buffers.push(opened.text) - 1 };
+    else if ('device' in opened) streams = { ...streams, ...opened, input: null };
     else streams = redirect.fd === 1 ? { ...streams, output: opened } : { ...streams, errors: opened };
   }
   return streams;
 }
 
-type Opened = Sink | { readonly text: string } | { readonly error: string };
+type Opened = Sink | { readonly device: string } | { readonly text: string } | { readonly error: string };
 
 function open(expander: Expander, { how, word }: Redirect, streams: Streams): Opened {
   if (how === '<<') return { text: joined(expander, word) };
@@ -37,6 +39,8 @@ function open(expander: Expander, { how, word }: Redirect, streams: Streams): Op
   if (name === '/dev/null') return how === '<' ? { text: '' } : { to: 'nowhere' };
   if (how !== '<' && name === '/dev/stdout') return streams.output;
   if (how !== '<' && name === '/dev/stderr') return streams.errors;
+  if (how === '<' && isDevice(expander, name)) return { device: name };
+  provideFiles(expander, names);
   const files = filesFor(expander, name);
   const path = resolvePath(scopeOf(expander).cwd, name);
   if (how === '<') {

@@ -2,13 +2,13 @@
 // Boundary: the stages of a pipe run one after the other, so programs that never end are refused there.
 import { execute } from '../programs';
 import { expandBraces } from './braces';
-import { addJob, assign, guarded, resume, say, scopeOf } from './context';
+import { addJob, assign, guarded, resume, say, scopeOf, write } from './context';
 import type { Context } from './context';
 import { goOn } from './control';
 import { addFields, joined, patternOf, substitutionsIn } from './expand';
 import type { Expander } from './expand';
 import { enter, enterSubshell, isTested, leave, leaveShell, scriptOf } from './frames';
-import { copyScope } from './job';
+import { copyScope, isBefore } from './job';
 import type { Expansion, Frame, Scope, ShellJob, Streams } from './job';
 import { STEPS_PER_COMMAND, checkBytes, checkWords, limits, refuse, spend } from './limits';
 import { redirected } from './redirect';
@@ -56,11 +56,23 @@ function step(context: Context, frame: Frame): void {
     case 'not':
       if (frame.at++ === 0) return enter(job, node.body, streams);
       return leave(context, frame, Number(scopeOf(context).status === 0));
+    case 'time':
+      frame.since ??= context.out.now;
+      if (frame.at++ === 0) return enter(job, node.body, streams);
+      write(context, streams.errors, timesOf(context.out.now - frame.since, node.isPortable));
+      return leave(context, frame);
     default:
       if (frame.values === null) return expand(context, frame, node);
       if (node.type === 'simple' || node.type === 'subshell') return finish(context, frame);
       return goOn(context, frame, node, frame.values.all);
   }
+}
+
+/** T20. The shell's programs use no processor time. */
+function timesOf(elapsedUs: number, isPortable: boolean): string {
+  const ms = Math.round(elapsedUs / 1000);
+  if (isPortable) return `real ${(Math.floor(ms / 10) / 100).toFixed(2)}\nuser 0.00\nsys 0.00\n`;
+  return `\nreal\t${Math.floor(ms / 60_000)}m${((ms % 60_000) / 1000).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`;
 }
 
 /** A command has ended. After `set -e`, its failure ends the script. */
@@ -110,12 +122,15 @@ function expand(context: Context, frame: Frame, command: Command): void {
 /** $? follows the substitutions as their outputs are used, from left to right. */
 function* outputsOf(
   context: Context,
-  { statuses }: Frame,
+  { statuses, streams }: Frame,
   texts: readonly string[],
 ): Generator<string, undefined> {
   for (const [i, text] of texts.entries()) {
     scopeOf(context).status = statuses[i + 1] ?? 0;
-    yield text;
+    const dropsNulls = !isBefore(7, context.job) && text.includes('\0');
+    if (dropsNulls)
+      write(context, streams.errors, 'sh: warning: command substitution: ignored null byte in input\n');
+    yield dropsNulls ? text.replaceAll('\0', '') : text;
   }
 }
 

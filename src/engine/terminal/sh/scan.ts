@@ -10,6 +10,7 @@ export interface Scanner {
   depth: number;
   /** T19. */
   readonly isRules4: boolean;
+  readonly isBeforeRules7: boolean;
   /** The first thing that the shell does not do. Reading goes on, so that a command of several lines is refused as a whole. */
   refusal: string | null;
   /** Reads commands up to a closing bracket, or all commands of another text. */

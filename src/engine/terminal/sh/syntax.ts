@@ -67,6 +67,8 @@ export type Node =
   | Command
   | { readonly immutable: true; readonly type: 'list'; readonly items: readonly Item[] }
   | { readonly immutable: true; readonly type: 'pipe'; readonly stages: readonly Node[] }
+  /** `isPortable` is -p. */
+  | { readonly immutable: true; readonly type: 'time'; readonly isPortable: boolean; readonly body: Node }
   | { readonly immutable: true; readonly type: 'background' | 'not'; readonly body: Node };
 
 /** A command without words and redirections. */

@@ -255,7 +255,7 @@ function pressFor(
     case 'ArrowDown':
       return () => set(recall(line, typed, key === 'ArrowUp'));
     case 'Tab': {
-      const offered = shiftKey || prompt === '$ ' || prompt === '> ' ? null : complete(line, help);
+      const offered = shiftKey || prompt === '> ' ? null : complete(line, prompt === '$ ' ? 'shell' : help);
       return offered && (() => set(offered));
     }
     case 'Escape':

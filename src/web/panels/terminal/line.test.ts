@@ -27,6 +27,15 @@ describe('a line that is being typed', () => {
     expect(complete(lineOf('nothing like it'), help)).toBeNull();
   });
 
+  test.each([
+    ['time redis-b', 'time redis-benchmark'],
+    ['ls | un', 'ls | uniq'],
+    ['cat un', undefined],
+    ['ls | ', undefined],
+  ])('is completed with a program in the shell: %s', (text, completed) => {
+    expect(complete(lineOf(text), 'shell')?.text).toBe(completed);
+  });
+
   test('shows arguments at the prompt of redis-cli only', () => {
     expect(hint(lineOf('get '), help, '127.0.0.1:7000> ')).toBe('key');
     expect(hint(lineOf('get '), help, '$ ')).toBe('');

@@ -1,5 +1,6 @@
 // The line that is being typed: history, completion with Tab, hints for arguments. Source: linenoise as redis-cli uses it.
 // Boundary: pure; text in, text out.
+import { programCompletions } from '../../../engine/pasting';
 import { completions, hintFor } from '../../../runs/commandDocs/commandHelp';
 import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
 
@@ -36,8 +37,9 @@ export function recall(line: Line, typed: readonly string[], older: boolean): Li
 }
 
 /** Tab: shows the next completion; null when there is none. */
-export function complete(line: Line, help: CommandHelp): Line | null {
-  const all = line.offer?.all ?? [...completions(help, line.text), line.text];
+export function complete(line: Line, help: CommandHelp | 'shell'): Line | null {
+  const found = help === 'shell' ? programCompletions(line.text) : completions(help, line.text);
+  const all = line.offer?.all ?? [...found, line.text];
   if (line.text.trim() === '' || all.length < 2) return null;
   const at = ((line.offer?.at ?? -1) + 1) % all.length;
   return { ...line, text: all[at] ?? line.text, offer: { all, at } };

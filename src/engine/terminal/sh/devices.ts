@@ -1,0 +1,19 @@
+// /dev/zero and /dev/urandom. Source: SPEC T20. Boundary: they never end, so only `head -c` reads them.
+import type { Context } from './context';
+import { isBefore } from './job';
+import { checkBytes, refuse, spend } from './limits';
+
+export const isDevice = ({ job }: Context, name: string): boolean =>
+  /^\/dev\/(?:zero|u?random)$/.test(name) && !isBefore(7, job);
+
+export function refuseDevice(program: string, device: string): never {
+  return refuse(`${program}: ${device} never ends. Begin the pipe with: head -c 1000 ${device}`);
+}
+
+export function readDevice({ job, out }: Context, device: string, length: number): string {
+  checkBytes(length);
+  spend(job, length);
+  if (device === '/dev/zero') return '\0'.repeat(length);
+  spend(job, 3 * length);
+  return Array.from({ length }, () => String.fromCharCode(out.random('shell', 256))).join('');
+}
