@@ -36,10 +36,16 @@ export interface EditorTexts {
   readonly blank: string;
   readonly drafts: string;
   readonly draftsHint: (most: number) => string;
+  /** Drafts that were not changed after opening. */
+  readonly opened: string;
+  readonly save: string;
+  readonly saved: (file: string) => string;
   readonly copyLink: string;
   readonly linkCopied: string;
   /** Before the reason why a link, a file or a pasted text is not opened. */
-  readonly refused: string;
+  readonly refused: (file?: string) => string;
+  readonly tidied: string;
+  readonly firstOf: (figures: number) => string;
   readonly notKept: string;
   readonly transcript: string;
   readonly completions: string;

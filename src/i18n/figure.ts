@@ -8,6 +8,7 @@ export interface FigureTexts {
   readonly drawing: string;
   readonly tooManyNodes: (most: number) => string;
   readonly tooLong: string;
+  readonly emptySequence: string;
   readonly choices: {
     readonly serversAndKeys: string;
     readonly servers: string;

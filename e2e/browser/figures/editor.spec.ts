@@ -27,6 +27,89 @@ async function write(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text);
 }
 
+async function paste(page: Page, text: string): Promise<void> {
+  await field(page).press('ControlOrMeta+a');
+  await field(page).evaluate((element, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', pasted);
+    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
+}
+
+const drop = (page: Page, { name, bytes }: Awaited<ReturnType<typeof saved>>) =>
+  page.evaluate(
+    (file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    { name, text: bytes.toString() },
+  );
+
+test('a pasted text is tidied, two tabs keep both texts, and a saved file opens again', async ({
+  page,
+  context,
+}) => {
+  await open(page, '?example=failover');
+  await paste(page, 'Cluster slaves=0\nMark a “First one”');
+  await expect(preview(page)).toHaveAttribute('alt', /^First one/);
+  await expect(page.getByText('The text was tidied')).toBeVisible();
+  const file = await saved(page, 'Save as file');
+
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(preview(other)).toBeVisible();
+  await field(other).press('ControlOrMeta+End');
+  await other.keyboard.insertText('\nmark b "Other tab"');
+  await expect(preview(other)).toHaveAttribute('alt', /^Other tab/);
+  await other.close();
+
+  await page.reload();
+  await expect(preview(page)).toHaveAttribute('alt', /^First one/);
+  await paste(page, 'cluster replicas=0\nmark a "Second"');
+  await drop(page, await saved(page, 'SVG'));
+  await expect(page.getByRole('alert')).toContainText('second.svg cannot be opened. It is a picture');
+  await button(page, 'Examples').click();
+  await expect(page.locator('.drafts button')).toHaveText(['New draft', 'Other tab', 'Second', 'First one']);
+  await page.keyboard.press('Escape');
+  await drop(page, file);
+  await expect(preview(page)).toHaveAttribute('alt', /^First one/);
+});
+
+test('links are copied during the click, and the playground opens a link and a file', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await open(page, '?example=failover');
+  await page.evaluate(() => {
+    // As in Safari.
+    for (const name of ['write', 'writeText'] as const) {
+      const real = navigator.clipboard[name].bind(navigator.clipboard);
+      navigator.clipboard[name] = (data: unknown) =>
+        Reflect.get(window, 'event')?.type === 'click'
+          ? real(data as never)
+          : Promise.reject(new Error('too late'));
+    }
+  });
+  await write(page, 'replication\nserver blue');
+  await page.getByRole('radio', { name: 'Shards' }).check();
+  const file = await saved(page, 'Save as file');
+  await write(page, FAILOVER);
+  await page.getByRole('radio', { name: 'Flow' }).check();
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await button(page, 'Copy link to this draft').click();
+  await expect.poll(copied).toMatch(/editor\/.*#f1:/);
+  await button(page, 'Link').click();
+  await expect.poll(copied).toContain('embed.html');
+
+  await page.goto(`?view=flow&t=over&autoplay=no${new URL(await copied()).hash}`);
+  await expect(node(page, 'pink')).toHaveAttribute('data-role', 'master');
+  await drop(page, file);
+  await expect(node(page, 'pink')).toHaveCount(0);
+  await expect(page).toHaveURL(/view=shards/);
+});
+
 test('the figure follows the text and the cursor, outlasts a mistake, and survives a reload', async ({
   page,
 }) => {

@@ -47,7 +47,7 @@ const asFlag = (value: string) => parseQuery(new URLSearchParams({ loop: value }
 export const isOn = (value: string): boolean => asFlag(value).loop === true;
 
 /** What a wrong value should have been. Those that depend on the run are checked with it. */
-function allowedInstead(name: string, value: string): string | undefined {
+export function allowedInstead(name: string, value: string): string | undefined {
   if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
   if (name === 'animate') return asFlag(value).problems[0]?.allowed;
   if (name === 'id') return /^[a-z][\w-]*$/i.test(value) ? undefined : 'a name such as failover';

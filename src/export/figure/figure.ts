@@ -43,6 +43,8 @@ export interface Figure {
   readonly alt: string;
   /** Of a sequence diagram: the same as Mermaid text. */
   readonly mermaid?: string;
+  /** Of a sequence diagram: it has no row. */
+  readonly isEmpty?: boolean;
   /** The hash of the run at its last instant. */
   readonly hash: string | null;
 }

@@ -68,5 +68,13 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     ].join(''),
   });
   const mermaid = mermaidOf(sequence, said, words);
-  return { ...size, svg, mermaid, hash, title: said.headline, alt: paragraphOf(words.sequence.name, result) };
+  return {
+    ...size,
+    svg,
+    mermaid,
+    isEmpty: layout.rows.length === 0,
+    hash,
+    title: said.headline,
+    alt: paragraphOf(words.sequence.name, result),
+  };
 }

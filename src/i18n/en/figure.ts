@@ -9,6 +9,8 @@ export const figure: FigureTexts = {
   tooManyNodes: (most) =>
     `A moving picture has room for ${count(most, 'node', 'nodes')}. A live figure can play this run.`,
   tooLong: 'This is too much for a moving picture. Under Span, choose a later start or an earlier end.',
+  emptySequence:
+    'The diagram is empty: it leaves out heartbeats. Add a command or a fault before this instant.',
   choices: {
     serversAndKeys: 'Servers and keys',
     servers: 'Servers to show',

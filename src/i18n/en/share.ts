@@ -1,4 +1,5 @@
 // Handing a run on, in English.
+import { PICTURE } from '../../runs/transcript/saved';
 import type { ShareTexts } from '../share';
 import type { LineHint, NotText } from '../../runs/share/refusal';
 import { count, number } from './format';
@@ -8,14 +9,16 @@ function notText(reason: NotText): string {
     case 'encoding':
       return `It is not UTF-8 but probably ${reason.likely}. Save it as UTF-8.`;
     case 'notText':
-      return `It is ${reason.likely}. Save it as plain text.`;
+      return reason.likely === PICTURE
+        ? 'It is a picture, which holds no transcript. Use the link, code or text that it was made from.'
+        : `It is ${reason.likely}. Save it as plain text.`;
     case 'otherEncoding':
     case 'unknownEncoding':
       return `It is not ${reason.name}.`;
   }
 }
 
-function hint({ line, why, what, more, within }: LineHint): string {
+function hint({ line, why, what, more, within, instead }: LineHint): string {
   const neverRan = `Line ${line}${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {
     case 'command':
@@ -25,7 +28,7 @@ function hint({ line, why, what, more, within }: LineHint): string {
     case 'mark':
       return `The mark in line ${line} already shows the action of line ${what}. Let time pass between them, as with run for=500ms.`;
     case 'missed':
-      return `Line ${line} waited ${within} for “${what}”, which did not happen.`;
+      return `Line ${line} waited ${within} for “${what}”, which did not happen.${instead ? ` Here, write until=${instead}.` : ''}`;
     case 'behind':
       return `${neverRan} within the transcript: line ${what} still held the terminal.`;
     case 'unclosed':
@@ -138,6 +141,10 @@ export const share: ShareTexts = {
         return `This page does not know its format (${refusal.codec}). It may come from a newer Hashslot.`;
       case 'noUnpacking':
         return 'It is compressed, and this browser cannot unpack it. A newer browser can.';
+      case 'noTranscript':
+        return 'This code holds no transcript. Open the scenario or the file that it names.';
+      case 'severalFigures':
+        return `It has ${refusal.count} figures. Open one at a time.`;
       case 'notARun':
         return 'It is not a Hashslot run. Such a file ends in .hashslot.json, or is a transcript that begins like this: cluster masters=3.';
       case 'notText':

@@ -5,6 +5,8 @@ import { allowedInKorean } from './trouble';
 
 /** The usual messages of the parser. The others stay English. */
 const usual: readonly (readonly [RegExp, string])[] = [
+  [/^servers: .* name=.*; try this line: /, '서버 이름에는 영문자와 숫자를 쓰세요. 예: '],
+  [/^(?:.*?; )?try this line: /, '이렇게 적어 보세요: '],
   [/^expected a headline in double quotes$/, '제목을 큰따옴표로 감싸세요.'],
   [/^expected a name, as in: .*/, '마크 이름이 필요합니다. 예: mark dead "n1 종료"'],
   [/^line (\d+) already has a mark (\S+)$/, '$1행에 같은 이름의 마크가 있습니다($2).'],
@@ -29,9 +31,14 @@ export const editor: EditorTexts = {
   blank: '새 초안',
   drafts: '내 초안',
   draftsHint: (most) => `최근 ${most}개가 이 브라우저에 저장됩니다.`,
+  opened: '열거나 붙여 넣은 그림',
+  save: '파일로 저장',
+  saved: (file) => `${file} 파일로 저장했습니다. 이 화면에 끌어다 놓으면 다시 열립니다.`,
   copyLink: '초안 링크 복사',
   linkCopied: '링크를 클립보드에 복사했습니다. 링크를 열면 이 내용을 이어서 편집할 수 있습니다.',
-  refused: '열 수 없습니다.',
+  refused: (file) => (file ? `${file} 파일을 열 수 없습니다.` : '열 수 없습니다.'),
+  tidied: '대문자, 따옴표, 공백 등을 문법에 맞게 정리했습니다.',
+  firstOf: (figures) => `그림 ${figures}개 중 첫 번째를 열었습니다.`,
   notKept: '이 브라우저에는 내용이 저장되지 않습니다. 페이지를 닫기 전에 복사해 두세요.',
   transcript: '실행 기록',
   completions: '자동 완성',
@@ -62,7 +69,7 @@ export const editor: EditorTexts = {
     verbs: {
       client: 'Redis 명령을 보내고 리다이렉트를 따라갑니다. 클라이언트 이름은 c1, c2 순서입니다.',
       mark: '이 시점에 이름을 붙입니다. 따옴표 안의 문구가 다음 마크까지 제목으로 표시됩니다.',
-      run: '시간을 진행합니다. until=promoted는 새 마스터가 나올 때까지 기다립니다. 다른 노드도 알도록 run for=1s를 덧붙이세요.',
+      run: '시간을 진행합니다. until=promoted는 새 마스터가 나올 때까지 기다립니다(센티널에서는 becameMaster). 다른 노드도 알도록 run for=1s를 덧붙이세요.',
       kill: '서버를 강제 종료합니다(SIGKILL). 메모리의 데이터는 사라지고 디스크는 남습니다.',
       restart: '종료된 서버를 디스크의 데이터로 재시작합니다.',
       cut: '두 그룹 사이의 통신을 차단합니다. * 기호는 나머지 전부, -> 기호는 한 방향 차단입니다.',

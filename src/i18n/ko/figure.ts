@@ -9,6 +9,8 @@ export const figure: FigureTexts = {
   tooManyNodes: (most) =>
     `애니메이션은 노드 ${number(most)}대까지 만들 수 있습니다. 삽입 코드로는 이 실행도 재생됩니다.`,
   tooLong: '애니메이션으로 만들기에는 내용이 너무 많습니다. “구간”에서 시작과 끝 사이를 줄이세요.',
+  emptySequence:
+    '하트비트는 그리지 않으므로 다이어그램이 비어 있습니다. 이 시점 앞에 명령이나 장애를 추가하세요.',
   choices: {
     serversAndKeys: '서버와 키',
     servers: '표시할 서버',

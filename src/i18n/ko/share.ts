@@ -1,4 +1,5 @@
 // Handing a run on, in Korean.
+import { PICTURE } from '../../runs/transcript/saved';
 import type { ShareTexts } from '../share';
 import type { LineHint, NotText } from '../../runs/share/refusal';
 import { josa } from '../josa';
@@ -7,10 +8,12 @@ import { allowedInKorean } from './trouble';
 
 const notText = (reason: NotText): string =>
   reason.why === 'notText'
-    ? '일반 텍스트 파일이 아닙니다. 일반 텍스트로 저장하세요.'
+    ? reason.likely === PICTURE
+      ? '이미지에는 실행 기록이 없습니다. 원본 링크나 코드, 텍스트를 사용하세요.'
+      : '일반 텍스트 파일이 아닙니다. 일반 텍스트로 저장하세요.'
     : `UTF-8 파일이 아닙니다(${reason.name}). UTF-8로 저장하세요.`;
 
-function hint({ line, why, what, more, within }: LineHint): string {
+function hint({ line, why, what, more, within, instead }: LineHint): string {
   const neverRan = `${line}행${more ? ` 외 ${more}줄` : ''}이 실행되지 않았습니다.`;
   switch (why) {
     case 'command':
@@ -20,7 +23,7 @@ function hint({ line, why, what, more, within }: LineHint): string {
     case 'mark':
       return `${line}행의 mark에 ${what}행의 동작이 이미 반영되어 보입니다. 두 줄 사이에 run for=500ms처럼 시간을 두세요.`;
     case 'missed':
-      return `${line}행에서 ${within} 동안 기다렸지만 “${what}” 이벤트가 발생하지 않았습니다.`;
+      return `${line}행에서 ${within} 동안 기다렸지만 “${what}” 이벤트가 발생하지 않았습니다.${instead ? ` 이 구성에서는 until=${instead} 조건을 쓰세요.` : ''}`;
     case 'behind':
       return `${what}행의 명령이 끝나지 않아 ${neverRan}`;
     case 'unclosed':
@@ -134,6 +137,10 @@ export const share: ShareTexts = {
         return `지원하지 않는 형식(${refusal.codec})입니다. 더 최신 버전의 Hashslot에서 만든 링크일 수 있습니다.`;
       case 'noUnpacking':
         return '이 브라우저에서는 압축을 풀 수 없습니다. 최신 브라우저에서 여세요.';
+      case 'noTranscript':
+        return '이 코드에는 실행 기록이 없습니다. 코드에 지정된 시나리오나 파일을 여세요.';
+      case 'severalFigures':
+        return `그림이 ${refusal.count}개 들어 있습니다. 하나씩 여세요.`;
       case 'notARun':
         return 'Hashslot 실행이 아닙니다. .hashslot.json 파일이나 “cluster masters=3”처럼 시작하는 실행 기록만 열 수 있습니다.';
       case 'notText':

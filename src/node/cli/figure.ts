@@ -35,6 +35,7 @@ import { markNamed, orMarks, parseTime, printTime } from '../../runs/transcript'
 import type { Mark } from '../../runs/transcript';
 import { headlineAt } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
+import { withChoices } from './figureChoices';
 import { figureInputOf } from './figureInput';
 import type { FigureInput } from './figureInput';
 import { logsIn, readerOf } from './logs';
@@ -52,7 +53,7 @@ const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
 };
 
 export async function figure(args: Arguments): Promise<number> {
-  const { files, flags, values } = args;
+  const { files, values } = args;
   if (files.length === 0) expectFiles(files, 1);
   const out = values.get('out');
   if (out === undefined) throw new UsageError('--out NAME.svg is missing; see hashslot figure --help');
@@ -61,16 +62,38 @@ export async function figure(args: Arguments): Promise<number> {
     throw new UsageError(
       `--out takes a name that ends in .svg or .mmd, not ${out}; the editor of hashslot open saves PNG and GIF`,
     );
-  const moves = flags.has('animate');
-  const named = choice(values, 'view', viewNames);
-  const theme = choice(values, 'theme', figureThemes);
-  const words = await loadCatalogue(choice(values, 'lang', languageCodes) ?? 'en');
+  looksIn(values); // a wrong argument is refused before the run
   const site = siteIn(values.get('site'));
   if (isMermaid && site !== null)
     throw new UsageError('--site prints code for a picture, so it needs an .svg');
   mustBeWritable(out);
   const input = await inputOf(args);
   if ('outcomes' in input) return figureOfLogs(input, out, args);
+  const options = await chosenIn(withChoices(args, input, isMermaid), input, isMermaid);
+  warnOfUnused(args, options, isMermaid);
+  const made = args.flags.has('animate') ? movingFigureOf(input.run, options) : figureOf(input.run, options);
+  if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
+  if (made.isEmpty)
+    warn(['the sequence diagram is empty, since it leaves out heartbeats; add a command or a fault']);
+  save(out, (isMermaid && made.mermaid) || made.svg);
+  if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
+  return 0;
+}
+
+const looksIn = (values: Arguments['values']) => ({
+  named: choice(values, 'view', viewNames),
+  theme: choice(values, 'theme', figureThemes),
+  language: choice(values, 'lang', languageCodes) ?? 'en',
+});
+
+async function chosenIn(
+  { flags, values }: Arguments,
+  input: FigureInput,
+  isMermaid: boolean,
+): Promise<Chosen> {
+  const moves = flags.has('animate');
+  const { named, theme, language } = looksIn(values);
+  const words = await loadCatalogue(language);
   const follow = parseKey(values.get('follow') ?? null) ?? input.follow;
   const usual = input.view ? stageViewIn(input.view) : releasedView(input.run, follow);
   const view = named ?? (isMermaid ? 'sequence' : usual);
@@ -82,7 +105,7 @@ export async function figure(args: Arguments): Promise<number> {
   const { run, marks = [] } = input;
   const at = timeIn(values, 'at', Math.max(run.at, MAX_START_US), marks) ?? run.at;
   const from = timeIn(values, 'from', at, marks) ?? (moves ? startOf(run, at) : undefined);
-  const options = {
+  return {
     words: withProgramsOf(run.config.version, words),
     theme,
     view,
@@ -96,12 +119,6 @@ export async function figure(args: Arguments): Promise<number> {
     width: widthIn(values.get('width')),
     marks,
   };
-  warnOfUnused(args, options, isMermaid);
-  const made = moves ? movingFigureOf(run, options) : figureOf(run, options);
-  if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
-  save(out, (isMermaid && made.mermaid) || made.svg);
-  if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
-  return 0;
 }
 
 function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): void {

@@ -1,4 +1,5 @@
 // The run of a figure, from a transcript, a saved run or a link. Boundary: mistakes are thrown, warnings go to standard error.
+import type { Options } from '../../export/reader';
 import { authoredOf } from '../../runs/share/authored';
 import type { View } from '../../runs/share/query';
 import { RULES } from '../../runs/share/rules';
@@ -12,7 +13,8 @@ import {
   parseTranscript,
   runTranscript,
 } from '../../runs/transcript';
-import type { Mark, Mistake } from '../../runs/transcript';
+import type { Mark, Mistake, Script } from '../../runs/transcript';
+import { withSuggestion } from '../../runs/transcript/suggestion';
 import type { Input } from './input';
 import { UsageError } from './options';
 import { warn } from './output';
@@ -28,15 +30,17 @@ export interface FigureInput {
   readonly follow?: string | null;
   /** Of a link: the view that it opens. */
   readonly view?: View | null;
+  /** Of a figure: its choices. */
+  readonly options?: Options;
 }
 
 export async function figureInputOf(file: string, encoding?: string, read?: Input): Promise<FigureInput> {
-  const { saved, follow = null, view = null, ...input } = await runInputOf(file, encoding, read);
-  if (!saved) return ofTranscript(input);
+  const { saved, follow = null, view = null, options, ...input } = await runInputOf(file, encoding, read);
+  if (!saved) return { ...ofTranscript(input), options };
   checkSavedHash(input.name, saved);
   // As its transcript would, it shows the author's end.
   const { at, end = at, marks } = saved;
-  return { run: end === at ? saved : { ...saved, at: end, hash: null }, marks, follow, view };
+  return { run: end === at ? saved : { ...saved, at: end, hash: null }, marks, follow, view, options };
 }
 
 function ofTranscript({ name, text }: Input): FigureInput {
@@ -44,7 +48,8 @@ function ofTranscript({ name, text }: Input): FigureInput {
     if (isMistake(result)) throw new UsageError(`${name}: ${describeMistake(result)}`);
     return result;
   }
-  const script = validate(parseTranscript(text));
+  const parsed = parseTranscript(text);
+  const script = validate<Script>(isMistake(parsed) ? withSuggestion(text, parsed) : parsed);
   warn(
     script.hints.map((hint) => `${name}: line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`),
   );

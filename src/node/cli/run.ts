@@ -15,6 +15,7 @@ import {
   runTranscript,
 } from '../../runs/transcript';
 import type { Finished, Mistake, Script } from '../../runs/transcript';
+import { withSuggestion } from '../../runs/transcript/suggestion';
 import { ledgerCsv } from '../../runs/share/ledgerCsv';
 import { hashNamedIn } from '../../runs/share/storedHash';
 import { parseCount, parseRange, UsageError } from './options';
@@ -37,7 +38,7 @@ export async function run({ files, flags, values }: Arguments): Promise<number> 
   const { name, text: input, saved } = await runInputOf(file, values.get('encoding'));
   const text = saved ? copyRun({ ...saved, end: saved.at as Instant }) : input;
   const script = parseTranscript(text);
-  if (isMistake(script)) return complain(name, describeMistake(script));
+  if (isMistake(script)) return complain(name, describeMistake(withSuggestion(text, script)));
   for (const hint of script.hints)
     complain(name, `line ${hint.line}, column ${hint.column}: ${describeHint(hint)}`);
   const chosen = chooseSeeds({ seed, seeds, named: script.world.seed });

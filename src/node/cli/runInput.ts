@@ -1,5 +1,7 @@
-// What `run`, `study` and `figure` are given: a transcript, a saved run or a link.
+// What `run`, `study` and `figure` are given: a transcript, a saved run, a link, or any form of a figure.
 // Boundary: mistakes are thrown, warnings go to standard error.
+import { figuresIn, readFigure, transcriptOf } from '../../export/reader';
+import type { Form, Options } from '../../export/reader';
 import { english } from '../../i18n';
 import { linksIn } from '../../lessons/class/pasted';
 import { readLink } from '../../runs/share/codec';
@@ -21,10 +23,12 @@ export interface RunInput extends Input {
   readonly follow?: string | null;
   /** Of a link: the view that it opens. */
   readonly view?: View | null;
+  /** Of a figure: its choices. */
+  readonly options?: Options;
 }
 
 /** What stands before a link, and the link. Mail may have broken it into lines. */
-const LINK = /^\s*(?:\S*#|)([djl]\d+(?::|%(?:25)*3a)[^]*)$/i;
+const LINK = /^\s*(?:\S*#|)([dfjl]\d+(?::|%(?:25)*3a)[^]*)$/i;
 
 export const isAddress = (file: string): boolean => /^https?:\/\//i.test(file);
 
@@ -37,9 +41,12 @@ export async function runInputOf(file: string, encoding?: string, read?: Input):
   if (isLink(file) && encoding !== undefined) warn(['--encoding is ignored: no file is read']);
   const input = isLink(file) ? { name: 'the link', text: file } : (read ?? textIn(file, encoding));
   const { name } = input;
+  const [form, ...others] = figuresIn(input.text);
+  if (form) {
+    if (others.length > 0) throw new UsageError(`${name}: expected one figure, not ${others.length + 1}`);
+    return ofFigure(name, form);
+  }
   const text = unfenced(input.text);
-  const [, options] = text === input.text ? [] : (/^\s*[`~]{3,}\s*hashslot +(\S.*)/m.exec(input.text) ?? []);
-  if (options) warn([`${name}: the options of the code block are ignored: ${options.trimEnd()}`]);
   const saved = savedRunIn(input);
   const link = saved || beginsWithWorld(text) ? undefined : linkIn(input);
   if (link === undefined) return { name, text, saved };
@@ -47,6 +54,16 @@ export async function runInputOf(file: string, encoding?: string, read?: Input):
   if (isRefusal(run)) throw new UsageError(`${name}: ${english.share.why(run)}`);
   const { follow, view } = parseQuery(/\?[^#\s]*(?=#)/.exec(text)?.[0] ?? '');
   return { name, text, saved: run, follow, view };
+}
+
+async function ofFigure(name: string, form: Form): Promise<RunInput> {
+  const figure = await readFigure(form);
+  if (isRefusal(figure)) throw new UsageError(`${name}: ${english.share.why(figure)}`);
+  const { options } = figure;
+  if ('run' in figure) return { name, text: '', saved: figure.run, options };
+  if (figure.wrongOption)
+    warn([`${name}: the options of the code block are ignored. ${english.share.why(figure.wrongOption)}`]);
+  return { name, text: transcriptOf(figure), saved: null, options };
 }
 
 function linkIn({ name, text }: Input): string | undefined {

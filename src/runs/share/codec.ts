@@ -33,7 +33,7 @@ function printPayload(codec: Codec, data: Uint8Array): string {
 }
 
 /** Null when the text is too large, or when the browser cannot pack it. */
-async function pack(codec: Codec, text: string): Promise<string | null> {
+export async function pack(codec: Codec, text: string): Promise<string | null> {
   const plain = new TextEncoder().encode(text);
   if (plain.length > limits.bytes || typeof CompressionStream !== 'function') return null;
   const data = await through(new CompressionStream('deflate-raw'), plain, Infinity);
@@ -45,12 +45,7 @@ export const printLessonLink = (lesson: string): Promise<string | null> => pack(
 export const readLessonLink = (text: string): Promise<{ readonly text: string } | ShareRefusal> =>
   unpack(text, ['l1']);
 
-export const printTranscriptLink = (transcript: string): Promise<string | null> => pack('f1', transcript);
-
 export const isTranscriptLink = (text: string): boolean => /^f1(?::|%(?:25)*3a)/i.test(text);
-
-export const readTranscriptLink = (text: string): Promise<{ readonly text: string } | ShareRefusal> =>
-  unpack(text, ['f1']);
 
 /** `text` is the hash without its #. */
 export async function readLink(text: string): Promise<SharedRun | ShareRefusal> {
@@ -64,7 +59,7 @@ export async function readLink(text: string): Promise<SharedRun | ShareRefusal> 
   }
 }
 
-async function unpack(
+export async function unpack(
   input: string,
   codecs: readonly Codec[],
 ): Promise<{ readonly text: string } | ShareRefusal> {

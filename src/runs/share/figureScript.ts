@@ -17,17 +17,15 @@ export const leadIn = ([first]: readonly TimedAction[]): number => Math.max(0, (
 export type Setting = readonly [name: string, value: string];
 
 /** The first line is changed before it is read, since a version decides which parameters there are. */
-function parseAs(text: string, settings: readonly Setting[]): Script | Mistake {
-  if (settings.length === 0) return parseTranscript(text);
+export function withSettings(text: string, settings: readonly Setting[]): string {
+  if (settings.length === 0) return text;
   const lines = linesOf(text);
   const first = lines.findIndex(isStatement);
-  return parseTranscript(
-    lines
-      .map((line, i) =>
-        i === first ? settings.reduce((all, setting) => withSetting(all, ...setting), line) : line,
-      )
-      .join('\n'),
-  );
+  return lines
+    .map((line, i) =>
+      i === first ? settings.reduce((all, setting) => withSetting(all, ...setting), line) : line,
+    )
+    .join('\n');
 }
 
 /** The whole run is computed before the first picture, so a typo such as `1000h` must not start. */
@@ -36,7 +34,9 @@ export function parseFigureScript(
   { seed = null, version = null }: Partial<Query> = {},
   settings: readonly Setting[] = [],
 ): Script | Mistake {
-  const script = parseAs(unfenced(text), version === null ? settings : [['version', version], ...settings]);
+  const script = parseTranscript(
+    withSettings(unfenced(text), version === null ? settings : [['version', version], ...settings]),
+  );
   if (isMistake(script)) return { ...script, line: Math.max(1, script.line) };
   let now = 0;
   for (const { number, text: written, statement } of script.lines) {

@@ -35,6 +35,9 @@ export type ShareRefusal =
   | { readonly why: 'noUnpacking' }
   /** A file that is no run. */
   | { readonly why: 'notARun' }
+  /** An element or a frame that only names a scenario or a file. */
+  | { readonly why: 'noTranscript' }
+  | { readonly why: 'severalFigures'; readonly count: number }
   | { readonly why: 'notText'; readonly reason: NotText }
   /** The browser could not read the file: it is a folder, or gone. */
   | { readonly why: 'unreadable' }

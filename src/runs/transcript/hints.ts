@@ -33,6 +33,8 @@ export interface Hint {
   readonly more?: number;
   /** How long a line waited for its note. */
   readonly within?: string;
+  /** The note that means the same in this world. */
+  readonly instead?: string;
 }
 
 /** A word of the line, and its column. */
@@ -110,11 +112,20 @@ export const hintsOnWorld = ([world, ...settings]: readonly Word[]): readonly Hi
 export const hintsOnConfig = (config: Config): readonly Hint[] =>
   lacksMasterauth(config) ? [{ column: 1, why: 'masterauth', what: 'masterauth' }] : [];
 
+/** Notes that only a cluster has, and their counterparts. */
+const counterparts: Partial<Record<Config['deployment'], Readonly<Record<string, string>>>> = {
+  sentinel: { promoted: 'becameMaster', pfail: '+sdown', fail: '+odown', voted: '+vote-for-leader' },
+  replication: { promoted: 'becameMaster' },
+};
+
+export const noteInstead = (note: string, deployment: Config['deployment']): string | undefined =>
+  counterparts[deployment]?.[note];
+
 const numberOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 /** For a program's answer. The page has its own words. */
-export function describeHint({ why, what, more, within }: Hint): string {
+export function describeHint({ why, what, more, within, instead }: Hint): string {
   const neverRan = `this line${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {
     case 'command':
@@ -124,7 +135,7 @@ export function describeHint({ why, what, more, within }: Hint): string {
     case 'mark':
       return `this mark already shows the action of line ${what}; let time pass between them, as with run for=500ms`;
     case 'missed':
-      return `no ${what} within ${within}`;
+      return `no ${what} within ${within}${instead ? `; here, write until=${instead}` : ''}`;
     case 'behind':
       return `${neverRan}: line ${what} still held the terminal; end that first, as with interrupt, or give it time with run for=…`;
     case 'unclosed':

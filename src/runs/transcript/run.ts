@@ -5,6 +5,7 @@ import { refusalText } from '../../engine/actions/refusals';
 import type { Config, Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
 import { withMastersIn } from './masterOf';
+import { noteInstead } from './hints';
 import { printNote } from './notes';
 import type { Line, LineHint, Mistake, Script, Show, Statement, Triple, SeededWorld } from './script';
 import { printTime } from './quantities';
@@ -142,11 +143,14 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
   }
   const triple = { ...world, timeline: running.timeline, end: simulation.now };
   const { missed } = running;
-  const hints = [...hintsOf(running), ...piles.hints].toSorted((a, b) => a.line - b.line);
+  const hints = [...hintsOf(running, script), ...piles.hints].toSorted((a, b) => a.line - b.line);
   return { text: `${printed.join('\n')}\n`, triple, hash: simulation.hash(), instants, acted, missed, hints };
 }
 
-function hintsOf({ typing, pending, simulation, warnings, missed }: Running): readonly LineHint[] {
+function hintsOf(
+  { typing, pending, simulation, warnings, missed }: Running,
+  { world }: Script,
+): readonly LineHint[] {
   const late = pending.map(({ line }) => line.number);
   return [
     ...warnings.hints,
@@ -156,6 +160,7 @@ function hintsOf({ typing, pending, simulation, warnings, missed }: Running): re
       why: 'missed',
       what: note,
       within: printTime(within),
+      instead: noteInstead(note, world.config.deployment),
     })),
     ...unrunLines(typing),
     ...neverRan(late, 'late', printTime(simulation.now)),

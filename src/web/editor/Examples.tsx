@@ -4,17 +4,15 @@ import { exampleNames, exampleOf } from '../gallery/examples';
 import { DialogFrame } from '../ui/DialogFrame';
 import { useWords } from '../ui/words';
 import { openExample } from './arrival';
-import { MOST_DRAFTS, earlierDrafts, identified } from './drafts';
+import { nameOf } from './draft';
+import { MOST_DRAFTS, opened } from './drafts';
 import type { KeptDraft } from './drafts';
-import { useEditorTexts } from './page';
+import { drafts, useEditorTexts } from './page';
 
 const BLANK = { text: 'cluster masters=3 replicas=1\n', options: {} };
 
-/** Its last headline, or else its first line. */
-const nameOf = ({ text, options }: KeptDraft): string =>
-  options['title'] ??
-  [...text.matchAll(/^\s*mark \S+ "(.+)"/gm)].at(-1)?.[1] ??
-  text.trim().split('\n', 1).join();
+/** Characters. The text tells drafts of the same name apart. */
+const LONGEST_TIP = 600;
 
 interface Props {
   readonly onOpen: (draft: KeptDraft) => void;
@@ -23,11 +21,22 @@ interface Props {
 
 export function Examples({ onOpen, onClose }: Props) {
   const [texts, { language }] = [useEditorTexts(), useWords()];
-  const [drafts] = useState(earlierDrafts);
+  const [all] = useState(() => drafts.list());
+  const unchanged = all.filter(({ isUnchanged }) => isUnchanged);
   const choose = (button: HTMLElement, draft: KeptDraft): void => {
     button.closest('dialog')?.close();
     onOpen(draft);
   };
+  const buttonFor = (draft: KeptDraft, place: number) => (
+    <button
+      key={place}
+      type="button"
+      title={draft.text.slice(0, LONGEST_TIP)}
+      onClick={({ currentTarget }) => choose(currentTarget, draft)}
+    >
+      {nameOf(draft)}
+    </button>
+  );
   return (
     <DialogFrame title={texts.examples} wide onClose={onClose}>
       <section className="drafts">
@@ -37,15 +46,13 @@ export function Examples({ onOpen, onClose }: Props) {
         <button
           type="button"
           className="primary"
-          onClick={({ currentTarget }) => choose(currentTarget, identified(BLANK))}
+          onClick={({ currentTarget }) => choose(currentTarget, opened(BLANK))}
         >
           {texts.blank}
         </button>
-        {drafts.map((draft) => (
-          <button key={draft.id} type="button" onClick={({ currentTarget }) => choose(currentTarget, draft)}>
-            {nameOf(draft)}
-          </button>
-        ))}
+        {all.filter(({ isUnchanged }) => !isUnchanged).map(buttonFor)}
+        {unchanged.length > 0 && <h3>{texts.opened}</h3>}
+        {unchanged.map(buttonFor)}
       </section>
       <div className="examples">
         {exampleNames.map((name) => (

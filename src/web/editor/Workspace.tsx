@@ -8,18 +8,19 @@ import { useWords } from '../ui/words';
 import type { Cursor, Problem } from './codeMirror';
 import { instantOfLine, lineOfMark } from './compile';
 import type { Compiled } from './compile';
-import { withText } from './drafts';
-import type { KeptDraft } from './drafts';
+import type { Edit, KeptDraft } from './drafts';
 import { Help } from './Help';
 import { explain, slotsWithoutMaster } from './mistakes';
 import { SITE, useEditorTexts } from './page';
 import { followRenames } from './renaming';
 import { useCompiled } from './useCompiled';
+import type { ChangeDraft } from './useDraft';
 import { useTextField } from './useTextField';
 
 interface Props {
   readonly draft: KeptDraft;
-  readonly onDraft: (change: (draft: KeptDraft) => KeptDraft) => void;
+  readonly onDraft: ChangeDraft;
+  readonly onTidied: () => void;
   /** Returns true if it opens the text as another draft. */
   readonly onPaste: (text: string) => boolean;
 }
@@ -56,18 +57,19 @@ function useInstant(good: Compiled | null, text: string) {
   };
 }
 
-export function Workspace({ draft, onDraft, onPaste }: Props) {
+export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
   const { attempt, failure } = useAttempts();
   const { text, good, mistake } = useCompiled(draft, attempt, (before, after) =>
-    onDraft((old) => ({ ...old, options: followRenames(old.options, before.run, after.run) })),
+    onDraft((old) => ({ options: followRenames(old.options, before.run, after.run) }), 'followed'),
   );
   const { at, cursor, onCursor, setInstant } = useInstant(good, draft.text);
   const problems = useProblems(good, mistake);
   const host = useRef<HTMLDivElement>(null);
-  const servers = () => (good ? serversOf(good.run) : []);
-  const onText = (typed: string) => onDraft((old) => withText(old, typed));
-  const field = useTextField(host, { text: draft.text, texts, servers, onText, onPaste, onCursor }, problems);
+  const world = () => ({ servers: good ? serversOf(good.run) : [], deployment: good?.run.config.deployment });
+  const onText = (typed: string, edit: Edit) => onDraft(() => ({ text: typed }), edit);
+  const handlers = { onText, onPaste, onTidied, onCursor };
+  const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
 
   // The cursor begins where the figure ends.
   const begin = useEffectEvent(() => {
@@ -109,7 +111,7 @@ export function Workspace({ draft, onDraft, onPaste }: Props) {
           isPending={text !== draft.text}
           outdated={mistake && texts.outdated(mistake.line)}
           site={SITE}
-          onChange={(change) => onDraft((old) => ({ ...old, options: withChange(old.options, change) }))}
+          onChange={(change) => onDraft((old) => ({ options: withChange(old.options, change) }), 'edited')}
           onSeek={seek}
         />
       )}

@@ -1,12 +1,13 @@
 // The draft with which the editor opens: that of the address, of the tab, or of the last visit; else the first example.
 import type { Language } from '../../i18n';
+import { languageCodes } from '../../runs/share/languages';
 import { isRefusal } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { exampleNames } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
-import { draftOfLink, exampleDraft } from './draft';
-import { draftOfTab, earlierDrafts, identified } from './drafts';
-import type { KeptDraft } from './drafts';
+import { draftOfForm, exampleDraft } from './draft';
+import { isSame, opened } from './drafts';
+import type { Drafts, KeptDraft } from './drafts';
 
 export interface Arrival {
   readonly draft: KeptDraft;
@@ -15,24 +16,38 @@ export interface Arrival {
 }
 
 export const openExample = (name: ExampleName, language: Language): KeptDraft =>
-  identified(exampleDraft(name, language), name);
+  opened(exampleDraft(name, language), name);
 
-function lastDraft(language: Language): KeptDraft {
-  const [kept, [earlier]] = [draftOfTab(), earlierDrafts()];
-  if (kept?.example) return { ...kept, text: exampleDraft(kept.example, language).text };
-  return kept ?? earlier ?? openExample('hash-tags', language);
+/** An example follows the language. An earlier release called it an example even with changed options. */
+function resumed(kept: KeptDraft, language: Language): KeptDraft {
+  const { example, text } = kept;
+  if (!example) return kept;
+  const isUnchanged = languageCodes.some((code) => isSame(kept, { ...exampleDraft(example, code), text }));
+  return isUnchanged ? { ...kept, ...exampleDraft(example, language) } : { ...kept, example: undefined };
+}
+
+/** The list of drafts changes only if the address displaces a draft that is not in it. */
+export async function arrive(
+  drafts: Drafts,
+  { search, hash }: Pick<Location, 'search' | 'hash'>,
+  language: Language,
+): Promise<Arrival> {
+  const example = exampleNames.find((name) => name === new URLSearchParams(search).get('example'));
+  const linked = hash.length > 1 ? await draftOfForm({ form: 'link', search, hash: hash.slice(1) }) : null;
+  const own = drafts.current && drafts.show(resumed(drafts.current, language));
+  const named = linked ? !isRefusal(linked) && opened(linked) : example && openExample(example, language);
+  if (named) drafts.keep();
+  const draft = named || (own ?? drafts.list()[0] ?? openExample('hash-tags', language));
+  return { draft: drafts.show(draft), refusal: linked && isRefusal(linked) ? linked : null };
 }
 
 /** Afterwards the address has only the language, so that a reload keeps what was typed since. */
-export async function arrive(language: Language): Promise<Arrival> {
+export function takeAddress(language: Language): Pick<Location, 'search' | 'hash'> {
   const { search, hash, pathname } = location;
-  const values = new URLSearchParams(search);
-  history.replaceState(null, '', values.has('lang') ? `${pathname}?lang=${language}` : pathname);
-  const example = exampleNames.find((name) => name === values.get('example'));
-  if (hash.length <= 1)
-    return { draft: example ? openExample(example, language) : lastDraft(language), refusal: null };
-  const linked = await draftOfLink(search, hash.slice(1));
-  return isRefusal(linked)
-    ? { draft: lastDraft(language), refusal: linked }
-    : { draft: identified(linked), refusal: null };
+  history.replaceState(
+    null,
+    '',
+    new URLSearchParams(search).has('lang') ? `${pathname}?lang=${language}` : pathname,
+  );
+  return { search, hash };
 }

@@ -22,7 +22,9 @@ import type { ViewUpdate } from '@codemirror/view';
 import type { EditorTexts } from '../../i18n/editor';
 import { isStatement } from '../../runs/transcript/parse';
 import { suggest } from './completion';
-import type { Suggestion } from './completion';
+import type { Place, Suggestion } from './completion';
+import type { Edit } from './drafts';
+import { editOf, tidyPasted } from './edits';
 import { linkedNames } from './linkedNames';
 import { theme } from './theme';
 
@@ -46,8 +48,9 @@ export interface Problem {
 export interface FieldOptions {
   readonly text: string;
   readonly texts: EditorTexts;
-  readonly servers: () => readonly string[];
-  readonly onText: (text: string) => void;
+  readonly world: () => Omit<Place, 'isFirst'>;
+  readonly onText: (text: string, edit: Edit) => void;
+  readonly onTidied: () => void;
   readonly onCursor: (cursor: Cursor) => void;
   /** Returns true if it has taken the text, which then is not inserted. */
   readonly onPaste: (text: string) => boolean;
@@ -105,7 +108,7 @@ function complete(
   options: FieldOptions,
 ): CompletionResult | null {
   const { text, column, isFirst } = cursorIn(state.doc, pos);
-  const place = { isFirst, servers: options.servers() };
+  const place = { isFirst, ...options.world() };
   const { typed, suggestions } = suggest(text.slice(0, column), place, options.texts.syntax);
   // Enter must begin a new line where this one may be complete.
   const isComplete = typed === '' || suggestions.some(({ label }) => label === typed);
@@ -130,6 +133,16 @@ function replaceSelection(view: EditorView, text: string): boolean {
   return true;
 }
 
+/** Returns false for a text that CodeMirror may insert as it is. */
+function paste(view: EditorView, text: string, { onPaste, onTidied }: FieldOptions): boolean {
+  if (onPaste(text)) return true;
+  const tidied = tidyPasted(text, view.state);
+  if (tidied === text) return false;
+  view.dispatch(view.state.replaceSelection(tidied), { userEvent: 'input.paste', scrollIntoView: true });
+  onTidied();
+  return true;
+}
+
 const extensionsOf = (options: FieldOptions) => [
   theme,
   colours,
@@ -149,11 +162,12 @@ const extensionsOf = (options: FieldOptions) => [
     beforeinput: ({ inputType, data }, view) =>
       inputType === 'insertText' && data !== null && replaceSelection(view, data),
     compositionstart: (_, view) => void replaceSelection(view, ''),
-    paste: ({ clipboardData }) => options.onPaste(clipboardData?.getData('text/plain') ?? ''),
+    paste: ({ clipboardData }, view) => paste(view, clipboardData?.getData('text/plain') ?? '', options),
     drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length), // the page opens a file
   }),
-  EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
-    if (docChanged) options.onText(state.doc.toString());
+  EditorView.updateListener.of(({ state, docChanged, selectionSet, transactions }) => {
+    for (const each of transactions)
+      if (each.docChanged) options.onText(each.newDoc.toString(), editOf(each));
     if (docChanged || selectionSet) options.onCursor(cursorIn(state.doc, state.selection.main.head));
   }),
 ];

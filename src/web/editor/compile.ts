@@ -4,9 +4,10 @@ import type { Query } from '../../runs/share/query';
 import { limits } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import { readView } from '../../runs/share/sharedView';
-import { isMistake, marksOf } from '../../runs/transcript';
+import { isMistake, marksOf, parseTranscript } from '../../runs/transcript';
 import type { LineHint, Mistake, Script } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
+import { withSuggestion } from '../../runs/transcript/suggestion';
 import type { CarriedOut } from '../../worker/protocol';
 import type { Remote } from '../../worker/page/remote';
 import type { Source } from '../panels/figure/options';
@@ -36,7 +37,8 @@ export async function compile(
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
   const script = parseFigureScript(transcript, query);
-  if (isMistake(script)) return script;
+  if (isMistake(script))
+    return isMistake(parseTranscript(transcript)) ? withSuggestion(transcript, script) : script;
   const done = await carryOut(script);
   if ('mistake' in done) return done.mistake;
   const { triple, hash, instants } = done;

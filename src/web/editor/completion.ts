@@ -20,6 +20,7 @@ export interface Place {
   /** No statement comes before this line, so it is that of the world. */
   readonly isFirst: boolean;
   readonly servers: readonly string[];
+  readonly deployment?: (typeof worlds)[number];
 }
 
 /** In the order in which a figure needs them. Each has an example that the parser reads. */
@@ -54,7 +55,12 @@ const words = (labels: string, goesOn = false): Suggestion[] =>
   labels.split(' ').map((label) => ({ label, goesOn }));
 
 /** The usual ones. The parser knows them all. */
-export const notes = words('promoted fail pfail voted becameMaster');
+const notes = {
+  cluster: words('promoted fail pfail voted becameMaster'),
+  sentinel: words('becameMaster +sdown +odown +switch-master'),
+  replication: words('replicaLinkUp becameMaster'),
+  standalone: [],
+};
 const commands = words('SET GET MSET MGET DEL INCR HSET LPUSH SADD WAIT CLUSTER REPLICAOF CONFIG', true);
 const programs = words('scale-out add-node del-node reshard rebalance check');
 
@@ -119,7 +125,11 @@ function inAction(
     case 'at':
       return given.length > 0 ? inAction(given.slice(1), name, place, texts) : [];
     case 'run':
-      return name === 'until' ? notes : name === null && given.length === 0 ? words('for= until=') : [];
+      return name === 'until'
+        ? notes[place.deployment ?? 'cluster']
+        : name === null && given.length === 0
+          ? words('for= until=')
+          : [];
     case 'client':
     case 'node':
       return name === null

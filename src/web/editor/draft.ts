@@ -1,54 +1,43 @@
-// What the editor edits: a transcript with the options of its figure. Reads one from all that people bring. Pure.
-import { optionNames, parseInfo } from '../../export/codeBlock/info';
+// What the editor edits: a transcript with the options of its figure. Makes one of all that people bring.
+// Boundary: export/reader knows the forms of a figure.
+import { formsIn, readBlock, readFigure } from '../../export/reader';
+import type { Form, Options } from '../../export/reader';
 import type { Language } from '../../i18n';
-import { isTranscriptLink, readLink, readTranscriptLink } from '../../runs/share/codec';
 import { readFile } from '../../runs/share/file';
-import { isRefusal, limits, wrongLine } from '../../runs/share/refusal';
+import { isRefusal, limits } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';
-import { isMistake, linesOf } from '../../runs/transcript';
+import { isNotText, linesOf, readText, unfenced } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { readableTranscript } from '../../runs/transcript/readable';
+import { tidyIfWrong } from '../../runs/transcript/tidyText';
 import { exampleOf } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
-import type { Options } from '../panels/figure/options';
 
 export interface Draft {
   readonly text: string;
   readonly options: Options;
 }
 
-/** The parameters of an address that are options of a code block. */
-export function optionsIn(search: string): Options {
-  const isOption = ([name]: [string, string]): boolean => optionNames.includes(name);
-  return Object.fromEntries([...new URLSearchParams(search)].filter(isOption));
+/** A draft, and what its writer should know of how it was read. */
+export interface Brought extends Draft {
+  readonly isTidied?: true;
+  /** It is the first of so many figures. */
+  readonly firstOf?: number;
 }
 
-function withInfo(text: string, info: string, line = 1): Draft | ShareRefusal {
-  const options = parseInfo(info);
-  if (isMistake(options)) return wrongLine(info, { ...options, line });
-  return { text, options: Object.fromEntries([...options].map(([name, { value }]) => [name, value])) };
-}
+/** Its last headline, or else its first line. */
+export const nameOf = ({ text, options }: Draft): string =>
+  options['title'] ??
+  (options['headline'] === 'none' ? undefined : options['headline']) ??
+  [...text.matchAll(/^[ \t]*mark \S+ ["“](.+)["”]/gm)].at(-1)?.[1] ??
+  text.trim().split('\n', 1).join();
 
 export function exampleDraft(name: ExampleName, language: Language): Draft {
   const { transcript, info } = exampleOf(name, language);
-  const draft = withInfo(transcript.trimEnd(), info);
-  if (isRefusal(draft)) throw new Error(`the example ${name} has a wrong option`);
-  return draft;
-}
-
-const OPENING = /^(\s*)(`{3,}|~{3,})\s*hashslot(?:\s+(.*))?$/;
-
-/** The first `hashslot` block of a Markdown text. */
-function blockIn(lines: readonly string[]): Draft | ShareRefusal | null {
-  const open = lines.findIndex((line) => OPENING.test(line));
-  const [, indent = '', fence, info = ''] = OPENING.exec(lines[open] ?? '') ?? [];
-  if (!fence) return null;
-  const rest = lines.slice(open + 1);
-  const close = rest.findIndex((line) => line.trim().startsWith(fence));
-  const body = rest.slice(0, close < 0 ? undefined : close);
-  const text = body.map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line)).join('\n');
-  return withInfo(text, info, open + 1);
+  const { text, options, wrongOption } = readBlock(transcript.trimEnd(), info);
+  if (wrongOption) throw new Error(`the example ${name} has a wrong option`);
+  return { text, options };
 }
 
 function ofRun(run: SharedRun | ShareRefusal, options: Options = {}): Draft | ShareRefusal {
@@ -57,34 +46,47 @@ function ofRun(run: SharedRun | ShareRefusal, options: Options = {}): Draft | Sh
   return { text: readableTranscript({ ...run, end: end as never }, run.marks).trimEnd(), options };
 }
 
-/** `hash` is without its #. */
-export async function draftOfLink(search: string, hash: string): Promise<Draft | ShareRefusal> {
-  if (!isTranscriptLink(hash)) return ofRun(await readLink(hash), optionsIn(search));
-  const read = await readTranscriptLink(hash);
-  return isRefusal(read) ? read : { text: read.text, options: optionsIn(search) };
+export async function draftOfForm(form: Form): Promise<Draft | ShareRefusal> {
+  const read = await readFigure(form);
+  if (isRefusal(read)) return read;
+  if ('run' in read) return ofRun(read.run, read.options);
+  return read.wrongOption ?? { text: read.text, options: read.options };
 }
-
-const LINK = /^(?:https?:\/\/[^\s?#]*(\?[^\s#]*)?)?#?([dfj]1(?::|%3a)\S+)$/i;
-const IN_FRAME = /^<iframe\s[^>]*\bsrc="([^"]+)"/;
 
 /** Whether a pasted text is a whole figure, rather than lines for the present one. */
 export const isWhole = (text: string): boolean =>
-  LINK.test(text.trim()) ||
-  IN_FRAME.test(text.trim()) ||
-  /^\s*\{\s*"format"/.test(text) ||
-  linesOf(text).some((line) => OPENING.test(line));
+  /^\s*\{\s*"format"/.test(text) || formsIn(text).length > 0 || unfenced(text) !== text;
 
-/** A transcript, a code block, a link, a frame or a run file. */
-export async function draftOf(text: string): Promise<Draft | ShareRefusal> {
-  const address = IN_FRAME.exec(text.trim())?.[1]?.replaceAll('&amp;', '&') ?? text.trim();
-  const [, search = '', hash] = LINK.exec(address) ?? [];
-  const lines = linesOf(text);
-  const draft = hash
-    ? await draftOfLink(search, hash)
-    : /^\s*\{/.test(text)
-      ? ofRun(readFile(text))
-      : (blockIn(lines) ?? { text: lines.join('\n'), options: {} });
-  return !isRefusal(draft) && toBytes(draft.text).length > limits.bytes
-    ? { why: 'tooLarge', limit: limits.bytes }
-    : draft;
+const TOO_LARGE = { why: 'tooLarge', limit: limits.bytes } as const;
+
+const plainDraft = (text: string): Draft | ShareRefusal =>
+  /^\s*\{/.test(text)
+    ? ofRun(readFile(text))
+    : { text: linesOf(unfenced(text)).join('\n').trimStart(), options: {} };
+
+/** A transcript, a run file, or any form of a figure. A link has a checksum, so its text needs no tidying. */
+export async function draftOf(whole: string, tidy = tidyIfWrong): Promise<Brought | ShareRefusal> {
+  const forms = formsIn(whole);
+  const [form] = forms;
+  const draft = form ? await draftOfForm(form) : plainDraft(whole);
+  if (isRefusal(draft)) return draft;
+  if (toBytes(draft.text).length > limits.bytes) return TOO_LARGE;
+  const text = form && 'hash' in form ? draft.text : tidy(draft.text);
+  return {
+    ...draft,
+    ...(text !== draft.text && { text, isTidied: true }),
+    ...(forms.length > 1 && { firstOf: forms.length }),
+  };
+}
+
+export async function draftOfFile(file: Blob): Promise<Brought | ShareRefusal> {
+  const bytes = await file
+    .slice(0, limits.fileBytes)
+    .arrayBuffer()
+    .catch(() => null);
+  const text = bytes && readText(new Uint8Array(bytes));
+  if (text === null) return { why: 'unreadable' };
+  const isOtherKind = isNotText(text) && text.why === 'notText';
+  if (file.size > limits.fileBytes && !isOtherKind) return TOO_LARGE;
+  return isNotText(text) ? { why: 'notText', reason: text } : draftOf(text);
 }

@@ -20,9 +20,8 @@ import { designOf } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
 import { compile, instantOfLine } from './compile';
 import type { Compiled } from './compile';
-import { helpOn, notes, suggest, verbs } from './completion';
+import { helpOn, suggest, verbs } from './completion';
 import { draftOf, exampleDraft, isWhole } from './draft';
-import { identified, withText } from './drafts';
 import { explain, slotsWithoutMaster } from './mistakes';
 import { followRenames } from './renaming';
 
@@ -73,8 +72,32 @@ describe('completion', () => {
     expect(parseTranscript(['cluster', ...lines].join('\n'))).not.toHaveProperty('message');
   });
 
-  test('the notes to wait for exist', () =>
-    expect(notes.filter(({ label }) => !isNoteType(label))).toEqual([]));
+  test.each([
+    ['cluster', 'cluster-node-timeout=500'],
+    ['sentinel', 'down-after-milliseconds=500'],
+  ] as const)(
+    'the notes to wait for in a %s exist, and the first comes in a failover',
+    async (deployment, setting) => {
+      const { suggestions } = suggest('run until=', { isFirst: false, servers: [], deployment }, en.syntax);
+      expect(suggestions.filter(({ label }) => !isNoteType(label))).toEqual([]);
+      const { hints } = await compiled(
+        `${deployment} ${setting}`,
+        'kill n1',
+        `run until=${suggestions[0]?.label}`,
+      );
+      expect(hints).toEqual([]);
+    },
+  );
+
+  test.each(['promoted', 'pfail', 'fail', 'voted'])(
+    'with Sentinel, the warning for %s offers a note that comes',
+    async (note) => {
+      const waitFor = (type = '') =>
+        compiled('sentinel down-after-milliseconds=500', 'kill n1', `run until=${type} within=4s`);
+      const warning = (await waitFor(note)).hints.map(english.share.transcript.hint).join();
+      expect((await waitFor(/until=(\S+)\./.exec(warning)?.[1])).hints).toEqual([]);
+    },
+  );
 
   test('help is about the setting at the cursor, with its range and without Markdown', () => {
     const { code, meaning } = helpOn('cluster formed=no zones=2', 10, { isFirst: true }, en.syntax) ?? {};
@@ -108,12 +131,6 @@ test('a text beyond the limits of a figure is refused before it runs', async () 
   );
 });
 
-test('a text that is written over is another draft, and an edited one the same', () => {
-  const draft = identified({ text: 'cluster\nkill n1\nrun for=1s', options: {} });
-  const isSame = (text: string): boolean => withText(draft, text).id === draft.id;
-  expect(['cluster\nkill n2', '', 's'].map(isSame)).toEqual([true, false, false]);
-});
-
 describe('a mistake', () => {
   async function mistakeIn(text: string) {
     const result = await tryCompile(text);
@@ -132,8 +149,8 @@ describe('a mistake', () => {
   test.each([
     ['kil n1', 'expected kill, not kil'],
     ['mrak a', 'expected mark, not mrak'],
-    ['SET a 1', 'expected client, mark, run, kill or another action, not SET'],
-    ['mark "Words"', 'expected a name, as in: mark dead "n1 is dead"'],
+    ['explode n1', 'expected client, mark, run, kill or another action, not explode'],
+    ['mark "Words"', 'try this line: mark step1 "Words"'],
   ])('in %s is told briefly', async (line, message) => {
     expect(explain((await mistakeIn(`cluster\n${line}`)).message, en)).toBe(message);
   });
@@ -141,6 +158,8 @@ describe('a mistake', () => {
   test.each([
     ...[
       'kil',
+      'wait 1s',
+      'server 마스터',
       'mark',
       'mark a "b',
       'mark a\nmark a',
@@ -289,6 +308,13 @@ describe('what is exported opens again', () => {
             '{',
             '\ufeff',
             '<iframe src="',
+            '<hashslot-player ',
+            'transcript=',
+            'run=',
+            '&#999999;',
+            '“',
+            '>',
+            'Cluster',
           ),
         ),
         async (parts) => {

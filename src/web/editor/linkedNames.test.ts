@@ -37,3 +37,17 @@ test('a use of the name, and a copied line, change alone', () => {
   expect(retyped('server a\nkill a^', 'b')).toBe('server a\nkill b');
   expect(retyped('server a\nserver a^\nkill a', 'b')).toBe('server a\nserver b\nkill a');
 });
+
+test('while an input method composes, the other lines keep the name, and then they follow', () => {
+  let state = EditorState.create({ doc: textWith('m1'), extensions: linkedNames });
+  const from = textWith('m1').indexOf('m1 slots');
+  let before = 'm1';
+  for (const insert of ['', 'ㅅ', '서', '', 'seoul']) {
+    ({ state } = state.update({
+      changes: { from, to: from + before.length, insert },
+      userEvent: 'input.type.compose',
+    }));
+    expect(state.doc.toString()).toBe(textWith(insert === 'seoul' ? insert : 'm1', insert));
+    before = insert;
+  }
+});

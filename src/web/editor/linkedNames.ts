@@ -11,9 +11,11 @@ interface Range {
 interface Linked {
   readonly name: Range;
   readonly others: readonly Range[];
+  /** The name when the typing began. The other places have it while what is typed is no name. */
+  readonly original: string;
 }
 
-const NAME = /^[\w.-]*$/;
+const NAME = /^[\w.-]+$/;
 const DECLARATION = /^(\s*server\s+)([\w.-]+)/;
 
 /** Neither the first word of a line, nor a part of a key, nor the name of a mark or of a setting. */
@@ -37,7 +39,7 @@ function linkedAt(doc: Text, position: number): Linked | null {
     for (const { index, 1: skipped } of isCommand ? [] : text.matchAll(usesOf(word)))
       if (skipped === undefined) others.push({ from: from + index, to: from + index + word.length });
   }
-  return { name, others };
+  return { name, others, original: word };
 }
 
 const mapped = ({ from, to }: Range, changes: ChangeDesc): Range => ({
@@ -66,14 +68,21 @@ function mirror(transaction: Transaction) {
   const link = [startState.field(linked), linkedAt(startState.doc, edit.from)].find(holds);
   if (!link) return transaction;
   const name = mapped(link.name, changes);
-  const insert = newDoc.sliceString(name.from, name.to);
-  if (!NAME.test(insert)) return transaction;
+  const typed = newDoc.sliceString(name.from, name.to);
+  if (/\s/.test(typed)) return transaction;
+  const insert = NAME.test(typed) ? typed : link.original;
   const others = link.others.map((range) => mapped(range, changes));
   const mirrored = ChangeSet.of(
-    others.map((range) => ({ ...range, insert })),
+    others
+      .filter(({ from, to }) => newDoc.sliceString(from, to) !== insert)
+      .map((range) => ({ ...range, insert })),
     newDoc.length,
   );
-  const next = { name: mapped(name, mirrored), others: others.map((range) => mapped(range, mirrored)) };
+  const next = {
+    ...link,
+    name: mapped(name, mirrored),
+    others: others.map((range) => mapped(range, mirrored)),
+  };
   return [transaction, { changes: mirrored, effects: setLinked.of(next), sequential: true }];
 }
 

@@ -4,15 +4,19 @@ import { english, languageFor, loadCatalogue } from '../../i18n';
 import { parseQuery } from '../../runs/share/query';
 import { keepOffline } from '../offline/register';
 import { useStore } from '../store';
-import { arrive } from './arrival';
+import { arrive, takeAddress } from './arrival';
 import { EditorPage } from './EditorPage';
+import { drafts } from './page';
 
 async function mount(root: Element): Promise<void> {
   const { theme, lang } = useStore.getState().settings;
   document.documentElement.dataset['theme'] = theme;
   const language = parseQuery(location.search).lang ?? languageFor(lang, navigator.languages);
   useStore.setState(({ settings }) => ({ settings: { ...settings, lang: language } }));
-  const [words, first] = await Promise.all([loadCatalogue(language).catch(() => english), arrive(language)]);
+  const [words, first] = await Promise.all([
+    loadCatalogue(language).catch(() => english),
+    arrive(drafts, takeAddress(language), language),
+  ]);
   createRoot(root).render(<EditorPage words={words} first={first} />);
 }
 

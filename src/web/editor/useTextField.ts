@@ -16,8 +16,9 @@ export function useTextField(
       host.current &&
       createTextField(host.current, {
         ...latest(),
-        servers: () => latest().servers(),
-        onText: (text) => latest().onText(text),
+        world: () => latest().world(),
+        onText: (text, edit) => latest().onText(text, edit),
+        onTidied: () => latest().onTidied(),
         onCursor: (cursor) => latest().onCursor(cursor),
         onPaste: (text) => latest().onPaste(text),
       });

@@ -1,5 +1,5 @@
 // Opens the transcript that the element or the editor has put into the frame's address. Any other hash is a shared run.
-import { isTranscriptLink, readTranscriptLink } from '../../runs/share/codec';
+import { isTranscriptLink } from '../../runs/share/codec';
 import { isRefusal, wrongLine } from '../../runs/share/refusal';
 import { authoredOf } from '../../runs/share/authored';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
@@ -10,6 +10,7 @@ import { limits } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { isSameRun } from '../../runs/share/rules';
 import { hashNamedIn } from '../../runs/share/storedHash';
+import { readTranscriptLink } from '../../runs/share/transcriptLink';
 import { describeHint, isMistake, isNotText, linesOf, readText } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';

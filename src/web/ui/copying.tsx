@@ -1,6 +1,6 @@
 // Copies a text and shows the result: a word if it worked, or the selected text in a field if the browser refused.
 import { useCallback, useState } from 'react';
-import { copy } from './clipboard';
+import { copy, copyWhenMade } from './clipboard';
 import { useAttempts } from './Failed';
 import type { Attempts } from './Failed';
 import { useWords } from './words';
@@ -9,15 +9,19 @@ export interface Copying extends Attempts {
   /** The result of the last copy. */
   readonly done: string | null;
   readonly refused: string | null;
-  readonly copyText: (text: string, done: string) => Promise<void>;
+  /** Call it during the click, with a promise if the text is not ready. */
+  readonly copyText: (text: string | Promise<string | null>, done: string) => Promise<void>;
   readonly say: (text: string | null) => void;
 }
 
 export function useCopying(): Copying {
   const [done, say] = useState<string | null>(null);
   const [refused, setRefused] = useState<string | null>(null);
-  const copyText = useCallback(async (text: string, word: string) => {
-    const isCopied = await copy(text);
+  const copyText = useCallback(async (given: string | Promise<string | null>, word: string) => {
+    const [isCopied, text] = await Promise.all([
+      typeof given === 'string' ? copy(given) : copyWhenMade(given),
+      Promise.resolve(given),
+    ]);
     say(isCopied ? word : null);
     setRefused(isCopied ? null : text);
   }, []);

@@ -62,6 +62,11 @@ function Preview({ drawn, film: { frame, tooMuch }, isBusy, outdated }: PreviewP
         <img src={source} alt={drawn.figure.alt} style={{ backgroundColor: paperOf(drawn.design.choices) }} />
       )}
       {outdated && <p className="figure-outdated">{outdated}</p>}
+      {drawn?.figure.isEmpty && !outdated && !isBusy && (
+        <p className="figure-refusal" role="alert">
+          {texts.emptySequence}
+        </p>
+      )}
       {isBusy && <p className="figure-busy">{texts.drawing}</p>}
       {tooMuch && (
         <p className="figure-refusal" role="alert">
@@ -96,8 +101,9 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
   async function copy(chosen: CodeForm): Promise<void> {
     setForm(chosen === form ? null : chosen);
     copying.say(null);
-    const code = chosen === form ? null : await codeOf(chosen, await settled(), site);
-    if (code !== null) await copying.copyText(code, texts.codes.copied[chosen]);
+    if (chosen === form) return;
+    const code = settled().then((ready) => codeOf(chosen, ready, site));
+    await copying.copyText(code, texts.codes.copied[chosen]);
   }
 
   const choice = { design, onChange };

@@ -89,7 +89,10 @@ export function PictureButtons(props: Props) {
   const copyPicture = async (): Promise<void> =>
     say((await copyPng(still().then(png))) ? texts.pictureCopied : texts.pictureRefused);
   const copyMermaid = async (): Promise<void> =>
-    copying.copyText((await still()).figure.mermaid ?? '', texts.mermaidCopied);
+    copying.copyText(
+      still().then(({ figure }) => figure.mermaid ?? null),
+      texts.mermaidCopied,
+    );
 
   return (
     <div className="figure-group" role="group" aria-label={texts.pictures}>

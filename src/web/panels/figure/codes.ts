@@ -1,8 +1,9 @@
 // A figure as text for another page: a code block, the element, a frame or a link. Boundary: makes text; the panel copies it.
 import { isOn } from '../../../export/codeBlock/info';
-import { printLink, printTranscriptLink } from '../../../runs/share/codec';
+import { printLink } from '../../../runs/share/codec';
 import { parseQuery } from '../../../runs/share/query';
 import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
+import { printTranscriptLink } from '../../../runs/share/transcriptLink';
 import { isMistake, markNamed, parseTranscript, printTime } from '../../../runs/transcript';
 import { instantOf, withChange } from './options';
 import type { Design, Options } from './options';
@@ -56,7 +57,7 @@ export function isAnimated({ options, choices, run }: Design): boolean | null {
 
 /** An info string has no escapes, so a value with both kinds of quotes gets typographic apostrophes. */
 function quoted(value: string): string {
-  if (/^[^\s"']+$/.test(value)) return value;
+  if (/^[^\s"'“”„‘]+$/.test(value)) return value;
   if (!value.includes('"')) return `"${value}"`;
   return `'${value.replaceAll("'", '’')}'`;
 }

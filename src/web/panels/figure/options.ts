@@ -2,13 +2,14 @@
 import type { Config } from '../../../engine/config';
 import { figureThemes, startOf, viewNames } from '../../../export/figure';
 import type { FigureTheme, ViewName } from '../../../export/figure';
+import type { Options } from '../../../export/reader';
 import type { Language } from '../../../i18n';
 import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { markNamed, parseTime } from '../../../runs/transcript';
 import { defaultView } from '../../../runs/share/defaultView';
 
-export type Options = Readonly<Record<string, string>>;
+export type { Options };
 
 /** `null` removes an option. */
 export type Change = Readonly<Record<string, string | null>>;

@@ -1,6 +1,6 @@
 // "Make a figure": opens the run in the editor. Without an editor, or beyond its limits, the choices and exports unfold here.
 import { useEffect, useState } from 'react';
-import { printTranscriptLink } from '../../../runs/share/codec';
+import { printTranscriptLink } from '../../../runs/share/transcriptLink';
 import { MAX_START_US, printKey } from '../../../runs/share/query';
 import { limits } from '../../../runs/share/refusal';
 import { mayFit } from '../../../runs/share/run';

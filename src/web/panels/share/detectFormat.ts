@@ -1,4 +1,4 @@
-// Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a lesson, the output of servers, or a link.
+// Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a figure, a lesson, the output of servers, or a link.
 // Boundary: says what it is, and opens nothing.
 import {
   beginsWithWorld,
@@ -10,6 +10,11 @@ import {
 } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
 import { isGzip, isLog, isTopology } from '../../../audit/read';
+import { figuresIn, readFigure, transcriptOf } from '../../../export/reader';
+import type { Form } from '../../../export/reader';
+import { withSuggestion } from '../../../runs/transcript/suggestion';
+import { tidyIfWrong, tidyText } from '../../../runs/transcript/tidyText';
+import { parseFigureScript } from '../../../runs/share/figureScript';
 import { readLessonLink, readLink } from '../../../runs/share/codec';
 import { readFile } from '../../../runs/share/file';
 import { isLessonLink } from '../../../runs/share/query';
@@ -17,9 +22,11 @@ import { isRefusal, limits, wrongLine } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import type { SharedRun } from '../../../runs/share/run';
 
+/** `search` has the choices of a figure, as in an address. */
+type Playable = ({ readonly run: SharedRun } | { readonly script: Script }) & { readonly search?: string };
+
 export type Detected =
-  | { readonly run: SharedRun }
-  | { readonly script: Script }
+  | Playable
   /** Its text: the page reads it. */
   | { readonly lesson: string }
   /** The output of the user's own servers. */
@@ -59,7 +66,8 @@ export async function isLogFile(file: File): Promise<boolean> {
 export const isMeant = (text: string): boolean =>
   /^\s*\{/.test(text) ||
   link.test(text) ||
-  beginsWithWorld(unfenced(text)) ||
+  beginsWithWorld(unfenced(tidyText(text.slice(0, limits.bytes)))) ||
+  figuresIn(text).length > 0 ||
   isLesson(text) ||
   isTopology(text);
 
@@ -69,7 +77,7 @@ const limitOfFile = (start: Uint8Array): number =>
     ? limits.transcriptBytes
     : limits.fileBytes;
 
-export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
+export async function detectFormat(bytes: Uint8Array, isPasted = false): Promise<Detected> {
   const limit = limitOfFile(bytes);
   if (bytes.length > limit) return { why: 'tooLarge', limit };
   const text = readText(bytes);
@@ -77,9 +85,13 @@ export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
   if (bytes.length > limits.fileBytes) return scriptOf(text);
   const run = /^\s*\{/.test(text) ? readFile(text) : null;
   if (run && !(isRefusal(run) && run.why === 'notARun' && isTopology(text))) return opened(run);
+  const tidy = isPasted ? tidyText : tidyIfWrong;
+  const [form, ...others] = figuresIn(text);
+  if (others.length > 0) return { why: 'severalFigures', count: others.length + 1 };
+  if (form) return figureOf(form, tidy);
   if (isLesson(text)) return { lesson: text };
   if (run || isTopology(text)) return { report: text };
-  const transcript = unfenced(text);
+  const transcript = unfenced(tidy(unfenced(text)));
   if (beginsWithWorld(transcript)) return scriptOf(transcript);
   const [, shared] = link.exec(text) ?? [];
   if (shared !== undefined && isLessonLink(shared)) {
@@ -91,9 +103,24 @@ export async function detectFormat(bytes: Uint8Array): Promise<Detected> {
   return scriptOf(text);
 }
 
-function scriptOf(text: string): Detected {
-  const script = parseTranscript(text);
-  return isMistake(script) ? wrongLine(text.split(/\r\n|[\r\n]/)[script.line - 1] ?? '', script) : { script };
+/** A link has a checksum, so it needs no tidying. It runs without a click, so it has the limits of a figure. */
+export async function figureOf(form: Form, tidy = tidyIfWrong): Promise<Playable | ShareRefusal> {
+  const figure = await readFigure(form);
+  if (isRefusal(figure)) return figure;
+  const search = new URLSearchParams(figure.options).toString();
+  if ('run' in figure) return { run: figure.run, search };
+  const text = transcriptOf(figure);
+  const read = 'hash' in form ? scriptOf(text, parseFigureScript) : scriptOf(tidy(text));
+  if (isRefusal(read)) return read;
+  if (!figure.wrongOption || form.form !== 'block') return { ...read, search };
+  const hint = { line: form.line, column: 1, why: 'ignored', what: form.info } as const;
+  return { script: { ...read.script, hints: [hint, ...read.script.hints] } };
+}
+
+function scriptOf(text: string, parse = parseTranscript): { readonly script: Script } | ShareRefusal {
+  const script = parse(text);
+  if (!isMistake(script)) return { script };
+  return wrongLine(text.split(/\r\n|[\r\n]/)[script.line - 1] ?? '', withSuggestion(text, script));
 }
 
 const opened = (run: SharedRun | ShareRefusal): Detected => (isRefusal(run) ? run : { run });

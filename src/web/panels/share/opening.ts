@@ -2,7 +2,7 @@
 // plays, if it was shared so. A transcript plays from its beginning, unless it is the copy of a served run.
 // Boundary: a refusal is a value, and changes nothing on the page.
 import { authoredIn, authoredOf } from '../../../runs/share/authored';
-import { readLink } from '../../../runs/share/codec';
+import { isTranscriptLink, readLink } from '../../../runs/share/codec';
 import { idleAction } from '../../../runs/share/idle';
 import { isLessonLink, parseKey, parseQuery } from '../../../runs/share/query';
 import type { Query } from '../../../runs/share/query';
@@ -15,11 +15,12 @@ import { hashNamedIn } from '../../../runs/share/storedHash';
 import { beside, controls, frames, later, sayMissing, whenMissing, useStore } from '../../store';
 import type { Instant } from '../../../engine';
 import { copyRun, isMistake, parseTranscript } from '../../../runs/transcript';
-import type { Script } from '../../../runs/transcript';
+import type { Mistake, Script } from '../../../runs/transcript';
 import type { Opening, RunRecord, Shared, Start } from '../../store';
 import { lessons } from '../../ui/lessons';
 import { onPage, presetOf } from './config';
 import { carryOutScript } from '../../../worker/page/background';
+import type { CarriedOut } from '../../../worker/protocol';
 
 export interface Arrival {
   readonly start: Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
@@ -30,10 +31,22 @@ export interface Arrival {
 /** `text` is the hash of the address without its #. What the query says in front of it counts more than what was shared. */
 export async function arrive(text: string, query: Query): Promise<Arrival | ShareRefusal> {
   if (isLessonLink(text) && lessons.load) return arriveAtLesson(text, query, lessons.load);
+  if (isTranscriptLink(text)) return arriveAtFigure(text);
   const shared = await readLink(text);
   if (isRefusal(shared)) return shared;
   const run = asWanted(shared, shared.marks ? parseQuery(location.search, shared.marks) : query);
   return { start: startOf(run), follow: () => follow(run, 'link', shared) };
+}
+
+async function arriveAtFigure(hash: string): Promise<Arrival | ShareRefusal> {
+  const { search } = location;
+  const figure = await (await formats()).figureOf({ form: 'link', hash, search });
+  if (!('script' in figure)) return isRefusal(figure) ? figure : { why: 'damaged' };
+  const { script } = figure;
+  const done = await carryOutScript(script).catch(() => null);
+  if (!done) return { why: 'unreadable' };
+  if ('mistake' in done) return refusalOf(script, done.mistake);
+  return { start: startOfScript(script, done, search), follow: () => tellHints(script, done) };
 }
 
 async function arriveAtLesson(
@@ -86,20 +99,29 @@ export async function openPasted(text: string): Promise<void> {
 
 /** `name` is that of the file, or empty. */
 async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
-  const detected = await (await formats()).detectFormat(bytes);
+  const detected = await (await formats()).detectFormat(bytes, name === '');
   if (isRefusal(detected)) return refuse(name, detected);
-  if ('script' in detected) return openScript(name, detected.script);
+  if ('script' in detected) return openScript(name, detected.script, detected.search);
   if ('report' in detected) return openReport(detected.report);
   if ('lesson' in detected) {
     if (!lessons.load) return;
     const refusal = await (await later(lessons.load, whenMissing('lessons'))).open(detected.lesson);
     return refusal ? refuse(name, refusal) : undefined;
   }
-  const { opening, beside: other, ...pace } = startOf(detected.run);
+  const run = asWanted(detected.run, parseQuery(detected.search ?? '', detected.run.marks));
+  const { opening, beside: other, ...pace } = startOf(run);
   controls.openAt(pace, opening, other);
-  const key = parseKey(detected.run.view.follow ?? null);
+  const key = parseKey(run.view.follow ?? null);
   if (key !== null) controls.followKey(key);
-  follow(detected.run, 'file');
+  showChoices(detected.search);
+  follow(run, 'file', detected.run);
+}
+
+/** The view and the keys of a figure. The page keeps its own theme and language. */
+function showChoices(search = ''): void {
+  const { view, follow: key } = parseQuery(search);
+  if (key !== null) controls.followKey(key);
+  if (view && view !== 'terminal' && view !== 'key') useStore.setState({ view });
 }
 
 const yours = () => later(() => import('../yourCluster/controls'), whenMissing('yours'));
@@ -138,7 +160,7 @@ async function openCopy(opening: Opening, verdict: Shared['verdict']): Promise<v
 }
 
 /** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
-async function openScript(name: string, script: Script): Promise<void> {
+async function openScript(name: string, script: Script, search = ''): Promise<void> {
   const isCopy = isServedCopy(script);
   const computing: Shared = { from: 'transcript', rules: RULES, verdict: 'pending', hints: [] };
   let shown = isCopy ? { ...computing, percent: 0 } : computing;
@@ -149,22 +171,39 @@ async function openScript(name: string, script: Script): Promise<void> {
   });
   if (useStore.getState().shared !== shown) return; // something else has been opened meanwhile
   useStore.setState({ shared: null });
-  if ('mistake' in done) {
-    const line = script.lines.find(({ number }) => number === done.mistake.line);
-    return refuse(name, wrongLine(line?.text ?? '', done.mistake));
-  }
-  const { config, seed, timeline, end } = done.triple;
-  const opening = {
-    config: onPage(config),
-    seed,
-    timeline,
-    from: 0,
-    ...(isCopy ? { end } : authoredOf(script, done.instants)),
-    preset: presetOf(config, timeline),
-  };
-  const verdict = isSameRun(done.hash, hashNamedIn(script) ?? done.hash) ? 'same' : 'other';
-  if (isCopy) return openCopy({ ...opening, from: end }, verdict);
-  controls.openAt({ playing: true, speed: 1, director: true }, opening);
+  if ('mistake' in done) return refuse(name, refusalOf(script, done.mistake));
+  const { end } = done.triple;
+  if (isCopy) return openCopy({ ...worldOf(done), end, from: end }, verdictOnScript(script, done));
+  const { opening, ...pace } = startOfScript(script, done, search);
+  controls.openAt(pace, opening);
+  showChoices(search);
+  tellHints(script, done);
+}
+
+type Done = Exclude<CarriedOut, { readonly mistake: Mistake }>;
+
+const refusalOf = ({ lines }: Script, mistake: Mistake): ShareRefusal =>
+  wrongLine(lines.find(({ number }) => number === mistake.line)?.text ?? '', mistake);
+
+const worldOf = ({ triple: { config, seed, timeline } }: Done) => ({
+  config: onPage(config),
+  seed,
+  timeline,
+  preset: presetOf(config, timeline),
+});
+
+const verdictOnScript = (script: Script, { hash }: Done): Shared['verdict'] =>
+  isSameRun(hash, hashNamedIn(script) ?? hash) ? 'same' : 'other';
+
+function startOfScript(script: Script, done: Done, search: string) {
+  const authored = authoredOf(script, done.instants);
+  const { t, speed, autoplay } = parseQuery(search, authored.marks);
+  const opening = { ...worldOf(done), ...authored, from: t ?? 0 };
+  return { opening, playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
+}
+
+function tellHints(script: Script, done: Done): void {
+  const verdict = verdictOnScript(script, done);
   const odd = script.hints.filter(({ why }) => why !== 'outputLimit'); // that has its own notice
   // What is odd in a line is the reason why its command failed.
   const hints = [
@@ -172,7 +211,7 @@ async function openScript(name: string, script: Script): Promise<void> {
     ...odd,
   ];
   if (hints.length > 0 || verdict === 'other')
-    useStore.setState({ shared: { ...computing, verdict, hints } });
+    useStore.setState({ shared: { from: 'transcript', rules: RULES, verdict, hints } });
 }
 
 function startOf(run: SharedRun) {

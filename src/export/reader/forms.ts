@@ -1,0 +1,132 @@
+// Finds the figures in a text: code blocks, elements, frames and links. Pure.
+// Boundary: unpacks nothing, and does not look into a transcript.
+import { beginsWithWorld, linesOf, unfenced } from '../../runs/transcript';
+import { isFirstWord } from '../../runs/transcript/tidyText';
+
+export type Form =
+  /** `line` is that of the opening fence, from 1. */
+  | { readonly form: 'block'; readonly text: string; readonly info: string; readonly line: number }
+  | { readonly form: 'element'; readonly text: string; readonly search: string }
+  /** `hash` is without its #. A `runLink` is the playground's own, and has no choices for a figure. */
+  | { readonly form: 'link' | 'runLink'; readonly hash: string; readonly search: string }
+  /** A `reference` is an element or a frame that only names a scenario or a file. */
+  | { readonly form: 'picture' | 'reference' };
+
+const OPENING = /^(\s*(?:>\s*){0,9})(`{3,}|~{3,})\s*hashslot(?:\s(.*))?$/i;
+
+function blocksIn(lines: readonly string[]): Form[] {
+  const blocks: Form[] = [];
+  for (let i = 0; i < lines.length; i++) {
+    const [, indent = '', fence, info = ''] = OPENING.exec(lines[i] ?? '') ?? [];
+    if (!fence) continue;
+    const line = i + 1;
+    const body: string[] = [];
+    for (i++; i < lines.length; i++) {
+      const whole = lines[i] ?? '';
+      const own = whole.startsWith(indent) || whole === indent.trimEnd() ? whole.slice(indent.length) : whole;
+      if (own.trim().startsWith(fence)) break;
+      body.push(own);
+    }
+    blocks.push({ form: 'block', text: body.join('\n'), info: info.trim(), line });
+  }
+  return blocks;
+}
+
+const entities: Readonly<Record<string, string>> = {
+  amp: '&',
+  lt: '<',
+  gt: '>',
+  quot: '"',
+  apos: "'",
+  nbsp: '\u00a0',
+};
+
+const unescapeHtml = (text: string): string =>
+  text.replaceAll(
+    /&(?:#(\d{1,6}|x[\da-fA-F]{1,5})|(amp|lt|gt|quot|apos|nbsp));/g,
+    (whole, code?: string, name?: string) =>
+      code ? String.fromCodePoint(Number(`0${code}`)) : (entities[name ?? ''] ?? whole),
+  );
+
+/** Without the indentation of the HTML around it. */
+function dedented(text: string): string {
+  const [first = '', ...rest] = linesOf(text.trimEnd());
+  const least = rest.reduce((min, line) => (line.trim() ? Math.min(min, line.search(/\S/)) : min), Infinity);
+  return [first, ...rest.map((line) => line.slice(least))].join('\n').trimStart();
+}
+
+const ATTRIBUTE = /\s*([^\s=<>"'/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|[“”]([^”]{0,9999})”|([^\s>"']+)))?/gy;
+
+/** `html` begins after the name of the tag. */
+function elementOf(html: string): Form {
+  const values = new URLSearchParams();
+  for (const [, name = '', double, single, curly, bare] of html.matchAll(ATTRIBUTE))
+    values.append(name.toLowerCase(), unescapeHtml(double ?? single ?? curly ?? bare ?? ''));
+  const [content = ''] = html.split(/<\/hashslot-player/i, 1);
+  const script = content
+    .split(/<script\s[^<>]{0,99}text\/plain[^<>]{0,99}>/i, 2)[1]
+    ?.split(/<\/script/i, 1)[0];
+  const text = values.get('transcript') || script;
+  const hash = values.get('run')?.replace(/^[^#]*#/, '');
+  // An export writes the title anew, from the headline.
+  for (const name of ['transcript', 'run', 'title']) values.delete(name);
+  const search = values.toString();
+  if (text) return { form: 'element', text: dedented(text), search };
+  return hash ? { form: 'link', hash, search } : { form: 'reference' };
+}
+
+const HASH = /(?:^|#)(?=[dfj]1(?::|%(?:25)*3a))/i;
+/** So much of a hash has its length and its checksum. */
+const IDENTITY = 12;
+const LONGEST_ADDRESS = 8000;
+
+/** Mail may have broken a link into lines, so its hash goes on to the next link. The codec knows where it ends. */
+function linksIn(text: string): Form[] {
+  const parts = text.replace(/^(?=[dfj]1[:%])/i, '#').split(HASH);
+  const links = parts.slice(1).map((hash, i): [string, Form] => {
+    const before = (parts[i] ?? '').slice(-LONGEST_ADDRESS);
+    const start = Math.max(0, before.lastIndexOf('://'));
+    const address = unescapeHtml(
+      before
+        .slice(start)
+        .replaceAll(/\n[> ]*/g, '')
+        .split(/[\s"<]/)
+        .at(-1) ?? '',
+    );
+    const form = /^f/i.test(hash) || /\bembed\.html?(?:\?|$)/.test(address) ? 'link' : 'runLink';
+    return [hash.slice(0, IDENTITY), { form, hash, search: /\?.*/.exec(address)?.[0] ?? '' }];
+  });
+  return [...new Map(links).values()];
+}
+
+const PICTURE = /^(?:<[?!][^>]*>\s*){0,9}<svg[\s>]|^sequenceDiagram\s/;
+
+/** A line of a transcript may have a link or HTML as a value, and a comment may name its source. */
+const isOfTranscript = (line: string): boolean => {
+  const [word = ''] = line.trimStart().split(/\s/, 1);
+  return isFirstWord(word) || word === '#' || word === '$';
+};
+
+/** All of the first kind that the text has. None in a transcript, in lines of one, or in a run file. */
+export function formsIn(whole: string): readonly Form[] {
+  const lines = linesOf(whole);
+  const text = lines.join('\n').trim();
+  if (PICTURE.test(text)) return [{ form: 'picture' }];
+  const blocks = blocksIn(lines);
+  if (blocks.length > 0) return blocks;
+  if (text.startsWith('{') || beginsWithWorld(unfenced(text))) return [];
+  const others = lines
+    .filter((line) => !isOfTranscript(line))
+    .join('\n')
+    .trim();
+  const tag = /<hashslot-player(?=[\s>])/i;
+  if (tag.test(others)) return text.split(tag).slice(1).map(elementOf);
+  const links = linksIn(others);
+  return links.length === 0 && /^<iframe\s/i.test(text) ? [{ form: 'reference' }] : links;
+}
+
+/** For the playground and the command line, which have their own readers for transcripts, lessons and shared runs. */
+export const figuresIn = (text: string): readonly Form[] =>
+  beginsWithWorld(text) || /^ *[`~]{3,} *world\b/m.test(text)
+    ? []
+    : formsIn(text).filter(({ form }) => form !== 'runLink');

@@ -1,0 +1,91 @@
+// Reads a figure back from each form that Hashslot writes. The editor, the playground and the command line all use this.
+// Boundary: gives the transcript or the run, with the options. Each caller takes the options that apply to it.
+import { isTranscriptLink, readLink } from '../../runs/share/codec';
+import { withSettings } from '../../runs/share/figureScript';
+import { parseQuery } from '../../runs/share/query';
+import { isRefusal, wrongLine } from '../../runs/share/refusal';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import type { SharedRun } from '../../runs/share/run';
+import { readTranscriptLink } from '../../runs/share/transcriptLink';
+import { isMistake } from '../../runs/transcript';
+import { PICTURE } from '../../runs/transcript/saved';
+import { allowedInstead, optionNames, parseInfo } from '../codeBlock/info';
+import type { Form } from './forms';
+
+export { figuresIn, formsIn } from './forms';
+export type { Form };
+
+/** The options of a code block, as text. */
+export type Options = Readonly<Record<string, string>>;
+
+export interface WrittenFigure {
+  readonly text: string;
+  readonly options: Options;
+  /** How many lines of its file come before the text. */
+  readonly linesBefore?: number;
+  /** Why the options of a code block could not be read. */
+  readonly wrongOption?: ShareRefusal;
+}
+
+export type ReadFigure = WrittenFigure | { readonly run: SharedRun; readonly options: Options };
+
+/** A live figure ignores the others, too. */
+const optionsIn = (search: string): Options =>
+  Object.fromEntries(
+    [...new URLSearchParams(search)].filter(
+      ([name, value]) => optionNames.includes(name) && !allowedInstead(name, value),
+    ),
+  );
+
+/** Curly quotes around one word stay where they can be meant: in a headline, and in a key that the transcript has. */
+const withStraightQuotes = (info: string, text: string): string =>
+  info.replaceAll(
+    /"[^"]*"|'[^']*'|(?<!\S)(\w+)=([“”„‘][^“”"]{0,999}?[”“’])(?!\S)/g,
+    (whole, name?: string, value?: string) => {
+      if (!name || !value) return whole;
+      const mayBeMeant =
+        name === 'headline' || name === 'title' || (name === 'follow' && text.includes(value));
+      return mayBeMeant && !/\s/.test(value) ? whole : `${name}="${value.slice(1, -1)}"`;
+    },
+  );
+
+export function readBlock(text: string, info: string, line = 0): WrittenFigure {
+  const read = parseInfo(withStraightQuotes(info, text));
+  if (isMistake(read))
+    return { text, options: {}, linesBefore: line, wrongOption: wrongLine(info, { ...read, line }) };
+  const options = Object.fromEntries([...read].map(([name, { value }]) => [name, value]));
+  return { text, options, linesBefore: line };
+}
+
+/** A code block has no option for the version, so that goes into the text. */
+function written(text: string, search: string): WrittenFigure {
+  const { version } = parseQuery(search);
+  return { text: withSettings(text, version ? [['version', version]] : []), options: optionsIn(search) };
+}
+
+export async function readFigure(found: Form): Promise<ReadFigure | ShareRefusal> {
+  switch (found.form) {
+    case 'picture':
+      return { why: 'notText', reason: { why: 'notText', likely: PICTURE } };
+    case 'reference':
+      return { why: 'noTranscript' };
+    case 'block':
+      return readBlock(found.text, found.info, found.line);
+    case 'element':
+      return written(found.text, found.search);
+    case 'link':
+    case 'runLink': {
+      const read = await (isTranscriptLink(found.hash) ? readTranscriptLink : readLink)(found.hash);
+      if (isRefusal(read)) return read;
+      return 'text' in read
+        ? written(read.text, found.search)
+        : { run: read, options: optionsIn(found.search) };
+    }
+  }
+}
+
+/** The text to run: it has the chosen seed, and its lines have the numbers that they have in the file. */
+export function transcriptOf({ text, options, linesBefore = 0 }: WrittenFigure): string {
+  const { seed } = parseQuery(new URLSearchParams(options).toString());
+  return `${'\n'.repeat(linesBefore)}${withSettings(text, seed === null ? [] : [['seed', String(seed)]])}\n`;
+}

@@ -1,0 +1,47 @@
+// The choices that a figure brings in its link, code block, element or frame, as arguments of `hashslot figure`.
+// Boundary: the command line comes first. Choices that only a live figure has, such as its buttons, do not apply.
+import { figureThemes, viewNames } from '../../export/figure';
+import { parseQuery } from '../../runs/share/query';
+import { markNamed, parseTime, printTime } from '../../runs/transcript';
+import { figureMistakes } from '../../scene/figureMistakes';
+import type { FigureInput } from './figureInput';
+import type { Arguments } from './options';
+import { warn } from './output';
+
+export function withChoices(args: Arguments, input: FigureInput, isMermaid: boolean): Arguments {
+  const { options = {}, marks = [], run } = input;
+  const query = parseQuery(new URLSearchParams(options).toString(), marks);
+  const values = new Map(args.values);
+  /** Without a `value`, a picture cannot follow the option. */
+  function take(option: string, value: string | null | undefined, name = option): void {
+    if (options[option] === undefined || values.has(name)) return;
+    if (value) values.set(name, value);
+    else warn([`${option}=${options[option]} does not apply to this picture; choose with --${name}`]);
+  }
+  const moves = args.flags.has('animate');
+  const world = { config: run.config, actions: run.timeline.map(({ action }) => action) };
+  const only = options['only'] ?? '';
+  if (!isMermaid)
+    take(
+      'view',
+      viewNames.find((name) => name === query.view && !(moves && name === 'sequence')),
+    );
+  take(
+    'theme',
+    figureThemes.find((name) => name === query.theme),
+  );
+  take('lang', query.lang);
+  take('width', query.width?.toString());
+  take('follow', options['follow']?.trim());
+  take('headline', query.headline);
+  take('only', only && figureMistakes(new URLSearchParams({ only }), world).length === 0 ? only : null);
+  take('until', typeof query.until === 'number' ? printTime(query.until) : null, 'at');
+
+  const at = values.get('at') ?? '';
+  const end = markNamed(marks, at)?.at ?? parseTime(at) ?? run.at;
+  const start = (time: number | null) => (time !== null && time <= end ? printTime(time) : null);
+  if (moves) take('t', start(query.t), 'from');
+  if (moves || isMermaid || values.get('view') === 'sequence') take('from', start(query.from));
+  const flags = (['bare', 'mesh'] as const).filter((name) => query[name]);
+  return { ...args, values, flags: new Set([...args.flags, ...flags]) };
+}

@@ -1,0 +1,30 @@
+// What a change of the text field means for the draft, and how pasted lines enter it. Pure.
+import type { EditorState, Transaction } from '@codemirror/state';
+import { beginsWithWorld } from '../../runs/transcript';
+import { tidyText } from '../../runs/transcript/tidyText';
+import type { Edit } from './drafts';
+
+/** Characters. Deleting a word of a text that has just been begun makes no second draft. */
+const LEAST_REPLACED = 12;
+
+export function editOf(transaction: Transaction): Edit {
+  let removed = '';
+  let inserted = '';
+  transaction.changes.iterChanges((from, to, _, __, text) => {
+    removed += transaction.startState.sliceDoc(from, to);
+    inserted += text.toString();
+  });
+  const before = transaction.startState.doc.toString().trim();
+  const isPaste = transaction.isUserEvent('input.paste');
+  if (isPaste && removed.trim() === before) return 'pasted';
+  const isMost = removed.length >= LEAST_REPLACED && removed.length * 2 > before.length;
+  return isMost || (isPaste && removed.includes('\n') && beginsWithWorld(inserted)) ? 'replaced' : 'edited';
+}
+
+/** The beginning of the cursor's line decides whether the first words are a verb, a value or a comment. */
+export function tidyPasted(text: string, state: EditorState): string {
+  const { from } = state.selection.main;
+  const start = state.sliceDoc(state.doc.lineAt(from).from, from);
+  const tidied = tidyText(start + text);
+  return tidied.startsWith(start) ? tidied.slice(start.length) : text;
+}

@@ -1,0 +1,183 @@
+// Every export of a figure goes to every entrance: the editor, the playground and the command line.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { figureOf } from '../../export/figure';
+import { catalogue as korean } from '../../i18n/ko';
+import { figure as figureCommand } from '../../node/cli/figure';
+import { runInputOf } from '../../node/cli/runInput';
+import { tempFolder } from '../../node/cli/testdata/program';
+import { pack } from '../../runs/share/codec';
+import { isRefusal } from '../../runs/share/refusal';
+import { printTranscriptLink } from '../../runs/share/transcriptLink';
+import { isMistake, runTranscript } from '../../runs/transcript';
+import { codeBlock, codeForms, codeOf } from '../panels/figure/codes';
+import { designOf } from '../panels/figure/options';
+import { detectFormat, hasLog, isMeant } from '../panels/share/detectFormat';
+import { compile } from './compile';
+import { draftOf, draftOfFile, isWhole } from './draft';
+
+const TEXT = `cluster replicas=0
+client c1 SET 키 "<hashslot-player> &amp; https://a.example/#f1:5.abcde"
+mark stored
+run for=100ms
+kill n1
+mark 끝 "</script> & 'so'"
+run for=100ms`;
+const CHOSEN = {
+  view: 'shards',
+  follow: '키 b',
+  t: 'stored',
+  until: '끝',
+  seed: '9',
+  width: '560',
+  theme: 'dark',
+  lang: 'ko',
+  bare: 'yes',
+};
+
+async function compiled(text: string, seed?: number) {
+  const result = await compile(text, { seed }, async (script) => {
+    const done = runTranscript(script);
+    return isMistake(done) ? { mistake: done } : done;
+  });
+  if (isMistake(result)) throw new Error(result.message);
+  return result;
+}
+
+const design = designOf(await compiled(TEXT, 9), CHOSEN, { language: 'en', theme: 'light' });
+const { run, choices } = design;
+const drawing = { ...choices, at: choices.until, words: korean, marks: run.marks };
+const drawn = { design, at: choices.until, figure: figureOf(run, drawing) };
+const exported = async (form: (typeof codeForms)[number], transcript: string | null = TEXT) =>
+  (await codeOf(form, { ...drawn, design: { ...design, transcript } }, 'https://example.org/hashslot/')) ??
+  '';
+
+const folder = tempFolder();
+afterEach(() => vi.restoreAllMocks());
+
+function fileWith(text: string): string {
+  writeFileSync(join(folder, 'input'), text);
+  return join(folder, 'input');
+}
+
+async function draw(file: string, given: Readonly<Record<string, string>> = {}) {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const out = join(folder, 'out.svg');
+  const values = new Map(Object.entries({ out, ...given }));
+  await figureCommand({ files: [file], flags: new Set(), values, lists: new Map() });
+  return { svg: readFileSync(out, 'utf8'), warnings: write.mock.calls.join() };
+}
+
+const onPage = (text: string) => detectFormat(new TextEncoder().encode(text));
+const link = await exported('link');
+const block = await exported('block');
+
+describe.each<readonly [string, string]>([
+  ...(await Promise.all(codeForms.map(async (form) => [form, await exported(form)] as const))),
+  ['saved file', codeBlock(TEXT, CHOSEN)],
+  ['block in an article', `# My post\r\n\r\nLook:\r\n\r\n${block.replaceAll(/^(?=.)/gm, '> ')}\nThe end.`],
+  [
+    'element in a page',
+    `<!doctype html>\n<p>Look:</p>\n  ${(await exported('element')).replaceAll('\n', '\r\n  ')}`,
+  ],
+  ['link in a mail', `Hello,\n\nsee <${link.replaceAll(/.{70}/g, '$&\n')}>.\nAda`],
+  ['link in Markdown', `[${link}](${link})`],
+])('the %s opens', (_, code) => {
+  test('in the editor', async () => {
+    expect(isWhole(code)).toBe(true);
+    expect(await draftOfFile(new Blob([code]))).toMatchObject({ text: TEXT, options: CHOSEN });
+  });
+
+  test('in the playground', async () => {
+    expect([isMeant(code), hasLog(code)]).toEqual([true, false]);
+    const found = await onPage(code);
+    if (!('script' in found)) throw new Error(JSON.stringify(found));
+    expect(runTranscript(found.script)).toHaveProperty('hash', run.hash);
+    expect(Object.fromEntries(new URLSearchParams(found.search))).toMatchObject(CHOSEN);
+  });
+
+  test('on the command line, as the picture of the editor', async () => {
+    expect((await compiled((await runInputOf(fileWith(code))).text)).run.hash).toBe(run.hash);
+    expect(await draw(fileWith(code))).toEqual({ svg: drawn.figure.svg, warnings: '' });
+  });
+});
+
+test.each(['element', 'frame', 'link'] as const)(
+  'the %s of a run without a transcript opens everywhere',
+  async (form) => {
+    const code = await exported(form, null);
+    const draft = await draftOf(code);
+    expect(isRefusal(draft) || (await compiled(draft.text)).run.hash).toBe(run.hash);
+    expect(await onPage(code)).toMatchObject({
+      run: { hash: run.hash },
+      search: expect.stringContaining('view=shards'),
+    });
+    expect((await draw(fileWith(code))).svg).toBe(drawn.figure.svg);
+  },
+);
+
+test.each([
+  ['SVG', drawn.figure.svg],
+  ['SVG with a prolog', `<?xml version="1.0"?>\n${drawn.figure.svg}`],
+  ['GIF', 'GIF89a\x01\x00'],
+  ['Mermaid', figureOf(run, { ...drawing, view: 'sequence' }).mermaid ?? ''],
+])('%s is refused as a picture', async (_, text) => {
+  const refusal = { reason: { likely: 'a picture' } };
+  expect([await draftOfFile(new Blob([text])), await onPage(text)]).toMatchObject([refusal, refusal]);
+  await expect(draw(fileWith(text))).rejects.toThrow('is a picture');
+});
+
+test('of several figures, none is left out in silence', async () => {
+  expect(await draftOf(block + block)).toHaveProperty('firstOf', 2);
+  expect(await onPage(block + block)).toEqual({ why: 'severalFigures', count: 2 });
+  await expect(draw(fileWith(block + block))).rejects.toThrow('one figure, not 2');
+});
+
+test.each([TEXT, TEXT.replace(/.*\n/, ''), `# from ${link}\nkill n1`])(
+  'lines with a link in them stay lines: %#',
+  (text) => expect(isWhole(text)).toBe(false),
+);
+
+test.each([
+  [
+    '<hashslot-player loop version=valkey-9.1><script type="text/plain">\n  cluster\n  add\n</script>',
+    { text: 'cluster version=valkey-9.1\nadd', options: { loop: '' } },
+  ],
+  ['<hashslot-player scenario="sentinel"></hashslot-player>', { why: 'noTranscript' }],
+  [
+    '```hashslot follow=“name” title=“A b” headline=“Hi”\ncluster',
+    { text: 'cluster', options: { follow: 'name', title: 'A b', headline: '“Hi”' } },
+  ],
+])('written by hand: %j', async (text, draft) => expect(await draftOf(text)).toEqual(draft));
+
+test('a link may be the argument, and other arguments come before its choices', async () => {
+  expect((await draw(link, { width: '400' })).svg).toBe(figureOf(run, { ...drawing, width: 400 }).svg);
+});
+
+test.each([
+  ['veiw=flow', 'no option veiw'],
+  ['view=terminal', 'view=terminal does not apply'],
+  ['view=sequence', 'diagram is empty'],
+])('the command line draws a calm block with %s, and warns', async (info, warning) => {
+  expect(
+    (await draw(fileWith(`~~~hashslot ${info}\ncluster replicas=0\nrun for=1s\n~~~`))).warnings,
+  ).toContain(warning);
+});
+
+test('a link that names no rules keeps the shell of rules 6', async () => {
+  const text = 'lab\n$ printf a';
+  expect(await draftOf(`#${await printTranscriptLink(text)}`)).toHaveProperty('text', text);
+  expect(await draftOf(`#${await pack('f1', text)}`)).toHaveProperty(
+    'text',
+    expect.stringContaining('shell-rules=6'),
+  );
+});
+
+test.each(['figure.link.txt', 'editor.link.txt', 'figure-block.md'])(
+  'the %s of rules 6 is drawn with its choices',
+  async (name) => {
+    const { svg } = await draw(join(import.meta.dirname, `../../node/cli/testdata/released/rules-6-${name}`));
+    expect(svg).toMatch(/width="560".*<title>spare has both keys.*fill="#0f1318"/);
+  },
+);

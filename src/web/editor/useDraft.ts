@@ -1,0 +1,74 @@
+// The draft that is open, and all ways to open another: a paste, a dropped file and a new address.
+import { useEffect, useEffectEvent, useState } from 'react';
+import { isRefusal } from '../../runs/share/refusal';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { tidyText } from '../../runs/transcript/tidyText';
+import type { Copying } from '../ui/copying';
+import { useWords } from '../ui/words';
+import { arrive, takeAddress } from './arrival';
+import type { Arrival } from './arrival';
+import { draftOf, draftOfFile, isWhole } from './draft';
+import type { Brought, Draft } from './draft';
+import { opened } from './drafts';
+import type { Edit, KeptDraft } from './drafts';
+import { drafts, useEditorTexts } from './page';
+
+interface Shown extends Arrival {
+  /** Each opening gets a text field of its own. */
+  readonly opening: number;
+  /** The name of the file that was refused. */
+  readonly file?: string;
+}
+
+export type ChangeDraft = (change: (draft: Draft) => Partial<Draft>, edit: Edit) => void;
+
+export function useDraft(first: Arrival, { say, attempt }: Copying) {
+  const texts = useEditorTexts();
+  const { language } = useWords();
+  const [shown, setShown] = useState<Shown>({ ...first, opening: 0 });
+
+  function show(arrival: Arrival): void {
+    say(null);
+    setShown(({ opening }) => ({ ...arrival, opening: opening + 1 }));
+  }
+  const open = (draft: KeptDraft): void => show({ draft: drafts.open(draft), refusal: null });
+  const bring = (reading: Promise<Brought | ShareRefusal>, file?: string): void =>
+    attempt(async () => {
+      const read = await reading;
+      if (isRefusal(read)) return setShown((old) => ({ ...old, refusal: read, file }));
+      open(opened(read));
+      say(
+        [read.firstOf && texts.firstOf(read.firstOf), read.isTidied && texts.tidied]
+          .filter(Boolean)
+          .join(' '),
+      );
+    });
+  function paste(text: string): boolean {
+    const isFigure = isWhole(text);
+    if (isFigure) bring(draftOf(text, tidyText));
+    return isFigure;
+  }
+  const drop = useEffectEvent((event: DragEvent) => {
+    if (!event.dataTransfer?.types.includes('Files')) return;
+    event.preventDefault();
+    const [file] = event.dataTransfer.files;
+    if (event.type === 'drop' && file) bring(draftOfFile(file), file.name);
+  });
+  const followAddress = useEffectEvent(() =>
+    attempt(() => arrive(drafts, takeAddress(language), language).then(show)),
+  );
+  useEffect(() => {
+    const listening = new AbortController();
+    addEventListener('dragover', drop, listening);
+    addEventListener('drop', drop, listening);
+    addEventListener('hashchange', followAddress, listening);
+    return () => listening.abort();
+  }, []);
+
+  const change: ChangeDraft = (changed, edit) => {
+    const draft = drafts.change(changed(drafts.current ?? shown.draft), edit);
+    if (edit !== 'followed') say(null);
+    setShown((old) => ({ ...old, draft, refusal: edit === 'followed' ? old.refusal : null }));
+  };
+  return { ...shown, isKept: drafts.isAllKept, open, paste, change };
+}
