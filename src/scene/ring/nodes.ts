@@ -87,6 +87,7 @@ function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['si
   return {
     width: Math.ceil(Math.max(chip.width, ...boxes.map(({ right }) => right))),
     height: lines.length * letters.type.line + chip.height,
+    chipHeight: chip.height,
     isLastResort: wording.isLastResort ?? false,
     isTight: wording.isTight ?? false,
   };

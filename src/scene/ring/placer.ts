@@ -8,8 +8,13 @@ import type { Anchor } from '../diagram/labels';
 import { boxFrom, isFree } from './labels';
 import type { Surroundings } from './labels';
 import { ARROW_DOT, surroundingsOn } from './layout';
-import type { Size } from './room';
+import type { Size as BoxSize } from './room';
 import type { RingLayout } from './shapes';
+
+interface Size extends BoxSize {
+  /** Of the value below its lines. */
+  readonly chipHeight?: number;
+}
 
 export interface Claim extends Circle {
   readonly name: string;
@@ -82,13 +87,16 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
   const rivals =
     layout.detail === 'labels' ? [...seats.values()].filter(({ name }) => name !== claim.name) : [];
   const body = seats.get(claim.name) ?? claim;
-  const isOwn = (box: Box): boolean => rivals.every((seat) => gapTo(box, seat) > gapTo(box, body) + APART);
+  const isNearest = (box: Box): boolean =>
+    rivals.every((seat) => gapTo(box, seat) > gapTo(box, body) + APART);
+  const isOwn = (box: Box, { chipHeight = 0 }: Size): boolean =>
+    isNearest(box) && isNearest({ ...box, bottom: box.bottom - chipHeight });
   const around =
     (area: Surroundings): Search =>
     (size, taken) => {
       for (const place of placesAround(claim, size, layout)) {
         const { box } = place;
-        if (isFree(box, taken, area) && isOwn(box)) return place;
+        if (isFree(box, taken, area) && isOwn(box, size)) return place;
       }
       return null;
     };
@@ -99,7 +107,7 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
     const { anchor, x, y } = nearest(home, claim, size);
     const box = boxFrom(anchor, { x, y: isTall ? home.y : y }, size);
     const isNear = home.lines > 1 || gapTo(box, claim) < 2 * gapOf(claim.r);
-    return isNear && isOwn(box) && isFree(box, taken, outside) ? { anchor, box } : null;
+    return isNear && isOwn(box, size) && isFree(box, taken, outside) ? { anchor, box } : null;
   };
   const onTrack = { ...outside, disc: { ...all.disc, r: geometry.ring + APART } };
   const onArrows = { ...onTrack, circles: outside.circles.filter(({ r }) => r !== ARROW_DOT) };
