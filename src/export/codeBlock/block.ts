@@ -8,7 +8,7 @@ import { describeHint, isMistake, marksOf, runTranscript } from '../../runs/tran
 import type { Mark, Mistake, Triple } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { figureMistakes } from '../../scene/figureMistakes';
-import { isOn, parseInfo } from './info';
+import { isOn, parseInfo, withStraightQuotes } from './info';
 import type { PictureCache, PluginOptions } from './options';
 import { OVER_BUDGET, movingSourcesOf, stillsOf } from './pictures';
 import type { Attributes, MarkedRun } from './pictures';
@@ -69,7 +69,7 @@ interface Animating {
 }
 
 function embed({ info, transcript }: Block, site: Attributes, animating: Animating): Embedded | Mistake {
-  const options = parseInfo(info);
+  const options = parseInfo(withStraightQuotes(info, transcript));
   if (isMistake(options)) return options;
   const { animate, ...given } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
   const values = new URLSearchParams({ ...site, ...given });

@@ -250,3 +250,9 @@ test('a block whose moving picture is over its budget stays live, with a warning
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('more than 150 kB with gzip'));
   warn.mockRestore();
 });
+
+test('curly quotes around a followed key are quotes', () => {
+  expect(parsers.remark(page('follow=“name”', 'standalone\nclient c1 SET name Ada'))).toContain(
+    'follow="name"',
+  );
+});

@@ -55,3 +55,15 @@ export function allowedInstead(name: string, value: string): string | undefined 
   if (name === 't' || checkedFields.some((field) => field === name)) return undefined;
   return parseQuery(new URLSearchParams({ [name]: value }).toString()).problems[0]?.allowed;
 }
+
+/** Curly quotes around one word stay where they can be meant: in a headline, and in a key that the transcript has. */
+export const withStraightQuotes = (info: string, text: string): string =>
+  info.replaceAll(
+    /"[^"]*"|'[^']*'|(?<!\S)(\w+)=([“”„‘][^“”"]{0,999}?[”“’])(?!\S)/g,
+    (whole, name?: string, value?: string) => {
+      if (!name || !value) return whole;
+      const mayBeMeant =
+        name === 'headline' || name === 'title' || (name === 'follow' && text.includes(value));
+      return mayBeMeant && !/\s/.test(value) ? whole : `${name}="${value.slice(1, -1)}"`;
+    },
+  );

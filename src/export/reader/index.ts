@@ -9,7 +9,7 @@ import type { SharedRun } from '../../runs/share/run';
 import { readTranscriptLink } from '../../runs/share/transcriptLink';
 import { isMistake } from '../../runs/transcript';
 import { PICTURE } from '../../runs/transcript/saved';
-import { allowedInstead, optionNames, parseInfo } from '../codeBlock/info';
+import { allowedInstead, optionNames, parseInfo, withStraightQuotes } from '../codeBlock/info';
 import type { Form } from './forms';
 
 export { figuresIn, formsIn } from './forms';
@@ -35,18 +35,6 @@ const optionsIn = (search: string): Options =>
     [...new URLSearchParams(search)].filter(
       ([name, value]) => optionNames.includes(name) && !allowedInstead(name, value),
     ),
-  );
-
-/** Curly quotes around one word stay where they can be meant: in a headline, and in a key that the transcript has. */
-const withStraightQuotes = (info: string, text: string): string =>
-  info.replaceAll(
-    /"[^"]*"|'[^']*'|(?<!\S)(\w+)=([“”„‘][^“”"]{0,999}?[”“’])(?!\S)/g,
-    (whole, name?: string, value?: string) => {
-      if (!name || !value) return whole;
-      const mayBeMeant =
-        name === 'headline' || name === 'title' || (name === 'follow' && text.includes(value));
-      return mayBeMeant && !/\s/.test(value) ? whole : `${name}="${value.slice(1, -1)}"`;
-    },
   );
 
 export function readBlock(text: string, info: string, line = 0): WrittenFigure {
