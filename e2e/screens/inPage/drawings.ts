@@ -13,14 +13,15 @@ function boxIn(parent: Element, selector: string): Box | null {
 
 function pointsOf(arrow: Element): Point[] {
   const shaft = arrow.querySelector<SVGPathElement>('.hs-shaft');
-  const head = boxIn(arrow, '.hs-head');
+  const head = arrow.querySelector<SVGPathElement>('.hs-head');
   const matrix = shaft?.getScreenCTM();
-  if (!shaft || !head || !matrix) return [];
+  if (!shaft || !head || !boxIn(arrow, '.hs-head') || !matrix) return [];
   const points = Array.from({ length: shaft.getTotalLength() / STEP_PX + 1 }, (_, step) => {
     const { x, y } = shaft.getPointAtLength(step * STEP_PX).matrixTransform(matrix);
     return { x, y };
   });
-  return [...points, { x: (head.left + head.right) / 2, y: (head.top + head.bottom) / 2 }];
+  const tip = head.getPointAtLength(0).matrixTransform(matrix);
+  return [...points, { x: tip.x, y: tip.y }];
 }
 
 export const drawingOf = (stage: Element): Drawing => ({
