@@ -15,7 +15,7 @@ import type { PushMessage, ReplyMessage } from '../server/messages';
 import { disconnect, onBenchmarkInput } from './benchmark/run';
 import type { Benchmark } from './benchmark/state';
 import { formatPiped } from './format';
-import { hintOnAddress, hintOnError, hintOnPeer } from './hints';
+import { hintOnAddress, hintOnPort, hintOnError, hintOnPeer } from './hints';
 import type { TerminalNote } from './notes';
 import { readOptions } from './options';
 import type { SessionOptions } from './options';
@@ -127,9 +127,10 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
 /** T15. */
 function addAddressHint(context: Context, body: { readonly type: string; readonly text: string }): void {
   const { errors, output } = context.job.streams;
-  const hint = context.job.shellRules !== 4 && hintOnAddress(body.text);
-  if (hint && (body.type === 'printed' ? errors : output).to === 'screen' && systemOf(context.out))
-    say(context, hint);
+  const hint = systemOf(context.out)
+    ? context.job.shellRules !== 4 && hintOnAddress(body.text)
+    : !isBefore(7, context.job) && hintOnPort(body.text, context.terminal.nodes.all);
+  if (hint && (body.type === 'printed' ? errors : output).to === 'screen') say(context, hint);
 }
 
 function deliver(context: Context, body: TerminalNote | OperatorNote | OutputLine): NoteNumber {

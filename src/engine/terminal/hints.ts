@@ -23,6 +23,15 @@ export function hintOnAddress(printed: string): string | null {
   return hintOnHost(host, `:${port}`);
 }
 
+/** Outside the lab, where tutorials' default port has no server. `nodes` have addresses as host:port. */
+export function hintOnPort(printed: string, nodes: readonly { readonly address: string }[]): string | null {
+  const port = /^127\.0\.0\.1:(\d+)$/.exec(nodes[0]?.address ?? '')?.[1];
+  const isDefault = /^Could not connect to \w+ at 127\.0\.0\.1:6379: /.test(printed);
+  return port && isDefault && !nodes.some(({ address }) => address.endsWith(':6379'))
+    ? `hint: No server here has the port 6379. Add -p ${port}.`
+    : null;
+}
+
 /** `line` is a command or a line of configuration, which may name another server. */
 export function hintOnPeer(line: string): string | null {
   const [, host, port] =

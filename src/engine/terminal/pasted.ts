@@ -74,4 +74,4 @@ export const isLoadLine = (line: string): boolean =>
   /^[ \t]*(?:time +(?:-p +)?)?(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:benchmark|cli)(?:[ \t]|$)/.test(
     line,
   ) ||
-  (/^[ \t]*(?:printf |head -c)/.test(line) && PIPE_INTO_CLI.test(line));
+  (/^[ \t]*(?:printf |seq |head -c)/.test(line) && PIPE_INTO_CLI.test(line));

@@ -4,6 +4,10 @@
 const messages: readonly (readonly [english: string, korean: string])[] = [
   // Hints
   [
+    'No server here has the port 6379. Add -p %1.',
+    '6379 포트를 쓰는 서버가 없습니다. -p %1 옵션을 붙이세요.',
+  ],
+  [
     'command not found. The lab is one machine at 127.0.0.1, without Docker. Start a server with: %1',
     'command not found. 여기는 127.0.0.1 머신 한 대뿐이고 Docker가 없습니다. 서버는 이렇게 시작하세요: %1',
   ],

@@ -32,7 +32,7 @@ export function asBegunIn({ seed, timeline }: Pick<Triple, 'seed' | 'timeline'>,
 
 /** The programs, options and paths that came with rules 7, and the ways to write a null byte, which $(...) drops since. */
 const SINCE_RULES_7 =
-  /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0/;
+  /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0|^[ \t]*seq /;
 
 function mayHaveChanged({ statement }: Line): boolean {
   if (!statement || !('action' in statement)) return false;

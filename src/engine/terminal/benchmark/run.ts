@@ -8,7 +8,7 @@ import { couldNotConnect } from '../../operator/words';
 import type { ReplyMessage } from '../../server/messages';
 import type { Reply } from '../../server/reply';
 import { createRequest } from '../../server/resp';
-import { hintOnAddress } from '../hints';
+import { hintOnAddress, hintOnPort } from '../hints';
 import { note } from '../notes';
 import { complain } from '../programs/call';
 import type { Call } from '../programs/call';
@@ -70,8 +70,8 @@ export function disconnect({ clients }: Benchmark, out: Outbox): void {
 function warn(context: Context, text: string): void {
   const { errors } = context.job.streams;
   write(context, errors, `${text}\n`);
-  const hint = hintOnAddress(text);
-  if (hint && errors.to === 'screen' && systemOf(context.out)) say(context, hint);
+  const hint = systemOf(context.out) ? hintOnAddress(text) : hintOnPort(text, context.terminal.nodes.all);
+  if (hint && errors.to === 'screen') say(context, hint);
 }
 
 function fail(context: Context, text: string): Status {
