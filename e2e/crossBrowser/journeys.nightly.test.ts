@@ -202,6 +202,10 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     });
     await expectColours(await save('PNG', 'image/png'), shards.dark);
     await save('GIF', 'image/gif');
+    for (const form of ['Link', 'Frame']) {
+      await page.click('button', form);
+      await page.find('body', `The ${form.toLowerCase()} is on the clipboard.`);
+    }
     await expectColours('../learn/slots/1.svg', shards.light);
     await expectColours('../learn/slots/1.svg#dark', shards.dark);
   });
