@@ -33,6 +33,7 @@ export interface SyntaxTexts {
 export interface EditorTexts {
   readonly title: string;
   readonly examples: string;
+  readonly openFile: string;
   readonly blank: string;
   readonly drafts: string;
   readonly draftsHint: (most: number) => string;

@@ -70,7 +70,13 @@ test('a pasted text is tidied, two tabs keep both texts, and a saved file opens 
   await drop(page, await saved(page, 'SVG'));
   await expect(page.getByRole('alert')).toContainText('second.svg cannot be opened. It is a picture');
   await button(page, 'Examples').click();
-  await expect(page.locator('.drafts button')).toHaveText(['New draft', 'Other tab', 'Second', 'First one']);
+  await expect(page.locator('.drafts button')).toHaveText([
+    'New draft',
+    'Open a file …',
+    'Other tab',
+    'Second',
+    'First one',
+  ]);
   await page.keyboard.press('Escape');
   await drop(page, file);
   await expect(preview(page)).toHaveAttribute('alt', /^First one/);
@@ -246,4 +252,14 @@ test('a run that takes minutes does not hold up the next edit, on a phone', asyn
   await expect(preview(page)).toBeInViewport({ ratio: 1 });
   await expect(field(page)).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
+
+test('a file can be opened without dragging it', async ({ page }) => {
+  await open(page, '?example=failover');
+  await page.getByRole('button', { name: /^Examples/ }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file …').click();
+  const buffer = Buffer.from('standalone\nmark a "From a file"');
+  await (await chooser).setFiles({ name: 'a.txt', mimeType: 'text/plain', buffer });
+  await expect(page.locator('.figure-preview img')).toHaveAttribute('alt', /^From a file/);
 });

@@ -76,7 +76,7 @@ function Editor({ first }: { readonly first: Arrival }) {
   const texts = useEditorTexts();
   const { share } = useWords();
   const copying = useCopying();
-  const { draft, refusal, file, opening, isKept, open, paste, change } = useDraft(first, copying);
+  const { draft, refusal, file, opening, isKept, open, openFile, paste, change } = useDraft(first, copying);
   const [isChoosing, setChoosing] = useState(false);
   return (
     <div className="editor">
@@ -95,7 +95,7 @@ function Editor({ first }: { readonly first: Arrival }) {
           onTidied={() => copying.say(texts.tidied)}
         />
       </ErrorBoundary>
-      {isChoosing && <Examples onOpen={open} onClose={() => setChoosing(false)} />}
+      {isChoosing && <Examples onOpen={open} onFile={openFile} onClose={() => setChoosing(false)} />}
     </div>
   );
 }

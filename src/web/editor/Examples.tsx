@@ -1,5 +1,5 @@
 // The gallery to start from, and the drafts that this browser has kept.
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { exampleNames, exampleOf } from '../gallery/examples';
 import { DialogFrame } from '../ui/DialogFrame';
 import { useWords } from '../ui/words';
@@ -16,10 +16,33 @@ const LONGEST_TIP = 600;
 
 interface Props {
   readonly onOpen: (draft: KeptDraft) => void;
+  readonly onFile: (file: File) => void;
   readonly onClose: () => void;
 }
 
-export function Examples({ onOpen, onClose }: Props) {
+function FileButton({ onFile }: Pick<Props, 'onFile'>) {
+  const texts = useEditorTexts();
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <button type="button" onClick={() => input.current?.click()}>
+        {texts.openFile}
+      </button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        onChange={({ currentTarget }) => {
+          const file = currentTarget.files?.[0];
+          currentTarget.closest('dialog')?.close();
+          if (file) onFile(file);
+        }}
+      />
+    </>
+  );
+}
+
+export function Examples({ onOpen, onFile, onClose }: Props) {
   const [texts, { language }] = [useEditorTexts(), useWords()];
   const [all] = useState(() => drafts.list());
   const unchanged = all.filter(({ isUnchanged }) => isUnchanged);
@@ -50,6 +73,7 @@ export function Examples({ onOpen, onClose }: Props) {
         >
           {texts.blank}
         </button>
+        <FileButton onFile={onFile} />
         {all.filter(({ isUnchanged }) => !isUnchanged).map(buttonFor)}
         {unchanged.length > 0 && <h3>{texts.opened}</h3>}
         {unchanged.map(buttonFor)}

@@ -12,7 +12,7 @@ import type { Edit, KeptDraft } from './drafts';
 import { Help } from './Help';
 import { explain, slotsWithoutMaster } from './mistakes';
 import { SITE, useEditorTexts } from './page';
-import { followRenames } from './renaming';
+import { followRenames, withoutVanished } from './renaming';
 import { useCompiled } from './useCompiled';
 import type { ChangeDraft } from './useDraft';
 import { useTextField } from './useTextField';
@@ -67,7 +67,14 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const problems = useProblems(good, mistake);
   const host = useRef<HTMLDivElement>(null);
   const world = () => ({ servers: good ? serversOf(good.run) : [], deployment: good?.run.config.deployment });
-  const onText = (typed: string, edit: Edit) => onDraft(() => ({ text: typed }), edit);
+  const onText = (typed: string, edit: Edit) =>
+    onDraft(
+      (old) => ({
+        text: typed,
+        ...(!good && edit !== 'edited' && { options: withoutVanished(old.options, old.text, typed) }),
+      }),
+      edit,
+    );
   const handlers = { onText, onPaste, onTidied, onCursor };
   const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
 

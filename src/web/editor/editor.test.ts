@@ -23,7 +23,7 @@ import type { Compiled } from './compile';
 import { helpOn, suggest, verbs } from './completion';
 import { draftOf, exampleDraft, isWhole } from './draft';
 import { explain, slotsWithoutMaster } from './mistakes';
-import { followRenames } from './renaming';
+import { followRenames, withoutVanished } from './renaming';
 
 const tryCompile = (text: string) =>
   compile(text, {}, async (script) => {
@@ -194,6 +194,13 @@ describe('options follow the text', () => {
     followRenames(options, (await compiled(before)).run, (await compiled(now)).run);
   const setting = (...keys: string[]) =>
     ['cluster', ...keys.map((key) => `client c1 SET ${key} 1`)].join('\n');
+
+  test('a text that is replaced before it has run takes its keys along', () => {
+    const options = { follow: 'name cart key:7' };
+    expect(withoutVanished(options, setting('name', 'cart'), setting('name'))).toEqual({
+      follow: 'name key:7',
+    });
+  });
 
   test.each([
     ['a renamed key', 'a', setting('a', 'b'), setting('ax', 'b'), 'ax'],

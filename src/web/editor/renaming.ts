@@ -42,3 +42,15 @@ export function followRenames(options: Options, before: SharedRun, after: Shared
     .filter(([option, value]) => value !== (options[option] ?? null));
   return changes.length > 0 ? withChange(options, Object.fromEntries(changes)) : options;
 }
+
+/** For a text that is replaced before it has run: the keys and marks that have gone with it leave the options. */
+export function withoutVanished(options: Options, before: string, after: string): Options {
+  const isGone = (name: string): boolean => before.includes(name) && !after.includes(name);
+  const changes = ['follow', 't', 'from', 'until'].flatMap((option) => {
+    const names = options[option]?.split(' ') ?? [];
+    return names.some(isGone)
+      ? [[option, names.filter((name) => !isGone(name)).join(' ') || null] as const]
+      : [];
+  });
+  return changes.length > 0 ? withChange(options, Object.fromEntries(changes)) : options;
+}

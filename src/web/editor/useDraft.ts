@@ -48,11 +48,12 @@ export function useDraft(first: Arrival, { say, attempt }: Copying) {
     if (isFigure) bring(draftOf(text, tidyText));
     return isFigure;
   }
+  const openFile = (file: File): void => bring(draftOfFile(file), file.name);
   const drop = useEffectEvent((event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
     const [file] = event.dataTransfer.files;
-    if (event.type === 'drop' && file) bring(draftOfFile(file), file.name);
+    if (event.type === 'drop' && file) openFile(file);
   });
   const followAddress = useEffectEvent(() =>
     attempt(() => arrive(drafts, takeAddress(language), language).then(show)),
@@ -70,5 +71,5 @@ export function useDraft(first: Arrival, { say, attempt }: Copying) {
     if (edit !== 'followed') say(null);
     setShown((old) => ({ ...old, draft, refusal: edit === 'followed' ? old.refusal : null }));
   };
-  return { ...shown, isKept: drafts.isAllKept, open, paste, change };
+  return { ...shown, isKept: drafts.isAllKept, open, openFile, paste, change };
 }
