@@ -31,16 +31,17 @@ interface HeadProps {
 function Head({ draft, copying, onExamples }: HeadProps) {
   const [texts, { language, labels, share }] = [useEditorTexts(), useWords()];
   const manual = metaContent(MANUAL_META);
+  const options = language === 'en' ? draft.options : { lang: language, ...draft.options };
   async function copyLink(): Promise<void> {
     const address = printTranscriptLink(draft.text).then(
-      (link) => link && new URL(`?${new URLSearchParams(draft.options)}#${link}`, location.href).href,
+      (link) => link && new URL(`?${new URLSearchParams(options)}#${link}`, location.href).href,
     );
     await copying.copyText(address, texts.linkCopied);
     if ((await address) === null) copying.say(share.why({ why: 'tooLarge', limit: limits.bytes }));
   }
   function save(): void {
     const name = fileNameOf({ title: nameOf(draft) }, '.hashslot.md');
-    saveBlob(name, new Blob([codeBlock(draft.text, draft.options)], { type: 'text/markdown' }));
+    saveBlob(name, new Blob([codeBlock(draft.text, options)], { type: 'text/markdown' }));
     copying.say(texts.saved(name));
   }
   return (
