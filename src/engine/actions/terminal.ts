@@ -29,6 +29,11 @@ function terminalFor({ run, config }: Context, name: string): number {
   });
 }
 
+const portsIn = ({ processes }: RunState): number[] =>
+  processes.flatMap(({ kind, addresses: { client } }) =>
+    (kind === 'node' || kind === 'server') && client.ip === IP ? client.port : [],
+  );
+
 export type TerminalAction = Extract<Action, { type: 'type' | 'save' | 'interrupt' | 'hangup' }>;
 
 export function toTerminal(context: Context, action: TerminalAction): Refusal {
@@ -38,7 +43,9 @@ export function toTerminal(context: Context, action: TerminalAction): Refusal {
   if (action.type === 'save' && !isEditing(run, id)) return { why: 'noEditor', about: id };
   const index = terminalFor(context, id);
   const order =
-    action.type === 'type' ? { ...action, nodes: { immutable: true, all: namedNodes(run) } } : action;
+    action.type === 'type'
+      ? { ...action, nodes: { immutable: true, all: namedNodes(run), ports: portsIn(run) } }
+      : action;
   loop.give(index, { type: 'action', action: order, cause: NO_NOTE });
   return null;
 }

@@ -129,7 +129,7 @@ function addAddressHint(context: Context, body: { readonly type: string; readonl
   const { errors, output } = context.job.streams;
   const hint = systemOf(context.out)
     ? context.job.shellRules !== 4 && hintOnAddress(body.text)
-    : !isBefore(7, context.job) && hintOnPort(body.text, context.terminal.nodes.all);
+    : !isBefore(7, context.job) && hintOnPort(body.text, context.terminal.nodes.ports);
   if (hint && (body.type === 'printed' ? errors : output).to === 'screen') say(context, hint);
 }
 

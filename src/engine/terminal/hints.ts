@@ -23,12 +23,19 @@ export function hintOnAddress(printed: string): string | null {
   return hintOnHost(host, `:${port}`);
 }
 
-/** Outside the lab, where tutorials' default port has no server. `nodes` have addresses as host:port. */
-export function hintOnPort(printed: string, nodes: readonly { readonly address: string }[]): string | null {
-  const port = /^127\.0\.0\.1:(\d+)$/.exec(nodes[0]?.address ?? '')?.[1];
+/** Outside the lab, the default port of tutorials mostly has no server. */
+export function hintOnPort(printed: string, ports: readonly number[]): string | null {
   const isDefault = /^Could not connect to \w+ at 127\.0\.0\.1:6379: /.test(printed);
-  return port && isDefault && !nodes.some(({ address }) => address.endsWith(':6379'))
-    ? `hint: No server here has the port 6379. Add -p ${port}.`
+  return isDefault && ports.length > 0 && !ports.includes(6379)
+    ? `hint: No server here has the port 6379. Add -p ${ports[0]}.`
+    : null;
+}
+
+/** `printed` is a line of redis-benchmark. */
+export function hintOnRedirect(printed: string): string | null {
+  const port = /^Error from server: MOVED \d+ \S*:(\d+)$/.exec(printed)?.[1];
+  return port
+    ? `hint: redis-benchmark follows no redirect. Without -r it uses one key, so ask that key's master, as with -p ${port}.`
     : null;
 }
 

@@ -121,7 +121,12 @@ export interface TerminalState {
   /** Output that has no line end yet. */
   unfinished: string;
   /** The nodes when the latest line was typed. People may call them by name after `redis-cli --cluster`. */
-  nodes: { readonly immutable: true; readonly all: readonly NamedNode[] };
+  nodes: {
+    readonly immutable: true;
+    readonly all: readonly NamedNode[];
+    /** Of all servers on the terminal's machine. */
+    readonly ports: readonly number[];
+  };
   exchanges: number;
   /** Counted as for clients. */
   writesSent: number;
@@ -142,7 +147,7 @@ export const createTerminal = (version: Version): TerminalState => ({
   typed: [],
   prompted: false,
   unfinished: '',
-  nodes: { immutable: true, all: [] },
+  nodes: { immutable: true, all: [], ports: [] },
   exchanges: 0,
   writesSent: 0,
   cause: NO_NOTE,

@@ -4,6 +4,10 @@
 const messages: readonly (readonly [english: string, korean: string])[] = [
   // Hints
   [
+    "redis-benchmark follows no redirect. Without -r it uses one key, so ask that key's master, as with -p %1.",
+    'redis-benchmark는 리다이렉트를 따르지 않습니다. -r 옵션이 없으면 키 1개만 쓰므로, -p %1처럼 그 키의 마스터를 지정하세요.',
+  ],
+  [
     'No server here has the port 6379. Add -p %1.',
     '6379 포트를 쓰는 서버가 없습니다. -p %1 옵션을 붙이세요.',
   ],

@@ -8,7 +8,7 @@ import { couldNotConnect } from '../../operator/words';
 import type { ReplyMessage } from '../../server/messages';
 import type { Reply } from '../../server/reply';
 import { createRequest } from '../../server/resp';
-import { hintOnAddress, hintOnPort } from '../hints';
+import { hintOnAddress, hintOnPort, hintOnRedirect } from '../hints';
 import { note } from '../notes';
 import { complain } from '../programs/call';
 import type { Call } from '../programs/call';
@@ -70,7 +70,9 @@ export function disconnect({ clients }: Benchmark, out: Outbox): void {
 function warn(context: Context, text: string): void {
   const { errors } = context.job.streams;
   write(context, errors, `${text}\n`);
-  const hint = systemOf(context.out) ? hintOnAddress(text) : hintOnPort(text, context.terminal.nodes.all);
+  const hint =
+    hintOnRedirect(text) ??
+    (systemOf(context.out) ? hintOnAddress(text) : hintOnPort(text, context.terminal.nodes.ports));
   if (hint && errors.to === 'screen') say(context, hint);
 }
 
