@@ -52,7 +52,7 @@ test('[T15] a refused DEBUG is followed by a hint, on the screen of the lab only
   );
   expect(shell.paste('redis-cli -p 7002 debug sleep 0')).toMatch(/\nhint: .*--enable-debug-command yes\.$/);
   expect(shell.paste('redis-cli -p 7002 debug segfault | cat')).not.toContain('hint');
-  expect(openShell({}).paste('redis-cli debug segfault')).not.toContain('hint');
+  expect(openShell({}).paste('redis-cli -p 7000 debug segfault')).not.toContain('hint');
 });
 
 const states: Readonly<Record<string, string>> = {
