@@ -8,6 +8,7 @@ import { useWords } from '../ui/words';
 import type { Cursor, Problem } from './codeMirror';
 import { instantOfLine, lineOfMark } from './compile';
 import type { Compiled } from './compile';
+import type { Draft } from './draft';
 import type { Edit, KeptDraft } from './drafts';
 import { Help } from './Help';
 import { explain, slotsWithoutMaster } from './mistakes';
@@ -57,6 +58,12 @@ function useInstant(good: Compiled | null, text: string) {
   };
 }
 
+/** `isUnrelated`: no run of the old text tells which names have changed. */
+const withText =
+  (text: string, isUnrelated: boolean) =>
+  (old: Draft): Partial<Draft> =>
+    isUnrelated ? { text, options: withoutVanished(old.options, old.text, text) } : { text };
+
 export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
   const { attempt, failure } = useAttempts();
@@ -67,14 +74,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const problems = useProblems(good, mistake);
   const host = useRef<HTMLDivElement>(null);
   const world = () => ({ servers: good ? serversOf(good.run) : [], deployment: good?.run.config.deployment });
-  const onText = (typed: string, edit: Edit) =>
-    onDraft(
-      (old) => ({
-        text: typed,
-        ...(!good && edit !== 'edited' && { options: withoutVanished(old.options, old.text, typed) }),
-      }),
-      edit,
-    );
+  const onText = (typed: string, edit: Edit) => onDraft(withText(typed, !good && edit !== 'edited'), edit);
   const handlers = { onText, onPaste, onTidied, onCursor };
   const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
 
