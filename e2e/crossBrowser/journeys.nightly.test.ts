@@ -204,7 +204,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await save('GIF', 'image/gif');
     for (const form of ['Link', 'Frame']) {
       await page.click('button', form);
-      await page.find('body', `The ${form.toLowerCase()} is on the clipboard.`);
+      await page.find('[role=status]', `The ${form.toLowerCase()} is on the clipboard.`);
     }
     await expectColours('../learn/slots/1.svg', shards.light);
     await expectColours('../learn/slots/1.svg#dark', shards.dark);
