@@ -252,7 +252,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await soon(async () => (await address()).endsWith('#dark')).toBe(true);
     const dark = await address();
     await page.evaluate(() => (document.documentElement.style.colorScheme = 'light'));
-    await expectColours(dark, shards.dark);
+    await expectColours(dark, ['#0f1318']); // the dark paper
     await press('[part=play]');
     await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
   });
