@@ -25,6 +25,7 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
     'scheduling',
   ],
   'without it, Copy picture says to save a PNG': ['ClipboardItem'],
+  'fflate uses it only where it exists': ['Error.captureStackTrace', 'captureStackTrace'],
   'a prop that React looks for': ['popover'],
   'old, but listed under a new interface': ['cssFloat'],
   'only for the view transitions of React, which are not used': [
