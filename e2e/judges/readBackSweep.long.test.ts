@@ -32,7 +32,8 @@ test.each(runs)('[W11] writes that cannot be read back are lost or at risk: %s, 
   }
 });
 
-test.each(sweep(300, 40))(
+// In the last seed, DEL misses a key that is stranded on the slot's former owner.
+test.each([...sweep(300, 40), 270505134])(
   '[W3] [W11] a key that differs from what was acknowledged is counted, seed %i',
   (seed) => {
     const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => linesOf(seed, run));
@@ -40,11 +41,15 @@ test.each(sweep(300, 40))(
   },
 );
 
-// In the last seed, a person brings a lost element back from the old file of the key's former owner.
-test.each([...sweep(100, 24), 270417034])('[W5] each missing element is counted, seed %i', (seed) => {
-  const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => pushesOf(seed, run));
-  expect(wrong, transcript).toEqual([]);
-});
+// In seed 270417034, a person brings a lost element back from the old file of the key's former owner.
+// In 270505050, a server hands over another list than the one that it has dropped under the same key.
+test.each([...sweep(100, 24), 270417034, 270505050])(
+  '[W5] each missing element is counted, seed %i',
+  (seed) => {
+    const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => pushesOf(seed, run));
+    expect(wrong, transcript).toEqual([]);
+  },
+);
 
 test.each(sweep(100, 24))('[W5] no job that is missing or runs twice goes uncounted, seed %i', (seed) => {
   const { wrong, transcript } = wrongValues(worldOf(seed), seed, (run) => queuesOf(seed, run), 'atLeast');

@@ -37,6 +37,9 @@ function effectsOf([name, ...rest]: readonly string[], keys: Expectations): [str
   return (deleted ?? []).map((each) => [each, ABSENT]);
 }
 
+const countExisting = (keys: Expectations, argv: readonly string[]): number =>
+  argv.slice(1).filter((key) => typeof keys.get(key)?.last === 'string').length;
+
 /**
  * `notes` are those that followed the command. What is deleted on a replica is still the master's to keep,
  * unless it is that replica's own value, or lives on under another key.
@@ -52,7 +55,9 @@ function expectAfter(
   if (!acknowledged && reply) return;
   const by = before.nodes.find(({ name }) => name === acknowledged?.by);
   // It deletes only what its server has: not the keys of another shard, nor those that a restart has taken.
-  const missesKeys = argv[0] === 'FLUSHALL' && by && (by.slots.length > 0 || by.keys === 0);
+  const missesKeys =
+    (argv[0] === 'FLUSHALL' && by && (by.slots.length > 0 || by.keys === 0)) ||
+    (argv[0] === 'DEL' && reply?.reply.type === 'integer' && reply.reply.value < countExisting(keys, argv));
   for (const [key, next] of effectsOf(argv, keys)) {
     const { allowed, setOn } = keys.get(key) ?? ABSENT;
     if (!by || missesKeys) keys.set(key, { last: undefined, allowed: [...allowed, ...next.allowed], setOn });

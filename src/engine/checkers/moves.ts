@@ -2,7 +2,7 @@
 // Boundary: changes where writes are looked for; losses.ts decides what is lost.
 import type { Mark } from '../server/persistence/shapes';
 import { includes } from './histories';
-import { isInMemory } from './ledger';
+import { isInMemory, settledOf } from './ledger';
 import type { Handed, Ledger } from './ledger';
 import { moveKey } from './preloaded';
 import type { SeenServer } from './world';
@@ -18,9 +18,12 @@ export function handOver({ handed }: Ledger, to: Handed): void {
 export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): void {
   const { by, offset, replid, unheard } = to;
   const place = placeOf(to);
-  // The key takes along only the writes that its old owner had: not a deletion, if the key has come back.
-  const isTaken = (write: Write): boolean =>
-    isInMemory(ledger, from, write) || (!isDeletion(write) && includes(ledger.histories, from.server, write));
+  const isHeld = (write: Write): boolean => isInMemory(ledger, from, write);
+  const known = [...settledOf(ledger, place), ...ledger.pending.filter((write) => placeOf(write) === place)];
+  // The key takes along the writes that its old owner has. With none, it was dropped with its slot and has come back.
+  const isTaken = known.some(isHeld)
+    ? isHeld
+    : (write: Write): boolean => !isDeletion(write) && includes(ledger.histories, from.server, write);
   const moved = (write: Write): Write => (isTaken(write) ? { ...write, by, offset, replid, unheard } : write);
   const earlier = ledger.earlier.writes.get(place);
   if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));
