@@ -8,8 +8,8 @@ import { linesOf, pushesOf, queuesOf, worldOf } from './readBackRun';
 import { wrongValues } from './readBackValues';
 
 const runs = [
-  // In seeds 88 and 106, a server ends while its reply is in flight.
-  ...[...sweep(64, 8), 88, 106].map((seed) => ['plain', seed] as const),
+  // In seeds 88 and 106, a server ends while its reply is in flight. In the last, two servers replicate each other.
+  ...[...sweep(64, 8), 88, 106, 270510038].map((seed) => ['plain', seed] as const),
   // In the last seed, a write without a reply sets a key whose acknowledged value is lost.
   ...[...sweep(8, 4), 261230006].map((seed) => ['data', seed] as const),
 ];

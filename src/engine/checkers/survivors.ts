@@ -33,7 +33,19 @@ export function survivors(
     .toSorted((a, b) => preferred.indexOf(b.name) - preferred.indexOf(a.name));
   const masters =
     bySentinels(run, servers) ?? (acting && isRunningMaster(acting) ? [acting] : byHand.slice(0, 1));
-  return masters.length === 0 ? servers : [...masters, ...servers.filter(({ name }) => spares.has(name))];
+  if (masters.length === 0) return withoutDemoted(run, servers);
+  return [...masters, ...servers.filter(({ name }) => spares.has(name))];
+}
+
+/** Sentinels never promote the server that they watch. If it replicates its own replica, it will copy that one. */
+function withoutDemoted(run: RunState, servers: readonly SeenServer[]): readonly SeenServer[] {
+  const newest = newestOf(watchersIn(run));
+  const watched =
+    newest && servers.find(({ index }) => index === listenerAt(run, currentAddress(newest.group)));
+  const masterOf = mastersIn(servers);
+  const source = watched?.status === 'up' ? masterOf(watched) : null;
+  const isCycle = source?.status === 'up' && source !== watched && masterOf(source) === watched;
+  return isCycle ? servers.filter((seen) => seen !== watched) : servers;
 }
 
 /** The replicas that may be promoted, or else the master that stays. */
