@@ -113,8 +113,10 @@ export interface Labels {
     readonly lost: string;
     readonly atRisk: string;
     readonly keysLost: string;
+    readonly evicted: string;
+    readonly missed: string;
     /** Below the number 1, where the language has other words for it. */
-    readonly one: Readonly<Partial<Record<'errors' | 'lost' | 'atRisk' | 'keysLost', string>>>;
+    readonly one: Readonly<Partial<Record<'errors' | 'lost' | 'atRisk' | 'keysLost' | 'evicted', string>>>;
   };
   readonly transport: {
     readonly name: string;

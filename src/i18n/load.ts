@@ -16,6 +16,8 @@ export type LoadSituation =
       readonly type: 'strained';
       readonly remedy: Remedy | null;
       readonly futile: Futility | null;
+      /** Of the only node. */
+      readonly massEviction?: Strain['massEviction'];
     })
   | {
       readonly type: 'balanced';

@@ -27,6 +27,8 @@ export interface Outage {
   readonly key: string | null;
   /** The server is busy or loading only until its process ends. */
   readonly ending?: Ending;
+  /** Of a server that is out of memory. */
+  readonly policy?: string;
   readonly pausedBy: ServerView['pausedBy'];
   /** The pause is for writes: a read waits only behind a write of its connection. */
   readonly onlyWrites?: boolean;

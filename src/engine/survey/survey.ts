@@ -175,6 +175,7 @@ type OwnView = Pick<
   | 'linkUp'
   | 'refusesWrites'
   | 'outOfMemory'
+  | 'maxmemoryPolicy'
   | 'condition'
   | 'busyWith'
   | 'hotKey'
@@ -224,7 +225,9 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     unmeasured: whyUnmeasured(run, seen, leaders),
     linkUp: replicaLink(server).up,
     refusesWrites: status === 'up' && isMaster && lacksReplicas(server),
-    outOfMemory: status === 'up' && isOutOfMemory(server),
+    ...(status === 'up' && isOutOfMemory(server)
+      ? { outOfMemory: true, maxmemoryPolicy: server.parameters['maxmemory-policy'] }
+      : { outOfMemory: false }),
     condition: episode?.condition ?? null,
     busyWith: episode?.command ?? null,
     hotKey: episode?.condition === 'overloaded' ? hotKeyOf(run, processAtIndex(run, index)) : null,

@@ -84,6 +84,8 @@ export interface ServerView extends ProcessView {
   readonly refusesWrites: boolean;
   /** It is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
   readonly outOfMemory?: boolean;
+  /** Only while it is out of memory. */
+  readonly maxmemoryPolicy?: string;
   /** Null unless its process is up. With `busy`, the command in capitals, if a client has sent it. */
   readonly condition: ServerCondition | null;
   readonly busyWith: string | null;
@@ -278,6 +280,8 @@ export interface Totals {
   readonly keysLost: number;
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;
+  /** The share of reads that have found no key, by INFO: 0…1. */
+  readonly missRatio: number;
   /** W11. Acknowledged writes that will be lost if things go on as they are. */
   readonly writesAtRisk: number;
   /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */

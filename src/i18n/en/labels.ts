@@ -140,7 +140,15 @@ export const labels: Labels = {
     lost: 'writes lost',
     atRisk: 'writes at risk',
     keysLost: 'initial keys lost',
-    one: { errors: 'error seen', lost: 'write lost', atRisk: 'write at risk', keysLost: 'initial key lost' },
+    evicted: 'keys evicted',
+    missed: 'of reads miss',
+    one: {
+      errors: 'error seen',
+      lost: 'write lost',
+      atRisk: 'write at risk',
+      keysLost: 'initial key lost',
+      evicted: 'key evicted',
+    },
   },
   transport: {
     name: 'Time',

@@ -67,6 +67,11 @@ function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
 
 export const loadSituations = {
   strained(of: Of<'strained'>): Said {
+    if (of.massEviction)
+      return {
+        headline: `${names(of.nodes)} has evicted most of its keys`,
+        line: `To stay within maxmemory, it dropped ${count(of.massEviction.evicted, 'key', 'keys')} and kept ${number(of.massEviction.kept)}.`,
+      };
     const { headline, line } = trouble(of);
     return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };
   },

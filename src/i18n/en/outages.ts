@@ -12,6 +12,14 @@ const pauses = {
   shutdown: 'It waits for replicas, then shuts down.',
 } as const;
 
+function whyNoEviction(policy: string | undefined): string {
+  if (!policy) return 'It uses more than maxmemory allows.';
+  if (policy === 'noeviction') return 'With the policy noeviction, it keeps every key.';
+  return policy.startsWith('volatile')
+    ? `${policy} evicts only keys with a TTL, and none has one.`
+    : `${policy} has no key left to evict.`;
+}
+
 const causes: OutageTexts = {
   loading: ({ node }) => [`${node} is loading its data`, 'It serves no keys until it is done.'],
   diskStalled: ({ node, fails }) => [
@@ -30,7 +38,7 @@ const causes: OutageTexts = {
     key
       ? [`A hot key overloads ${node}`, `Requests for ${key} queue up there.`]
       : [`${node} is overloaded`, 'Its answers come late.'],
-  outOfMemory: ({ node }) => [`${node} is out of memory`, 'It uses more than maxmemory allows.'],
+  outOfMemory: ({ node, policy }) => [`${node} is out of memory`, whyNoEviction(policy)],
   noReplicas: ({ node, chained }) => [
     `${node} refuses writes`,
     chained

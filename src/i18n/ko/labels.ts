@@ -141,6 +141,8 @@ export const labels: Labels = {
     lost: '유실된 쓰기',
     atRisk: '유실 위험',
     keysLost: '초기 키 유실',
+    evicted: '축출된 키',
+    missed: '캐시 미스',
     one: {},
   },
   transport: {

@@ -15,6 +15,14 @@ const pauses = {
 
 const subject = (node: string): string => josa(node, '이/가');
 
+function whyNoEviction(policy: string | undefined): string {
+  if (!policy) return '사용량이 maxmemory 설정을 넘었습니다.';
+  if (policy === 'noeviction') return 'noeviction 정책은 키를 축출하지 않습니다.';
+  return policy.startsWith('volatile')
+    ? `${policy} 정책은 TTL이 있는 키만 축출하는데 그런 키가 없습니다.`
+    : `${policy} 정책이 축출할 키가 남아 있지 않습니다.`;
+}
+
 const causes: OutageTexts = {
   loading: ({ node }) => [
     `${subject(node)} 데이터를 로딩하고 있습니다`,
@@ -38,7 +46,7 @@ const causes: OutageTexts = {
     key
       ? [`핫 키 때문에 ${subject(node)} 과부하 상태입니다`, `${key} 키 요청이 대기열에 쌓여 있습니다.`]
       : [`${subject(node)} 과부하 상태입니다`, '응답이 늦어집니다.'],
-  outOfMemory: ({ node }) => [`${node}의 메모리가 부족합니다`, '사용량이 maxmemory 설정을 넘었습니다.'],
+  outOfMemory: ({ node, policy }) => [`${node}의 메모리가 부족합니다`, whyNoEviction(policy)],
   noReplicas: ({ node, chained }) => [
     `${subject(node)} 쓰기를 거부합니다`,
     chained

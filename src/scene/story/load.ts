@@ -1,5 +1,5 @@
 // The headlines about load and memory, in any deployment. Pure; the engine says when a strain begins and ends.
-import { isAction } from '../../engine/actions/notes';
+import { isAction, isLoss } from '../../engine/actions/notes';
 import type { Strain } from '../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
@@ -25,6 +25,18 @@ export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): Lo
   const futile = tried?.futile && helps[kind].includes(tried.futile) ? tried.futile : null;
   const remedy = tried && helps[kind].includes(tried.remedy) ? tried.remedy : null;
   return { type: 'strained', kind, nodes: namesOf(all), hotKey, remedy, futile };
+}
+
+/** Only while no fault and no remedy has come since. */
+function massEviction(known: Known): LoadSituation | null {
+  const situation = strained(known, 'eviction');
+  if (situation?.type !== 'strained') return null;
+  const since = known.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
+  for (const node of known.nodes) {
+    const found = strainOn(node, 'eviction')?.massEviction;
+    if (found && found.at >= since) return { ...situation, nodes: [node.name], massEviction: found };
+  }
+  return null;
 }
 
 export const overloaded = (known: Known): LoadSituation | null => strained(known, 'overload');
@@ -80,6 +92,9 @@ export function unlessAboutLoad<S extends Situation | SlotlessSituation>(
     joining.has(type) ||
     (situation.type === 'outage' && situation.cause === 'loading' && situation.fails === 'none');
   const isPast = (type === 'recovered' || type === 'well') && latest(known.notes, 'writeLost') === undefined;
+  const isGoodNews = isCalm || isPast || type === 'promoted' || type === 'handedOver';
+  const dropped = isGoodNews && known.atRisk + known.keysLost + known.lost === 0 && massEviction(known);
+  if (dropped) return dropped;
   if (known.atRisk + known.keysLost > 0 || !(isCalm || isPast || (isJoining && known.lost === 0)))
     return situation;
   const hasTraffic = hasPool(known.run.config) && (known.rate ?? 0) > 0;

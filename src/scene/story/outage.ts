@@ -81,6 +81,7 @@ function detailsOf(
     command: server?.busyWith ?? null,
     key: server?.hotKey ?? null,
     ...(server?.ending && (cause === 'busy' || cause === 'loading') && { ending: server.ending }),
+    ...(cause === 'outOfMemory' && server?.maxmemoryPolicy && { policy: server.maxmemoryPolicy }),
     pausedBy: server?.pausedBy ?? null,
     onlyWrites: cause === 'paused' && server?.relations.pausesOnlyWrites === true,
   };

@@ -202,6 +202,7 @@ export const noTotals: Totals = {
   outagesInIncident: 0,
   keysLost: 0,
   keysEvicted: 0,
+  missRatio: 0,
 };
 
 export const defaultSettings: Settings = {

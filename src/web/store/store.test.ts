@@ -39,6 +39,7 @@ const totals = {
   outagesInIncident: 0,
   keysLost: 0,
   keysEvicted: 0,
+  missRatio: 0,
 };
 const quiet: Frame = {
   at: 1,

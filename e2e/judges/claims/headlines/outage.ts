@@ -38,8 +38,12 @@ export const causes: Readonly<Record<OutageCause, (said: Outage, screen: Screen)
     const wait = (keys.length + 1) * serverOf(screen, node).serviceTime.command;
     return wait >= 10_000 && (key === null || keys.filter((one) => one === key).length > keys.length / 4);
   },
-  outOfMemory({ node }, screen) {
+  outOfMemory({ node, policy }, screen) {
     const server = serverOf(screen, node);
+    if (policy && policy !== server.parameters['maxmemory-policy']) return false;
+    const { databases } = server.dataset;
+    if (policy?.startsWith('volatile') && databases.some(({ expires }) => expires.length > 0)) return false;
+    if (policy?.startsWith('allkeys') && databases.some(({ index }) => index.length > 0)) return false;
     return memoryUse(server).total > (server.parameters.maxmemory || Infinity);
   },
   noReplicas({ node, chained }, screen) {

@@ -25,7 +25,10 @@ export const triedFor: Readonly<Record<Futility, Remedy>> = {
   oneKey: 'master',
 };
 
-function strained({ kind, nodes, hotKey, remedy, futile }: Of<'strained'>, screen: Screen): Clauses {
+function strained(
+  { kind, nodes, hotKey, remedy, futile, massEviction }: Of<'strained'>,
+  screen: Screen,
+): Clauses {
   const tried = futile ? triedFor[futile] : remedy;
   const queues = nodes.map((name) => lately(screen, name, 4).map(({ keys }) => keys));
   return {
@@ -35,6 +38,9 @@ function strained({ kind, nodes, hotKey, remedy, futile }: Of<'strained'>, scree
     'each is full and has evicted keys':
       kind !== 'eviction' ||
       nodes.every((name) => lately(screen, name, 1).some(({ isEvicting }) => isEvicting)),
+    'it has evicted so many':
+      !massEviction ||
+      nodes.every((name) => lately(screen, name, 1).some(({ evicted }) => evicted >= massEviction.evicted)),
     'that key fills the queues':
       hotKey === null || queues.every((all) => all.some((keys) => shareOf(hotKey, keys) > 1 / 4)),
     'that remedy was tried':

@@ -6,6 +6,7 @@ import { isServer } from '../../checkers/world';
 import { waitingFor, workloadIn } from '../../client/observe';
 import type { NoteBody } from '../../kernel/process';
 import type { ProcessRecord, RunState } from '../../kernel/state';
+import { keyCount } from '../../server';
 import { mayEvict, memoryUse } from '../../server/reports/memory';
 import type { ServerState } from '../../server/state';
 import { hotKeyOf } from './hotKey';
@@ -21,6 +22,7 @@ const LASTING = 3 * SECOND;
 const RELIEF = SECOND / 2;
 /** A server is no longer full below this share of maxmemory. */
 const FULL = 0.95;
+const MASS_EVICTION_US = 10 * SECOND;
 /** The time in which a change shows its effect: in a calm world, on a queue, and on a full server. */
 const SETTLES = { calm: 5 * SECOND, queue: 3 * SECOND, memory: 2 * SECOND } as const;
 
@@ -32,6 +34,7 @@ interface Watched {
   freeAt: number;
   sameKeyAt: number;
   evicted: number;
+  massEvictedAt: number;
 }
 
 export interface Strains {
@@ -69,14 +72,29 @@ export function isNearlyFull(server: ServerState): boolean {
 
 function followEviction(watched: Watched, process: ProcessRecord, now: number): void {
   const server = serverOf(process);
-  const hasEvicted = server.statistics.evictedKeys > watched.evicted;
+  const evicted = server.statistics.evictedKeys - watched.evicted;
   watched.evicted = server.statistics.evictedKeys;
   const open = openIn(watched, 'eviction');
-  if (!open && !hasEvicted) return;
+  if (!open && evicted <= 0) return;
   const runs = process.status === 'up' && server.master === null;
   const isFull = isNearlyFull(server);
   if (!open && runs && isFull && mayEvict(server)) begin(watched, 'eviction', now);
   if (open && !(runs && isFull && mayEvict(server))) end(watched, open, now, runs && !isFull);
+  followMassEviction(watched, { at: now, evicted, kept: keyCount(server) });
+}
+
+/** Once evictions go on as usual, it is no longer the news. */
+function followMassEviction(watched: Watched, sample: NonNullable<Strain['massEviction']>): void {
+  const open = openIn(watched, 'eviction');
+  if (!open || sample.evicted <= 0) return;
+  const { massEviction: last, ...plain } = open;
+  const isFirst = sample.at - watched.massEvictedAt > LASTING;
+  if (sample.evicted > sample.kept) watched.massEvictedAt = sample.at;
+  const sum = last ? { ...sample, at: last.at, evicted: last.evicted + sample.evicted } : sample;
+  const isMass = sum.evicted > sum.kept && (last ? sample.at - last.at <= MASS_EVICTION_US : isFirst);
+  if (!last && !isMass) return;
+  const next = isMass ? { ...plain, massEviction: sum } : plain;
+  watched.strains = watched.strains.map((strain) => (strain === open ? next : strain));
 }
 
 /** The overloads of several servers begin together, if they nearly do. */
@@ -120,7 +138,14 @@ export function followStrains(log: Strains, run: RunState, { episodes }: Monitor
     if (process.busyTime === 0 || !isServer(process.kind)) return;
     const isQueued = hasPool && process.status === 'up' && episodes[index]?.condition === 'overloaded';
     if (!log.servers.has(index) && (isQueued || serverOf(process).statistics.evictedKeys > 0))
-      log.servers.set(index, { strains: [], queuedAt: -1, freeAt: now, sameKeyAt: now, evicted: 0 });
+      log.servers.set(index, {
+        strains: [],
+        queuedAt: -1,
+        freeAt: now,
+        sameKeyAt: now,
+        evicted: 0,
+        massEvictedAt: -Infinity,
+      });
     const watched = log.servers.get(index);
     if (!watched) return;
     watched[isQueued ? 'queuedAt' : 'freeAt'] = now;

@@ -55,4 +55,6 @@ export interface Strain {
   /** It ended because the server got better, and not because it stopped or its trouble changed. */
   readonly isCured: boolean;
   readonly hotKey: string | null;
+  /** Between two samples, it has evicted more keys than it has kept. The counts include the evictions since. */
+  readonly massEviction?: { readonly at: number; readonly evicted: number; readonly kept: number };
 }

@@ -20,7 +20,9 @@ export type Metric =
   | 'acknowledged'
   | 'lost'
   | 'atRisk'
-  | 'keysLost';
+  | 'keysLost'
+  | 'evicted'
+  | 'missed';
 
 const totalOf: Readonly<
   Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>>
@@ -34,16 +36,20 @@ const totalOf: Readonly<
   lost: 'writesLost',
   atRisk: 'writesAtRisk',
   keysLost: 'keysLost',
+  evicted: 'keysEvicted',
+  missed: 'missRatio',
 };
 
 /** The third figure: lost writes, or until a loss is certain, writes at risk. After that they get a counter of their own. */
 const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
-export const metricText = (words: Catalogue, totals: Totals, of: Metric): string =>
-  of === 'unserved' || of === 'unreadable'
+export function metricText(words: Catalogue, totals: Totals, of: Metric): string {
+  if (of === 'missed') return words.stage.shards.percent(totals.missRatio);
+  return of === 'unserved' || of === 'unreadable'
     ? words.length(toWholeMs(totals[of]))
     : words.number(totals[totalOf[of]]);
+}
 
 interface CounterProps {
   readonly of: Metric;
@@ -109,9 +115,22 @@ function useShowsErrors(): boolean {
 }
 
 /** The last of these is the first to be left out. */
-const byImportance = ['keysLost', 'atRisk', 'errors', 'unreadable'] as const;
+const byImportance = [
+  'unserved',
+  'fate',
+  'keysLost',
+  'atRisk',
+  'evicted',
+  'errors',
+  'missed',
+  'unreadable',
+] as const;
 
-/** `most` is the number of counters that have room. The outage and the fate of writes are always shown. */
+/** Once keys are evicted, their cost takes the place of the counters that are 0. */
+const useYields = (count: (totals: Totals) => number): boolean =>
+  useRunLive(({ totals }) => totals.keysEvicted > 0 && count(totals) === 0);
+
+/** `most` is the number of counters that have room. */
 export function Counters({ most = Infinity }: { readonly most?: number }) {
   const { counters } = useWords().labels;
   const hasPrograms = useHasPrograms();
@@ -121,29 +140,47 @@ export function Counters({ most = Infinity }: { readonly most?: number }) {
   const fate = useRunLive(({ totals }) => fateIn(totals));
   const hasBothFates = useRunLive(({ totals }) => totals.writesLost > 0 && totals.writesAtRisk > 0);
   const errors = useShowsErrors() || hasPrograms;
-  const wanted = { keysLost: hasLostKeys, atRisk: hasBothFates, errors, unreadable: readsDiffer };
-  const shown = new Set(byImportance.filter((of) => wanted[of]).slice(0, most - 2));
+  const hasEvicted = useRunLive(({ totals }) => totals.keysEvicted > 0);
+  const wanted = {
+    unserved: !useYields(({ unserved }) => unserved),
+    fate: !useYields(({ writesLost, writesAtRisk }) => writesLost + writesAtRisk),
+    errors: !useYields((totals) => totals.errors) && errors,
+    missed: !useYields(({ missRatio }) => missRatio) && hasEvicted,
+    evicted: hasEvicted,
+    keysLost: hasLostKeys,
+    atRisk: hasBothFates,
+    unreadable: readsDiffer,
+  };
+  const shown = new Set(byImportance.filter((of) => wanted[of]).slice(0, most));
   return (
     <dl
       className="counters"
-      data-four={readsDiffer || hasLostKeys || hasBothFates}
+      data-four={readsDiffer || hasLostKeys || hasBothFates || shown.size > 3}
       data-long={hasLong}
       aria-label={counters.name}
     >
-      <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
+      {shown.has('unserved') && (
+        <Counter of="unserved">{readsDiffer ? counters.unwritable : counters.unserved}</Counter>
+      )}
       {shown.has('unreadable') && <Counter of="unreadable">{counters.unreadable}</Counter>}
       {shown.has('errors') && (
         <Counter of="errors">
           <Counted of="errors" />
         </Counter>
       )}
-      <Writes fate={fate} />
+      {shown.has('fate') && <Writes fate={fate} />}
       {shown.has('atRisk') && <Writes fate="atRisk" />}
       {shown.has('keysLost') && (
         <Counter of="keysLost" isBad>
           <Counted of="keysLost" />
         </Counter>
       )}
+      {shown.has('evicted') && (
+        <Counter of="evicted">
+          <Counted of="evicted" />
+        </Counter>
+      )}
+      {shown.has('missed') && <Counter of="missed">{counters.missed}</Counter>}
     </dl>
   );
 }
