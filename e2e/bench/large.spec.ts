@@ -233,3 +233,16 @@ test('the first picture of a thousand nodes', async ({ page }) => {
   }
   report('first-picture-1000-nodes', quantile(starts, 0.5), 'ms');
 });
+
+test('the frame rate of Shards with 100,000 keys', async ({ page }) => {
+  const config = parseConfig({
+    masters: 3,
+    replicas: 1,
+    rate: 100,
+    keys: 100_000,
+    preload: 100_000,
+  }) as Config;
+  await openPage(page, `?view=shards&speed=1${await linkTo(config, 1_000_000)}`);
+  await expect(page.locator('[data-squares]')).toHaveCount(6);
+  await reportFrames(page, 'shards-100000-keys');
+});

@@ -102,7 +102,7 @@ export const judges = {
   },
   shards: {
     profiles: ['plain', 'cache', 'versions', 'lab'],
-    kinds: ['stored', 'sending', 'copy', 'gone', 'promoted', 'becameMaster', 'replicaMigrated'],
+    kinds: ['stored', 'sending', 'copy', 'gone', 'squares', 'promoted', 'becameMaster', 'replicaMigrated'],
     check({ seed, profile }) {
       const reached = new Map<string, number>();
       return { findings: checkShards(seed, profile, reached), reached };

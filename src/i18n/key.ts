@@ -164,6 +164,13 @@ export interface KeyTexts {
   };
   /** A stream in a sentence. `isOther`: that names another stream with as many entries. */
   readonly stream: (entries: number, isOther: boolean) => string;
+  /** Of the person's last `count` keys. `isPartial`: there are earlier ones. */
+  readonly lostKeys: (of: {
+    readonly count: number;
+    readonly isPartial: boolean;
+    readonly gone: readonly string[];
+    readonly older: readonly string[];
+  }) => Said;
   /** A stream on a chip. */
   readonly entries: (entries: number) => string;
   readonly offerSet: (key: string, value: string) => string;

@@ -27,6 +27,11 @@ export interface ShardsTexts {
   waiting(requests: number): readonly string[];
   /** For a screen reader. */
   holds(keys: readonly string[]): string;
+  lost(keys: readonly string[]): string;
+  /** In the caption. */
+  scale(keysEach: number): readonly string[];
+  modulo(divisor: number, keys: number): readonly string[];
+  evicted(keys: number, missRatio: number): readonly string[];
   /** Below the name of a zone or host in which nothing runs. */
   readonly down: string;
   hidden(nodes: number): string;

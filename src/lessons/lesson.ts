@@ -47,6 +47,8 @@ export interface Step {
   readonly view?: 'shards' | 'flow' | undefined;
   /** The ring draws who knows whom. */
   readonly hasMesh?: boolean;
+  /** After the answer, Shards marks the keys that sharding by a modulo would move. */
+  readonly showsModulo?: boolean;
   /** A tour shows its text in the place of the picture. */
   readonly isCard?: boolean;
   /** Nothing explains what is wrong, from this step to the end of its part. */

@@ -15,7 +15,7 @@ import { truthOf } from '../claims/labels/truth';
 import type { ProfileName } from '../profiles';
 import { actionOf, randomRun, transcriptOf } from '../randomRun';
 import { deploymentOf, oneOf } from '../randomWorld';
-import { memoriesOf, wrongChoice, wrongKeys } from './keys';
+import { memoriesOf, wrongChoice, wrongKeys, wrongSquares } from './keys';
 import { FOLLOWED, drawMoves } from './moves';
 import { isComparable, wrongBar, wrongNumbers, wrongPlaces } from './scene';
 
@@ -63,6 +63,7 @@ function createEye(simulation: Simulation, chance: Chance, reached: Map<string, 
     const scenes = (turn ? sizes : [oneOf(chance, sizes)]).map(draw);
     const cards = scenes.flatMap((scene) => scene.cards);
     for (const { state } of cards.flatMap(({ keys }) => keys)) reach(state);
+    if (scenes.some(({ squares }) => squares.length > 0)) reach('squares');
     const places = sizes.flatMap((size, at) => {
       const [before, scene] = [turn && last?.(size), scenes[at]];
       if (!turn || !before || !scene || !isComparable(before, scene)) return [];
@@ -73,6 +74,7 @@ function createEye(simulation: Simulation, chance: Chance, reached: Map<string, 
     return {
       keys: [...placement.servers, ...cards].flatMap((shown) => wrongKeys(shown, memories)),
       choice: wrongChoice(placement, memories, simulation),
+      squares: scenes.flatMap((scene) => wrongSquares(scene, memories)),
       numbers: scenes.flatMap(wrongNumbers),
       bar: scenes.flatMap((scene) => wrongBar(scene, simulation)),
       places,

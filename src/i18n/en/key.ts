@@ -227,6 +227,18 @@ export const key: KeyTexts = {
       ? `${isOther ? 'a different' : 'an'} empty stream`
       : `a ${isOther ? 'different ' : ''}stream of ${entries(length)}`,
   entries,
+  lostKeys({ count: all, isPartial, gone, older }) {
+    const { length } = gone.length > 0 ? gone : older;
+    const which = all === 1 ? 'Your key' : `${length} of your ${isPartial ? 'last ' : ''}${all} keys`;
+    const fate = gone.length > 0 ? `${length === 1 ? 'is' : 'are'} lost` : 'went back to an older value';
+    return {
+      headline: `${which} ${fate}`,
+      line: sentences(
+        gone.length > 0 ? `Lost: ${gone.join(', ')}.` : '',
+        older.length > 0 ? `Back at an older value: ${older.join(', ')}.` : '',
+      ),
+    };
+  },
   offerSet: (name, value) => `Set ${name} to ${value}`,
   offerMove: (slot, name, node) => `Move slot ${slot} (${name}) to ${node}`,
   offerRead: (name, node, isLocal) =>

@@ -141,7 +141,7 @@ export const labels: Labels = {
     atRisk: 'writes at risk',
     keysLost: 'initial keys lost',
     evicted: 'keys evicted',
-    missed: 'of reads miss',
+    missed: 'reads missed',
     one: {
       errors: 'error seen',
       lost: 'write lost',

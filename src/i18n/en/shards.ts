@@ -33,6 +33,17 @@ export const shards: ShardsTexts = {
   noReads: ['takes no reads', 'no reads'],
   waiting: (requests) => [`${number(requests)} waiting`],
   holds: (keys) => `holds ${keys.join(', ')}`,
+  lost: (keys) => `lost writes to ${keys.join(', ')}`,
+  scale: (keys) => [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`],
+  modulo: (divisor, keys) => [
+    `For comparison: mod ${divisor} would move the ${number(keys)} hollow keys`,
+    `□ mod ${divisor} would move ${number(keys)}`,
+  ],
+  evicted: (keys, missRatio) => [
+    `${count(keys, 'key', 'keys')} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} of reads found nothing` : ''}`,
+    `${number(keys)} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} misses` : ''}`,
+    `${number(keys)} evicted`,
+  ],
   down: 'down',
   hidden: (nodes) => `+${count(nodes, 'node', 'nodes')}`,
 };

@@ -237,6 +237,18 @@ export const key: KeyTexts = {
       ? `${isOther ? '다른 ' : ''}빈 스트림`
       : `${entries(length)}짜리 ${isOther ? '다른 ' : ''}스트림`,
   entries,
+  lostKeys({ count, isPartial, gone, older }) {
+    const { length } = gone.length > 0 ? gone : older;
+    const which =
+      count === 1 ? '저장한 키' : `${isPartial ? '최근 ' : ''}저장한 키 ${count}개 중 ${length}개`;
+    return {
+      headline: `${which}가 ${gone.length > 0 ? '유실됐습니다' : '이전 값으로 돌아갔습니다'}`,
+      line: sentences(
+        gone.length > 0 ? `유실된 키는 ${gone.join(', ')}입니다.` : '',
+        older.length > 0 ? `${older.join(', ')} 키는 이전 값으로 돌아갔습니다.` : '',
+      ),
+    };
+  },
   offerSet: (name, value) => `${name} 키에 ${value} 저장`,
   offerMove: (slot, name, node) => `${name} 키의 ${slot}번 슬롯을 ${josa(node, '으로/로')} 옮기기`,
   offerRead: (name, node, isLocal) =>

@@ -27,6 +27,17 @@ export const shards: ShardsTexts = {
   noReads: ['읽기 요청 없음', '읽기 없음'],
   waiting: (requests) => [`${number(requests)}개 대기`],
   holds: (keys) => `저장된 키 ${keys.join(', ')}`,
+  lost: (keys) => `쓰기가 유실된 키 ${keys.join(', ')}`,
+  scale: (keys) => [`한 칸 = 키 ${number(keys)}개`],
+  modulo: (divisor, keys) => [
+    `비교: mod ${divisor} 방식이라면 빈 칸의 키 ${number(keys)}개 이동`,
+    `□ mod ${divisor} 사용 시 ${number(keys)}개 이동`,
+  ],
+  evicted: (keys, missRatio) => [
+    `축출된 키 ${number(keys)}개${missRatio > 0 ? ` · 캐시 미스 ${shards.percent(missRatio)}` : ''}`,
+    `축출 ${number(keys)}개${missRatio > 0 ? ` · 미스 ${shards.percent(missRatio)}` : ''}`,
+    `축출 ${number(keys)}개`,
+  ],
   down: '장애',
   hidden: (nodes) => `노드 ${number(nodes)}대 생략`,
 };

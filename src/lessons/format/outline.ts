@@ -22,6 +22,7 @@ const markers = [
   ['follow', /^follow:\s+(?=`[^`]+`$)/],
   ['view', /^view:\s+(?=(?:sequence|ring|shards|flow|card)$)/],
   ['mesh', /^mesh:\s+(?=yes$)/],
+  ['compare', /^compare:\s+(?=modulo$)/],
   ['style', /^style:\s+(?=tour$)/],
   ['slider', /^slider:\s+(?=traffic$)/],
   ['story', /^story:\s+(?=hidden$)/],
@@ -35,7 +36,7 @@ const markers = [
 ] as const;
 
 const oneLine: ReadonlySet<string> = new Set(
-  'blank rule title part name follow view mesh style slider story rotate'.split(' '),
+  'blank rule title part name follow view mesh compare style slider story rotate'.split(' '),
 );
 
 /** A line with its marker, and the lines that continue it. */

@@ -131,6 +131,7 @@ function readSetting(step: OpenStep, segment: Segment): void {
   else if (marker === 'follow') step.follows = words.slice(1, -1);
   else if (marker === 'story') step.hidesStory = true;
   else if (marker === 'mesh') step.hasMesh = true;
+  else if (marker === 'compare') step.showsModulo = true;
   else if (marker === 'slider') step.hasSlider = true;
   else if (marker === 'stuck') step.deadEnds.push(deadEnd(segment));
   else if (marker === 'moves') step.puzzle = readMoves(segment);
@@ -198,6 +199,7 @@ function readSegment(draft: Draft, segment: Segment): void {
     case 'headline':
     case 'follow':
     case 'mesh':
+    case 'compare':
     case 'story':
     case 'slider':
     case 'buttons':

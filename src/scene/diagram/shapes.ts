@@ -36,6 +36,15 @@ export interface Line {
   /** The beginning or the end of the text that is written in quiet letters. */
   readonly aside?: string;
   readonly pile?: TextShape['pile'];
+  /** The names of keys, of which the text consists. */
+  readonly keys?: readonly KeyName[];
+}
+
+export interface KeyName {
+  readonly text: string;
+  /** As bytes. Null for the number of the others. */
+  readonly key: string | null;
+  readonly isLost: boolean;
 }
 
 export interface NodeLabel {
@@ -199,6 +208,8 @@ export interface ChipShape {
   readonly isEmpty: boolean;
   /** It belongs to the key's master, from which a new value comes to the others. */
   readonly isSource: boolean;
+  /** As bytes, where nothing else names the key at its master. */
+  readonly key?: string;
   readonly box: Box;
 }
 

@@ -3,6 +3,7 @@
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../run';
+import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
 import type { Subject } from '../subject';
 import type { Box } from './geometry';
 
@@ -77,6 +78,8 @@ export interface StageInput {
   readonly only?: readonly string[] | null;
   /** The ring draws who knows whom, whatever the subject is. */
   readonly hasMesh?: boolean;
+  /** Shards marks the keys that sharding by a modulo would move. */
+  readonly showsModulo?: boolean;
   /** A small figure between paragraphs. */
   readonly isBare?: boolean;
   /** The followed key. */
@@ -122,6 +125,9 @@ export interface StageKey {
   readonly slot: number | null;
   readonly master: string | null;
   readonly chips: readonly Chip[];
+  /** Of the person's last keys. */
+  readonly kept?: readonly OwnKey[];
+  readonly lost?: readonly LostKey[];
 }
 
 export interface WhatIf {

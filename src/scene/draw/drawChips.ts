@@ -1,6 +1,7 @@
 // Draws the chips of the followed key. A key that reaches a replica fades in there: on a way from the
 // master's chip it would cover labels. A new value does not, or the chip of a busy key would never be seen.
 import type { ChipShape, Scene } from '../diagram/shapes';
+import { wholeKeyText } from '../key/text';
 import { mend, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { stopTween, tween } from './tween';
@@ -35,10 +36,12 @@ export function drawChips(layer: Layer, { chips }: Scene, brush: Brush): void {
   mend(
     groups,
     (chip) => `${size} ${JSON.stringify(chip)}`,
-    (group, { node, text, differs, isEmpty, box: { left, right, top, bottom } }) => {
+    (group, { node, key, text, differs, isEmpty, box: { left, right, top, bottom } }) => {
       group
         .attr('class', `hs-chip${differs ? ' hs-differs' : ''}${isEmpty ? ' hs-empty' : ''}`)
-        .attr('data-chip', node);
+        .attr('data-chip', node)
+        .attr('data-key', key === undefined ? null : wholeKeyText(key))
+        .attr('data-on', key === undefined ? null : node);
       const box = { x: left, y: top, width: right - left, height: bottom - top, rx: size * 0.4 };
       for (const [name, value] of Object.entries(box)) group.select('rect').attr(name, value.toFixed(1));
       const words = group

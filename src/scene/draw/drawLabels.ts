@@ -6,7 +6,8 @@ import type { Brush, Layer } from './brush';
 import { CUT_SIGN } from './drawWalls';
 import { pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import type { Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
+import type { KeyName, Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
+import { wholeKeyText } from '../key/text';
 
 export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): void {
   const groups = layer
@@ -22,7 +23,7 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
   mend(
     groups,
     ({ label }) => `${type.title} ${JSON.stringify(label)}`,
-    (group, { label }) => {
+    (group, { name, label }) => {
       if (!label) return;
       const { x, y, anchor, lines, isWrapped = false } = label;
       group
@@ -31,7 +32,8 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
         .join('text')
         .each(function place(line, index) {
           const isStrong = index === 0 || isWrapped;
-          writeLine(this, line, type.facts);
+          if (line.keys) writeKeys(this, line.keys, name);
+          else writeLine(this, line, type.facts);
           const pile = line.pile ? ` hs-pile hs-pile-${line.pile}` : '';
           setAttribute(this, 'class', `hs-tone-${line.tone}${isStrong ? ' hs-strong' : ''}${pile}`);
           setAttribute(this, 'text-anchor', anchor);
@@ -41,6 +43,17 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
         });
     },
   );
+}
+
+function writeKeys(element: Element, keys: readonly KeyName[], server: string): void {
+  const line = select(element).text('');
+  keys.forEach(({ text, key, isLost }, index) => {
+    if (index > 0) line.append('tspan').text(', ');
+    const span = line.append('tspan').text(text);
+    if (key === null) return;
+    if (isLost) span.attr('class', 'hs-lost-name').attr('data-lost', wholeKeyText(key));
+    else span.attr('data-key', wholeKeyText(key)).attr('data-on', server);
+  });
 }
 
 function writeLine(element: Element, line: Line, asideSize: number): void {

@@ -11,6 +11,7 @@ const below = [
     'strips',
     'cards',
     'gauges',
+    'squares',
     'keys',
     'watching',
     'links',

@@ -33,5 +33,6 @@ export const stageKeyOf = (view: KeyView | null, words: Catalogue): StageKey | n
     slot: view.slot,
     master: view.master,
     chips: chipsOf(view, words),
+    ...(view.own && { kept: view.own.kept, lost: view.own.lost }),
     ...(view.among && { names: view.among.keys }),
   };

@@ -1,6 +1,7 @@
 // Keys and values as they are shown: on one line, with redis-cli's escapes for what is not printable, and shortened. Pure.
 import type { Catalogue } from '../../i18n';
 import { quotable } from '../../runs/rediscli/printable';
+import { toText } from '../../runs/transcript/bytes';
 import type { ShortValue } from '../../worker/key/values';
 
 const KEY_LETTERS = 20;
@@ -45,3 +46,6 @@ export const showIn =
     value.type === 'stream'
       ? key.stream(value.count, unlike?.type === 'stream' && unlike.count === value.count)
       : valueText(value);
+
+/** The whole key, as `data-key` has it. */
+export const wholeKeyText = (key: string): string => toText(key) ?? quotable(key);

@@ -1,10 +1,11 @@
-// What a label of the ring says below role and state: a rival's rank or epoch, failing requests, endangered or lost writes, and
-// the value of the followed key. Pure.
+// What a label of the ring says below role and state: a rival's rank or epoch, failing requests, endangered or lost writes, the
+// person's own keys, and the value of the followed key. Pure.
 import { pilesIn } from '../diagram/data';
 import type { Pile } from '../diagram/data';
 import type { Worded } from '../diagram/nodes';
 import type { Line, Tone } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
+import { ownKeyLines } from './ownKeys';
 import type { Wording } from './wordings';
 import { refusingIn } from '../diagram/requests';
 
@@ -40,7 +41,8 @@ export function detailsIn(input: StageInput): (node: Worded) => Details[] {
     const cause = 'blocker' in status ? status.blocker?.cause : undefined;
     const counted = failing > 0 && cause ? texts.failing(failing) : [];
     const failures = look === 'master' && refusing.has(name) ? texts.refusing : counted;
-    if (own.length + failures.length === 0 && !chip && !rivalry) return [];
+    const names = key ? ownKeyLines(name, key) : [];
+    if (own.length + failures.length + names.length === 0 && !chip && !rivalry) return [];
     return Array.from({ length: LENGTHS }, (_, length) => ({
       lines: [
         ...(rivalry ? [{ text: rivalry, tone: 'ink' } as const] : []),
@@ -48,11 +50,15 @@ export function detailsIn(input: StageInput): (node: Worded) => Details[] {
         ...own.flatMap(({ kind, wordings }) =>
           (nth(wordings, length) ?? []).map((text): Line => ({ text, tone: tones[kind], pile: kind })),
         ),
+        ...(length < LENGTHS - 1 ? [nth(names, length) ?? []].flat() : []),
       ],
       chip: chip && nth(chip.wordings, length),
     }));
   };
 }
+
+const namesIn = (lines: readonly Line[]): number =>
+  lines.flatMap(({ keys = [] }) => keys).filter(({ key }) => key !== null).length;
 
 /** Each wording with each length of the details. The last resort is the shortest wording alone. */
 export function withDetails(wordings: readonly Wording[], details: readonly Details[]): readonly Wording[] {
@@ -60,14 +66,21 @@ export function withDetails(wordings: readonly Wording[], details: readonly Deta
   const all = wordings
     .filter(({ isWrapped }) => !isWrapped)
     .flatMap((wording) =>
-      details.map(({ lines, chip }) => ({ ...wording, chip, lines: [...wording.lines, ...lines] })),
+      details.map(({ lines, chip }) => ({
+        ...wording,
+        ...(namesIn(lines) < namesIn(details[0]?.lines ?? []) && { isTight: true }),
+        chip,
+        lines: [...wording.lines, ...lines],
+      })),
     );
   const most = Math.max(
     MOST_LINES - (details[0]?.chip ? 1 : 0),
     Math.min(...all.map(({ lines }) => lines.length)),
   );
   return [
-    ...all.filter(({ lines }) => lines.length <= most),
+    ...all
+      .filter(({ lines }) => lines.length <= most)
+      .toSorted((a, b) => namesIn(b.lines) - namesIn(a.lines)),
     ...wordings.slice(-1).map((wording) => ({ ...wording, isTight: true, isLastResort: true })),
   ];
 }

@@ -174,7 +174,18 @@ function chipAt(
   const left = box.left + (box.right - box.left - width) * { start: 0, middle: 0.5, end: 1 }[anchor];
   const { differs, isEmpty } = chip;
   const place = { left, right: left + width, top: box.bottom - height + 2, bottom: box.bottom };
-  return [{ node: name, text, differs, isEmpty, isSource: name === key?.master, box: place }];
+  const isSource = name === key?.master;
+  return [
+    {
+      node: name,
+      text,
+      differs,
+      isEmpty,
+      isSource,
+      box: place,
+      ...(isSource && !isEmpty && { key: key.name }),
+    },
+  ];
 }
 
 /** Labels keep off the `taken` boxes. */

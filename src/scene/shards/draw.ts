@@ -15,6 +15,7 @@ import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
 import { drawKeys, drawPins } from './drawKeys';
 import { drawGauges, drawEvicted } from './drawLoad';
+import { drawSquares } from './drawSquares';
 import type { AreaShape, ArrowShape, CardShape, PieceShape, ShardsScene } from './shapes';
 
 function drawAreas(layer: Layer, { areas }: ShardsScene): void {
@@ -136,6 +137,7 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: Brush): vo
   drawPins(layers.mark, scene, brush);
   drawRays(layers.rays, scene, brush);
   drawNodes(layers.nodes, scene, brush);
+  drawSquares(layers.squares, scene, brush);
   drawKeys(layers.keys, scene, brush);
   drawTexts(layers.data, scene.texts);
   drawLabels(layers.labels, scene, brush);

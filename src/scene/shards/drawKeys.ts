@@ -1,11 +1,10 @@
 // Draws keys as SVG: in their servers, and as pins on the bar. A key that has just migrated comes from its old place.
-import { quotable } from '../../runs/rediscli/printable';
-import { toText } from '../../runs/transcript/bytes';
 import { pathThrough, rounded } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { mend, rectOf, setAll, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
+import { wholeKeyText } from '../key/text';
 import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';
 
@@ -41,12 +40,23 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   mend(
     groups,
     (shape) => JSON.stringify(shape),
-    (group, { key, server, state, shard, text, box, isPinned }) => {
+    (group, { key, server, state, shard, text, box, isPinned, isLost }) => {
       const isHere = state !== 'gone';
       group
-        .attr('class', `hs-key hs-key-${state} ${hueClass(shard)}${isPinned ? ' hs-key-pinned' : ''}`)
-        .attr('data-key', isHere ? (toText(key) ?? quotable(key)) : null)
-        .attr('data-on', isHere ? server : null);
+        .attr(
+          'class',
+          `hs-key hs-key-${isLost ? 'lost' : state} ${hueClass(shard)}${isPinned ? ' hs-key-pinned' : ''}`,
+        )
+        .attr('data-key', isHere ? wholeKeyText(key) : null)
+        .attr('data-on', isHere ? server : null)
+        .attr('data-lost', isLost ? wholeKeyText(key) : null);
+      const half = (box.right - box.left) / 2;
+      group
+        .selectAll('line')
+        .data(isLost ? [half] : [])
+        .join('line')
+        .attr('x1', -half)
+        .attr('x2', half);
       setAll(group.select<SVGRectElement>('rect').node(), centredRect(box, em));
       write(group.select<SVGTextElement>('text').attr('font-size', em).node(), text);
     },

@@ -1,4 +1,5 @@
 // Draws load as SVG: gauges, queues, and evicted keys.
+import { grown, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { rectOf, setAll, setLine, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
@@ -31,9 +32,12 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
       const group = enter.append('g');
       group.append('rect').attr('class', 'hs-gauge-track');
       group.append('rect').attr('class', 'hs-gauge-fill');
+      group.append('path').attr('class', 'hs-gauge-ticks');
       return group;
     })
-    .each(function mark({ kind, shard, isAtLimit }) {
+    .each(function mark({ kind, shard, isAtLimit, ticks, box: { top, bottom } }) {
+      const lines = ticks.map((x) => pathThrough([top, bottom].map((y) => ({ x, y }))));
+      setAll(this.querySelector('path'), { d: lines.join('') });
       setAll(this, {
         class: `hs-gauge ${hueClass(shard)}`,
         'data-gauge': kind,
@@ -42,12 +46,18 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
     });
   groups
     .select<SVGRectElement>('.hs-gauge-track')
-    .call(settle, brush, ({ box }: GaugeShape) => rectOf(box, em));
+    .call(settle, brush, ({ box, kind }: GaugeShape) =>
+      kind === 'memory' ? rectOf(box, 2) : rectOf(box, em),
+    );
   groups
     .select<SVGRectElement>('.hs-gauge-fill')
-    .call(settle, brush, ({ box, share }: GaugeShape) =>
-      rectOf({ ...box, right: box.left + share * (box.right - box.left) }, em),
-    );
+    .call(settle, brush, ({ box: track, kind, share }: GaugeShape) => {
+      const box = kind === 'memory' ? grown(track, -1.3) : track;
+      return rectOf(
+        { ...box, right: box.left + share * Math.max(0, box.right - box.left) },
+        kind === 'memory' ? 1 : em,
+      );
+    });
 }
 
 export function drawEvicted(layers: Layers, { evicted }: ShardsScene, { type: { facts: em } }: Brush): void {

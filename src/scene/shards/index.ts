@@ -11,9 +11,12 @@ import { textBox } from '../diagram/gaps';
 
 export const shards: StageView<ShardsLayout, ShardsScene> = {
   name: 'shards',
-  wants: ({ seats, cards }) => ({
+  wants: ({ seats, cards, modulo }) => ({
     ...(cards.some(({ gauges }) => gauges.length > 0) && { evictions: true }),
-    placement: { servers: [...seats.values()].flatMap(({ name, shard }) => (shard < 0 ? [] : name)) },
+    placement: {
+      servers: [...seats.values()].flatMap(({ name, shard }) => (shard < 0 ? [] : name)),
+      ...(modulo > 0 && { modulo }),
+    },
   }),
   createLayout,
   scene: shardsScene,

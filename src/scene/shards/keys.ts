@@ -1,4 +1,5 @@
 // The keys in a server's card: as many as have room, the followed key's value, and the number of the others. Pure.
+import type { ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
 import { shortened } from '../diagram/type';
@@ -117,6 +118,41 @@ export interface Contents {
   readonly keys: KeyShape[];
   readonly chips: ChipShape[];
   readonly texts: TextShape[];
+  /** The room that the names leave. */
+  readonly free: readonly Box[];
+}
+
+function freeIn({ keys: room, lines }: Card, taken: readonly Box[], em: number): Box[] {
+  const whole = { ...room, bottom: room.top + lines * KEY_LINE * em };
+  const last = taken.at(-1);
+  if (!last) return [whole];
+  const below = { ...whole, top: last.top + KEY_LINE * em };
+  return [below.bottom - below.top > em ? below : { ...whole, top: last.top, left: last.right + em / 2 }];
+}
+
+/** Among many keys, names are for the person's own, and for those of a slot that a person moves by hand. */
+function namedKeys(held: ServerKeys, node: NodeShape, { input }: ShardsRequest): readonly PlacedKey[] {
+  const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
+  const isMovedByHand = (key: PlacedKey): boolean =>
+    node.role === 'master' && resharded.length === 0 && open.some(({ slot }) => slot === key.slot);
+  const named = held.keys.filter(
+    (key) => !hasManyKeys || (key.reason === 'migration' ? isMovedByHand(key) : key.reason !== undefined),
+  );
+  const lost = (input.key?.lost ?? []).filter(
+    ({ key, master, isOlder }) =>
+      master === node.name && !isOlder && held.keys.every((each) => each.key !== key),
+  );
+  return [
+    ...named,
+    ...lost.map(({ key }): PlacedKey => ({ key, slot: null, state: 'gone', reason: 'typed' })),
+  ];
+}
+
+function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { input }: ShardsRequest) {
+  const server = node.name;
+  const shard = slot === null ? node.shard : shardAt(input.ring, slot);
+  const isLost = input.key?.lost?.some((each) => each.key === key && each.master === server) === true;
+  return { key, state, from, to, server, shard, isLost };
 }
 
 export function contentsOf(
@@ -128,7 +164,7 @@ export function contentsOf(
   const { input, type } = request;
   const { name: server, label, votes, ballots, process } = node;
   const held = input.data?.placement?.servers.find(({ name }) => name === server);
-  if (!held || process === 'dead') return { count: null, keys: [], chips: [], texts: [] };
+  if (!held || process === 'dead') return { count: null, keys: [], chips: [], texts: [], free: [] };
   const { count } = held;
   // Evicted keys leave along the last line.
   const isEvicting = input.data?.evictions?.some((each) => each.server === server);
@@ -139,14 +175,13 @@ export function contentsOf(
     keys: { ...whole.keys, left },
     lines: Math.max(0, whole.lines - (isEvicting ? 1 : 0)),
   };
-  // Keys cross between masters. Among the many keys of a replica, they would only distract.
-  const isMuted = node.role === 'replica' && held.keys.length < count;
-  const keys = held.keys.filter(({ reason }) => !isMuted || reason !== 'migration');
+  const keys = namedKeys(held, node, request);
   const total = input.texts.data.keys(count);
   const isCounted = label?.lines.some(({ text }) => text.endsWith(total));
   const tailsOf = (shown: readonly Item[]): readonly string[] => {
     const named = storedIn(shown);
-    if (named === count) return [''];
+    const isComplete = shown.filter(({ key }) => key).length === keys.length;
+    if (named === count || (isComplete && isCounted)) return [''];
     return named > 0 ? input.texts.shards.more(count - named) : [isCounted ? '' : total];
   };
   const { items, boxes, tail } = fitted(itemsOf(card, keys, pinned, request), tailsOf, card, request);
@@ -154,24 +189,15 @@ export function contentsOf(
   const [chip, end] = [input.key?.chips.find((each) => each.node === server), boxes[items.length]];
   return {
     count,
-    keys: placed.flatMap(({ key: found, text, box }) => {
-      if (!found) return [];
-      const { key, slot, state, from, to } = found;
-      const shard = slot === null ? node.shard : shardAt(input.ring, slot);
-      return { key, state, from, to, server, text, box, shard, isPinned: pinned.includes(key) };
-    }),
-    chips: placed.flatMap(({ key, text, box }) =>
-      key || !chip
-        ? []
-        : {
-            node: server,
-            text,
-            box,
-            differs: chip.differs,
-            isEmpty: chip.isEmpty,
-            isSource: server === input.key?.master,
-          },
+    free: freeIn(card, boxes, type.facts),
+    keys: placed.flatMap(({ key, text, box }) =>
+      key ? { ...keyAt(node, key, request), text, box, isPinned: pinned.includes(key.key) } : [],
     ),
+    chips: placed.flatMap(({ key, text, box }) => {
+      if (key || !chip) return [];
+      const { differs, isEmpty } = chip;
+      return { node: server, text, box, differs, isEmpty, isSource: server === input.key?.master };
+    }),
     texts: end
       ? [note(`more ${server}`, tail, { x: end.left + 3, y: (end.top + end.bottom) / 2 }, type)]
       : [],

@@ -1,12 +1,14 @@
-// The words of Shards that belong to no node: the names of zones and hosts, and the number of nodes that are left out. Pure.
+// The words of Shards that belong to no node: the names of zones and hosts, and the caption. Pure.
+import { takenCorner } from '../diagram/corner';
 import type { Point } from '../diagram/geometry';
+import { addButtonOn } from '../diagram/layout';
 import type { TextShape } from '../diagram/shapes';
 import { shortened } from '../diagram/type';
 import type { TypeScale } from '../diagram/type';
 import { wrap } from '../diagram/wrap';
 import { placeTitle } from '../diagram/zones';
 import { outline } from './routes';
-import type { AreaShape, ShardsRequest } from './shapes';
+import type { AreaShape, ShardsRequest, SquaresShape } from './shapes';
 
 export const note = (key: string, text: string, { x, y }: Point, type: TypeScale): TextShape => ({
   key,
@@ -57,12 +59,31 @@ export function zoneShapes({
   });
 }
 
-export function hiddenNote({ input, layout: { hidden, grid, height }, type }: ShardsRequest): TextShape[] {
-  const at = {
-    x: (grid.left + grid.right) / 2,
-    y: Math.min(grid.bottom + type.facts * 2.4, height - type.facts * 0.7),
-  };
-  return hidden === 0
-    ? []
-    : [{ ...note('hidden', input.texts.shards.hidden(hidden), at, type), anchor: 'middle' }];
+/** The nodes that are left out, the cost of evictions, a comparison, and the scale of the squares. It is centred, clear of the page's controls. */
+export function captionOf(squares: readonly SquaresShape[], request: ShardsRequest): TextShape[] {
+  const { input, layout, type, measure } = request;
+  const { hidden, grid, width, height } = layout;
+  const { shards } = input.texts;
+  const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
+  const [scale] = squares;
+  const moved = servers
+    .filter(({ name }) => layout.modulo > 0 && layout.seats.get(name)?.front)
+    .reduce((sum, { movedByModulo = 0 }) => sum + movedByModulo, 0);
+  const parts = [
+    ...(hidden > 0 ? [[shards.hidden(hidden)]] : []),
+    ...(keysEvicted > 0 && !input.hidesConditions ? [shards.evicted(keysEvicted, missRatio)] : []),
+    ...(moved > 0 ? [shards.modulo(layout.modulo, moved)] : []),
+    ...(scale ? [shards.scale(scale.keysEach)] : []),
+  ];
+  if (parts.length === 0) return [];
+  const add = addButtonOn(layout);
+  const left = input.hasField ? (takenCorner(layout)[0]?.right ?? 0) : 0;
+  const right = input.hasField ? add.x - add.r : width;
+  const wordings = [0, 1, 2].map((at) => parts.map((part) => part[at] ?? part.at(-1)).join(' · '));
+  const widthOf = (text: string): number => measure(text, 'plain', type.facts) + type.facts;
+  const text = wordings.find((each) => widthOf(each) <= right - left) ?? wordings.at(-1) ?? '';
+  const half = widthOf(text) / 2;
+  const x = Math.min(right - half, Math.max(left + half, (grid.left + grid.right) / 2));
+  const y = Math.min(grid.bottom + type.facts * 2.4, height - type.facts * 0.7);
+  return [{ ...note('caption', text, { x, y }, type), anchor: 'middle' }];
 }

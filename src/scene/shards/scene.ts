@@ -10,29 +10,40 @@ import { copiesOf, funnelsOf, piecesOf } from './bar';
 import { clientShapes } from './client';
 import { gaugesOf } from './gauges';
 import { contentsOf } from './keys';
+import type { Contents } from './keys';
 import { labelledNodes } from './labels';
 import { arrowsOf, wallsOf } from './lines';
-import { hiddenNote, zoneShapes } from './notes';
+import { captionOf, zoneShapes } from './notes';
 import { pinShapes, pinnedKeys } from './pins';
 import { queueOf } from './queues';
 import { cardOf } from './routes';
-import type { CardShape, KeyShape, ShardsRequest, ShardsScene } from './shapes';
+import type { CardShape, ShardsRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
+import { squareShapes } from './squares';
 import { evictedShapes } from './evictions';
 
+/** Readings change all the time, so they are spoken only in a pause. */
 function withSpokenContents(
-  node: NodeShape,
-  keys: readonly KeyShape[],
-  readings: readonly string[],
+  { node, keys, count }: Contents & { readonly node: NodeShape },
+  gauges: ReturnType<typeof gaugesOf>,
   { texts, playing }: StageInput,
 ): NodeShape {
   const names = keys.flatMap(({ state, text }) => (state === 'gone' ? [] : text));
-  const contents = [...readings, ...(names.length > 0 ? [texts.shards.holds(names)] : [])];
-  if (playing || contents.length === 0) return node;
+  const lost = keys.flatMap(({ isLost, text }) => (isLost ? text : []));
+  const contents = [
+    ...gauges.flatMap(({ gauge, spoken }) => (gauge.server === node.name && !playing ? spoken : [])),
+    ...(names.length > 0 ? [texts.shards.holds(names)] : []),
+    ...(lost.length > 0 ? [texts.shards.lost(lost)] : []),
+  ];
+  const spoken = [
+    ...(count === null || node.described?.includes(texts.data.keys(count)) ? [] : [texts.data.keys(count)]),
+    ...contents,
+  ];
+  if (spoken.length === 0) return node;
   return {
     ...node,
     contents,
-    described: [...(node.described ? [node.described] : []), ...contents].join(', '),
+    described: [...(node.described ? [node.described] : []), ...spoken].join(', '),
   };
 }
 
@@ -73,21 +84,20 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
   const queues = piles.map(({ queue }) => queue);
   const bar = layout.bar ? piecesOf(layout.bar, request) : [];
   const [links, zones, client] = [linkShapes(input, layout), zoneShapes(request), clientShapes(request)];
-  const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...hiddenNote(request)];
+  const squares = squareShapes(filled, request);
+  const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
   return {
     ...client,
     layout,
     bar,
     pins,
     cards,
+    squares,
     links,
     queues,
     gauges: gauges.map(({ gauge }) => gauge),
     evicted: evictedShapes(request),
-    nodes: filled.map(({ node, keys }) => {
-      const readings = gauges.flatMap(({ gauge, spoken }) => (gauge.server === node.name ? spoken : []));
-      return withSpokenContents(node, keys, readings, input);
-    }),
+    nodes: filled.map((each) => withSpokenContents(each, gauges, input)),
     chips: filled.flatMap(({ chips }) => chips),
     thread: threadOf(input, layout),
     walls: wallsOf(request, links, client.clients),

@@ -40,6 +40,8 @@ export interface ShardsLayout extends Layout {
   readonly client: Box | null;
   /** Servers have queues. */
   readonly isHeavy: boolean;
+  /** The divisor with which the slots are compared, or 0. */
+  readonly modulo: number;
   /** The number of nodes that have no place. */
   readonly hidden: number;
 }
@@ -52,7 +54,24 @@ export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to
   /** Of its slot's owner, which in an open slot need not be its server. */
   readonly shard: number;
   readonly isPinned: boolean;
+  /** The person's last write to it is lost. */
+  readonly isLost: boolean;
   readonly box: Box;
+}
+
+/** Its point is the upper left corner. */
+export interface SquaresShape extends Point {
+  readonly server: string;
+  readonly shard: number;
+  /** Its master, or the source of a migration. */
+  readonly source: string | null;
+  /** The last square may stand for fewer keys. */
+  readonly count: number;
+  readonly keysEach: number;
+  /** So many of the last squares would move under a modulo. */
+  readonly hollow: number;
+  readonly columns: number;
+  readonly pitch: number;
 }
 
 export interface CardShape extends Pick<Card, 'name' | 'box'> {
@@ -104,6 +123,8 @@ export interface GaugeShape {
   readonly share: number;
   /** The server is overloaded, or full. */
   readonly isAtLimit: boolean;
+  /** Where each multiple of the initial `maxmemory` ends. */
+  readonly ticks: readonly number[];
   readonly box: Box;
 }
 
@@ -125,6 +146,7 @@ export interface ShardsScene extends Scene<ShardsLayout> {
   readonly areas: readonly AreaShape[];
   readonly pins: readonly PinShape[];
   readonly cards: readonly CardShape[];
+  readonly squares: readonly SquaresShape[];
   readonly arrows: readonly ArrowShape[];
   readonly gauges: readonly GaugeShape[];
   readonly queues: readonly QueueShape[];

@@ -2,6 +2,7 @@
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import { answerOf, answerText } from '../key/answer';
+import { lostKeysHeadline } from '../key/lostKeys';
 import { keyHeadlineOf, withKey } from '../key/news';
 import { routingOf } from '../key/routing';
 import { keySubjects, routingSubject } from '../key/subjects';
@@ -39,6 +40,9 @@ export function sentenceOf(known: Known, words: Catalogue, besides: Besides): To
     return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, known) };
   const answer = tellsReply ? answerOf(keyView, known) : null;
   if (answer) return { ...answerText(answer, words), subject: request(answer.node) };
+  const lostKeys =
+    keyView && ofStep === null && !isScripted && !isCompared && lostKeysHeadline(keyView, known, words);
+  if (lostKeys) return lostKeys;
   const say = (of: Known): Told =>
     ofStep !== null && headlineKindOf(of).isNoNews
       ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, of, wholeWorld) }

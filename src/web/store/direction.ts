@@ -5,6 +5,7 @@ interface Direction {
   readonly only: readonly string[] | null;
   readonly isBare: boolean;
   readonly hasMesh: boolean;
+  readonly showsModulo: boolean;
   /** The author's words for the present instant. */
   readonly headline: string | null;
   /** The headline that is shown, whoever wrote it. The sentence sets it. */
@@ -15,6 +16,7 @@ export const useDirection = create<Direction>()(() => ({
   only: null,
   isBare: false,
   hasMesh: false,
+  showsModulo: false,
   headline: null,
   shown: '',
 }));

@@ -33,7 +33,12 @@ export function readAsked(
   asked.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
     ...(tiles && { tiles: asked.readTiles(run, nodes, tiles, config) }),
-    ...(placement && { placement: asked.readPlacement(run, { ...placement, followed, elapsedMs }) }),
+    ...(placement && {
+      placement: {
+        ...asked.readPlacement(run, { ...placement, followed, elapsedMs }),
+        initialMaxmemory: config.parameters['maxmemory'],
+      },
+    }),
     ...(evictions && { evictions: evictionsIn(run) }),
   }));
 }

@@ -5,6 +5,8 @@ import type { KeyCopy, Simulation, Survey } from '../../engine';
 import { missingWritesTo } from './lostWrite';
 import type { LostWrites, MissingWrites } from './lostWrite';
 import type { Receipt } from './milestones';
+import { ownKeysOf } from './ownKeys';
+import type { OwnKeys } from './ownKeys';
 import { withEnd } from './ownWrites';
 import { hasExpired, hasValue, hasWrite } from './record';
 import type { Fate, KeyEvent, OwnWrite, OwnWrites } from './record';
@@ -72,6 +74,8 @@ export interface KeyView {
   readonly fates: readonly KeyEvent[];
   /** Of the person's acknowledged writes. */
   readonly receipts: readonly Receipt[];
+  /** The person's last keys, if there are any. */
+  readonly own?: OwnKeys;
   /** Of real programs. */
   readonly missingWrites?: MissingWrites;
 }
@@ -83,6 +87,13 @@ function masterOf(owner: string | null, all: readonly KeyCopy[]): string | null 
   const source = all.find(({ name }) => name === owner);
   const target = source && !source.stored && all.find(({ name }) => name === source.movesTo);
   return target && target.stored ? target.name : owner;
+}
+
+function locate(key: string, simulation: Pick<Simulation, 'read'>, ring: Survey['ring']) {
+  const slot = keySlot(key);
+  const all = simulation.read(({ run }) => keyCopies(run, key));
+  const master = masterOf(ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null, all);
+  return { slot, all, master, acting: all.find(({ name }) => name === master) };
 }
 
 function differenceOf({ stored }: KeyCopy, master: KeyCopy | undefined): CopyView['differs'] {
@@ -129,10 +140,8 @@ export function keyViewOf(
   lostWrites: LostWrites = new Map(),
 ): KeyView {
   const { now, config } = simulation;
-  const slot = keySlot(key);
-  const all = simulation.read(({ run }) => keyCopies(run, key));
-  const master = masterOf(ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null, all);
-  const acting = all.find(({ name }) => name === master);
+  const { slot, all, master, acting } = locate(key, simulation, ring);
+  const own = ownKeysOf(writes, now, (each) => locate(each, simulation, ring).acting);
   const record = writes.get(key);
   const { write = null, fates = [], receipts = [] } = record ? withEnd(key, record, simulation) : {};
   const isRival = ({ name, claims, movesTo }: KeyCopy): boolean =>
@@ -168,6 +177,7 @@ export function keyViewOf(
     write: write && writeView(write, acting, all, now),
     fates,
     receipts,
+    ...(own.count > 0 && { own }),
     ...(missingWrites && { missingWrites }),
   };
 }

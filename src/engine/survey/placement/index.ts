@@ -1,11 +1,14 @@
 // Which key is on which server. Source: SPEC V6. Boundary: reads only, on request; wall time is handed in.
 import type { RunState } from '../../kernel/state';
+import { keysEvictedIn, missRatioIn } from '../load/load';
 import { reshardedSlots } from '../slots/duties';
 import { trailsOf } from '../observers';
 import type { PlacementView, PlacementWanted } from '../view';
 import { keysOn } from './keys';
 import { chooseMigrants, crossedIn } from './migrants';
 import type { Migrant } from './migrants';
+import { movedByModulo } from './modulo';
+import { FEW_KEYS } from './sample';
 import { underWayIn } from './underWay';
 
 interface Reading extends PlacementWanted {
@@ -25,7 +28,7 @@ const isAmong = (some: readonly Migrant[], all: readonly Migrant[]): boolean =>
 export function createPlacementReader(): PlacementReader {
   let held: readonly Migrant[] = [];
   let ageMs = 0;
-  return (run, { servers, followed = [], elapsedMs = Infinity }) => {
+  return (run, { servers, modulo = 0, followed = [], elapsedMs = Infinity }) => {
     const [trails, underWay] = [trailsOf(run), underWayIn(run)];
     const crossed = crossedIn(run, trails, underWay);
     const fresh = chooseMigrants(crossed, underWay);
@@ -39,10 +42,17 @@ export function createPlacementReader(): PlacementReader {
       ...crossed.filter(({ key }) => followed.includes(key) || trails.typed.has(key)),
     ];
     const chosen = { followed, typed: [...trails.typed].toReversed(), migrants };
+    const shown = servers
+      .flatMap((name) => underWay.servers.get(name) ?? [])
+      .map((seen) => ({
+        ...keysOn(seen, chosen, underWay),
+        ...(modulo > 1 && { movedByModulo: movedByModulo(seen.server, modulo) }),
+      }));
     return {
-      servers: servers
-        .flatMap((name) => underWay.servers.get(name) ?? [])
-        .map((seen) => keysOn(seen, chosen, underWay)),
+      servers: shown,
+      hasManyKeys: shown.some(({ count }) => count > FEW_KEYS),
+      keysEvicted: keysEvictedIn(run),
+      missRatio: missRatioIn(run),
       open: underWay.open,
       resharded: reshardedSlots(run).map(({ slot }) => slot),
     };

@@ -19,7 +19,7 @@ export interface Chosen {
 
 /** Of a server with many keys. */
 const MOST_KEYS = 12;
-const MOST_TYPED = 4;
+const MOST_TYPED = 8;
 
 export function keysOn(
   seen: SeenServer,

@@ -2,6 +2,8 @@
 
 export interface PlacementWanted {
   readonly servers: readonly string[];
+  /** Counts the keys that `CRC16 mod N` would move when the Nth master joins. */
+  readonly modulo?: number;
 }
 
 export interface PlacedKey {
@@ -27,6 +29,7 @@ export interface ServerKeys {
   readonly count: number;
   /** All keys while they are few, else those that matter, up to a limit. Their order stays from one instant to the next. */
   readonly keys: readonly PlacedKey[];
+  readonly movedByModulo?: number;
 }
 
 /** A slot that is marked as migrating or importing. */
@@ -42,4 +45,11 @@ export interface PlacementView {
   readonly open: readonly MovingSlot[];
   /** The slots that redis-cli is moving. It opens each a moment later, and closes it a moment earlier. */
   readonly resharded: readonly number[];
+  /** Some server has too many keys to name them all. */
+  readonly hasManyKeys: boolean;
+  /** As in the totals. */
+  readonly keysEvicted: number;
+  readonly missRatio: number;
+  /** The world's `maxmemory` at time 0, as in redis.conf. */
+  readonly initialMaxmemory?: string;
 }

@@ -87,11 +87,13 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
 const useDeployment = (): Config['deployment'] | '' =>
   useStore(({ opened }) => (opened?.world.config as Partial<Config> | undefined)?.deployment ?? '');
 
-function useMesh(hasMesh: boolean): void {
+function useStepDirection({ located: { step }, state }: Props): void {
+  const hasMesh = step.hasMesh === true;
+  const showsModulo = step.showsModulo === true && (step.question === null || state.phase === 'answered');
   useLayoutEffect(() => {
-    useDirection.setState({ hasMesh });
-    return () => useDirection.setState({ hasMesh: false });
-  }, [hasMesh]);
+    useDirection.setState({ hasMesh, showsModulo });
+    return () => useDirection.setState({ hasMesh: false, showsModulo: false });
+  }, [hasMesh, showsModulo]);
 }
 
 export function Picture(props: Props) {
@@ -100,7 +102,7 @@ export function Picture(props: Props) {
   const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
   const usual = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
-  useMesh(step.hasMesh === true);
+  useStepDirection(props);
   // A question or a task needs the servers, and a case must not be explained.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   // Two diagrams in a row do not repeat each other.

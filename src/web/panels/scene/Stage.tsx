@@ -46,7 +46,7 @@ function inputFrom(
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, words);
   const largestRing = ringBeside(stores, input.deployment);
-  const { only, isBare, hasMesh } = useDirection.getState();
+  const { only, isBare, hasMesh, showsModulo } = useDirection.getState();
   const covered = stores === front ? promptBox.getState() : null;
   const hidesConditions = useStepScene.getState().isStoryHidden;
   return {
@@ -55,6 +55,7 @@ function inputFrom(
     only,
     isBare,
     hasMesh,
+    showsModulo,
     largestRing,
     covered,
     hidesConditions,
@@ -130,7 +131,7 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
       if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
     });
     const stopDirection = useDirection.subscribe((now, before) => {
-      if (now.only !== before.only || now.isBare !== before.isBare || now.hasMesh !== before.hasMesh)
+      if ((['only', 'isBare', 'hasMesh', 'showsModulo'] as const).some((name) => now[name] !== before[name]))
         drawAgain();
     });
     const stopOthers = [

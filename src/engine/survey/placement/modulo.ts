@@ -1,0 +1,11 @@
+// Sharding by `CRC16 mod N`, which a lesson compares with hash slots. Boundary: reads only; no server works this way.
+import { entriesIn } from '../../server/keyspace/dataset';
+import { crc16 } from '../../server/keyspace/slot';
+import type { ServerState } from '../../server/state';
+
+/** How many of its keys get another remainder when the last of so many masters joins. */
+export const movedByModulo = ({ dataset }: ServerState, masters: number): number =>
+  dataset.databases
+    .flatMap(entriesIn)
+    .map(({ key }) => crc16(key, 0, key.length))
+    .filter((hash) => hash % masters !== hash % (masters - 1)).length;

@@ -1,0 +1,145 @@
+// What a paused page says and draws about amounts of data: squares, memory, evictions, and a person's own keys.
+import { describe, expect, test } from 'vitest';
+import { sweep } from '../../../scripts/seeds';
+import { catalogue as en } from '../../i18n/en';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { createStaging, updateStaging } from '../../scene/diagram/staging';
+import { roughly } from '../../scene/diagram/type';
+import { ring } from '../../scene/ring';
+import { shards } from '../../scene/shards';
+import { inputFrom, saidAt } from './moment';
+import { watch } from './watch';
+import { carryOut } from './work';
+
+const size = { width: 1060, height: 670 };
+
+function after(lines: readonly string[], { follow, modulo }: { follow?: string; modulo?: number } = {}) {
+  const script = parseTranscript(lines.join('\n'));
+  const done = isMistake(script) ? script : runTranscript(script, {});
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  const watcher = watch(done.triple, follow ?? null);
+  const end = done.instants.at(-1) ?? 0;
+  function* look() {
+    const moment = yield* watcher.momentAt(end);
+    const servers = moment.known.nodes.map(({ name }) => name);
+    const data = yield* watcher.dataWith({ placement: { servers, modulo } });
+    const input = { ...inputFrom(moment, en), data, showsModulo: modulo !== undefined };
+    const { scene } = updateStaging(createStaging(size, roughly, shards), input, 0);
+    const caption = scene.texts.find(({ key }) => key === 'caption')?.text;
+    return { ...saidAt(moment, en, false), moment, input, scene, caption };
+  }
+  return carryOut(look());
+}
+
+const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 value-size=32000 seed=7';
+const cache = (policy: string): string[] => [
+  `standalone ${SLOWED} rate=60 keys=360 preload=90 reads=20% maxmemory=7mb maxmemory-policy=${policy}`,
+  'run until=12s',
+];
+
+describe('squares', () => {
+  test('are the same on a replica, and gone with a dead server', () => {
+    const { squares } = after(['replication replicas=2 preload=500', 'kill n3', 'run for=1s']).scene;
+    expect(squares.map(({ server, count, keysEach }) => `${server} ${count * keysEach}`)).toEqual([
+      'n1 500',
+      'n2 500',
+    ]);
+  });
+
+  test('make a new master look like the others', () => {
+    const world = 'cluster replicas=0 preload=600 version=redis-8.8';
+    const { squares, cards } = after([world, 'add', 'operator scale-out', 'run for=500ms']).scene;
+    expect(squares.map(({ count, keysEach }) => Math.round((count * keysEach) / 50))).toEqual([3, 3, 3, 3]);
+    expect(cards.flatMap(({ keys }) => keys)).toEqual([]);
+  });
+
+  test('show that a modulo would move three quarters', () => {
+    const { scene, caption } = after(['cluster replicas=0 spares=1 preload=1000', 'run for=1s'], {
+      modulo: 4,
+    });
+    expect(caption).toContain('For comparison: mod 4 would move the 764');
+    for (const { hollow, count } of scene.squares.slice(0, 3)) expect(hollow / count).toBeCloseTo(0.76, 1);
+  });
+});
+
+describe('a full server', () => {
+  test('has a container twice as wide with twice the memory', () => {
+    const widthAfter = (...lines: string[]): number => {
+      const { box } = after([...cache('allkeys-lru'), ...lines]).scene.gauges[1] ?? expect.unreachable();
+      return box.right - box.left;
+    };
+    expect(widthAfter('node n1 CONFIG SET maxmemory 14mb') / widthAfter()).toBeCloseTo(2);
+  });
+
+  test('shows the evictions and misses of its INFO', () => {
+    const { caption, moment } = after([
+      ...cache('allkeys-lru'),
+      'workload rate=0',
+      'run for=1s',
+      'node n1 INFO stats',
+    ]);
+    const info = JSON.stringify(moment.known.notes.findLast(({ type }) => type === 'reply'));
+    const field = (name: string): number => Number(new RegExp(`${name}:(\\d+)`).exec(info)?.[1]);
+    const share = field('keyspace_misses') / (field('keyspace_misses') + field('keyspace_hits'));
+    expect(caption).toContain(
+      `${field('evicted_keys')} keys evicted · ${Math.round(100 * share)} % of reads`,
+    );
+  });
+
+  test.each(['noeviction', 'volatile-lru'])('names %s if it cannot evict', (policy) => {
+    expect(after(cache(policy)).line).toContain(policy);
+  });
+
+  test('is the headline if it drops most of its keys after its promotion', () => {
+    const { headline, line, scene } = after([
+      `sentinel replicas=1 down-after-milliseconds=2000 ${SLOWED} rate=20 reads=100% preload=300 keys=300 maxmemory=20mb maxmemory-policy=allkeys-lru`,
+      'node n2 CONFIG SET maxmemory 5mb',
+      'run for=4s',
+      'kill n1',
+      'run for=8s',
+    ]);
+    const kept = scene.cards.find(({ name }) => name === 'n2')?.count ?? NaN;
+    expect(headline).toBe('n2 has evicted most of its keys');
+    expect(line).toContain(`dropped ${300 - kept} keys and kept ${kept}`);
+  });
+});
+
+describe("a person's keys", () => {
+  const keys = ['pet', 'lang', 'score', 'city', 'name'];
+  const written = keys.map((key) => `client c1 SET ${key} new`);
+  const restarted = ['kill n1', 'restart n1', 'run for=4s'];
+
+  test('are named when they are lost, and struck out at their master', () => {
+    const { headline, line, scene, input } = after(['cluster replicas=0', ...written, ...restarted], {
+      follow: 'name',
+    });
+    expect(`${headline}. ${line}`).toBe('3 of your 5 keys are lost. Lost: pet, lang, score.');
+    expect(scene.cards.map((card) => card.keys.filter(({ isLost }) => isLost).length)).toEqual([3, 0, 0]);
+    const { nodes } = updateStaging(createStaging(size, roughly, ring), input, 0).scene;
+    const lines = nodes.map(({ label }) => label?.lines.find((each) => each.keys)?.text);
+    expect(lines).toEqual(['×pet, ×lang, ×score', undefined, 'city']);
+  });
+
+  test.each(sweep(60, 12))('are lost or older exactly if GET says so, seed %i', (seed) => {
+    const chosen = (step: number): string[] => keys.filter((_, at) => ((seed * step) >> at) & 1);
+    const { moment } = after(
+      [
+        `${seed % 2 === 0 ? 'cluster replicas=0' : 'standalone'} seed=${seed}`,
+        ...chosen(7).map((key) => `client c1 SET ${key} old`),
+        ...chosen(3).map((key) => `client c1 SET ${key} new`),
+        'node n1 SAVE',
+        ...written,
+        ...restarted,
+        ...keys.map((key) => `client c2 GET ${key}`),
+      ],
+      { follow: 'name' },
+    );
+    const read = moment.known.notes.flatMap((note) =>
+      note.type === 'reply' && note.process === 'c2'
+        ? [note.reply.type === 'bulk' ? note.reply.value : null]
+        : [],
+    );
+    const told = keys.map((key) => moment.keyView?.own?.lost.find((lost) => lost.key === key));
+    expect(told.map((lost) => (lost ? (lost.isOlder ? 'old' : null) : 'new'))).toEqual(read);
+  });
+});

@@ -1,0 +1,92 @@
+// Draws the squares of keys as SVG. A row is one dashed line, so a picture stays small. New ones come from their source.
+import { between, rounded } from '../diagram/geometry';
+import type { Point } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import { moveMs, setAll, setAttribute, settle } from '../draw/brush';
+import type { Brush, Layer } from '../draw/brush';
+import { tween } from '../draw/tween';
+import type { ShardsScene, SquaresShape } from './shapes';
+
+/** The side of a square, against the pitch. */
+const SIDE = 0.78;
+
+const moveTo = ({ x, y }: Point): string => `translate(${rounded(x)},${rounded(y)})`;
+
+/** The squares from the index `first` on, each smaller by `inset` px on all sides. */
+function attributesOf({ count, columns, pitch, shard }: SquaresShape, first = 0, inset = 0) {
+  const step = Math.floor(10 * pitch) / 10;
+  const side = rounded(pitch * SIDE - 2 * inset);
+  const gap = rounded(step - side);
+  let d = '';
+  for (let at = first; at < count;) {
+    const column = at % columns;
+    const length = Math.min(count - at, columns - column);
+    const y = (Math.floor(at / columns) + 0.5) * step;
+    d += `M${rounded(column * step + inset)},${rounded(y)}h${rounded(length * step - gap)}`;
+    at += length;
+  }
+  return {
+    class: `hs-squares ${hueClass(shard)}`,
+    d,
+    'stroke-width': side,
+    'stroke-dasharray': `${side} ${gap}`,
+  };
+}
+
+function fly(
+  layer: Layer,
+  shape: SquaresShape,
+  first: number,
+  { from, to }: Record<'from' | 'to', Point>,
+): void {
+  const path = layer.append('path').node();
+  if (!path) return;
+  setAll(path, { ...attributesOf(shape, first), transform: moveTo(from) });
+  const place = (share: number): void => setAttribute(path, 'transform', moveTo(between(from, to, share)));
+  tween(path, 'arrive', { duration: 2 * moveMs }, place, () => path.remove());
+}
+
+/** Under a modulo, the keys that move go to all other servers alike. */
+function scatter(layer: Layer, from: SquaresShape, all: readonly SquaresShape[]): void {
+  const others = all.filter((other) => other !== from);
+  const edge = (at: number): number => from.count - Math.round((at * from.hollow) / others.length);
+  others.forEach((to, at) => fly(layer, { ...from, count: edge(at) }, edge(at + 1), { from, to }));
+}
+
+function drawHoles(layer: Layer, squares: readonly SquaresShape[]): void {
+  layer
+    .selectAll<SVGPathElement, SquaresShape>('path.hs-holes')
+    .data(squares.filter(({ hollow }) => hollow > 0))
+    .join('path')
+    .each(function place(shape) {
+      const holes = attributesOf(shape, shape.count - shape.hollow, 1.2);
+      setAll(this, { ...holes, class: 'hs-squares hs-holes', transform: moveTo(shape) });
+    });
+}
+
+const drawn = new WeakMap<Element, SquaresShape>();
+
+export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: Brush): void {
+  layer
+    .selectAll<SVGPathElement, SquaresShape>('path.hs-stored')
+    .data(squares, ({ server }) => server)
+    .join('path')
+    .each(function fill(shape) {
+      const { server, count, keysEach, source } = shape;
+      const attributes = attributesOf(shape);
+      setAll(this, {
+        ...attributes,
+        class: `${attributes.class} hs-stored`,
+        'data-squares': count,
+        'data-on': server,
+      });
+      const before = drawn.get(this);
+      drawn.set(this, shape);
+      const had = before ? Math.ceil((before.count * before.keysEach) / keysEach) : count;
+      const from = squares.find((other) => other.server === source);
+      if (from && !brush.still && had < count) fly(layer, shape, had, { from, to: shape });
+      if (before?.hollow === 0 && shape.hollow > 0 && !brush.still) scatter(layer, shape, squares);
+    })
+    .call(settle, brush, (shape: SquaresShape) => ({ transform: moveTo(shape) }));
+  drawHoles(layer, squares);
+}

@@ -1,0 +1,88 @@
+// The keys of each server as small squares, on one scale for all cards. Pure.
+import { boxesOf } from '../diagram/gaps';
+import type { Box } from '../diagram/geometry';
+import { isServer } from '../diagram/servers';
+import type { NodeShape } from '../diagram/shapes';
+import { PAD } from './heights';
+import type { Contents } from './keys';
+import type { Card, ShardsRequest, SquaresShape } from './shapes';
+
+/** From one square to the next, em: the largest that keeps the scale, first. */
+const PITCHES = [0.95, 0.75, 0.6] as const;
+/** A card with fewer places does not decide the scale. */
+const LEAST_PLACES = 10;
+const MOST_SQUARES = 250;
+/** The width that a label keeps, em, so that the squares beside it stay when its words change. */
+const LABEL_WIDTH = 7.6;
+
+interface FilledCard extends Pick<Contents, 'count' | 'free'> {
+  readonly card: Card;
+  readonly node: NodeShape;
+}
+
+const columnsIn = ({ left, right }: Box, pitch: number): number =>
+  Math.max(0, Math.floor((right - left) / pitch));
+
+const placesIn = (box: Box, pitch: number): number =>
+  Math.min(MOST_SQUARES, columnsIn(box, pitch) * Math.max(0, Math.floor((box.bottom - box.top) / pitch)));
+
+function besideLabel({ card, node }: FilledCard, request: ShardsRequest): Box[] {
+  const place = request.layout.labels.get(card.name);
+  if (!place?.beside) return [];
+  const em = request.type.facts;
+  const ends = node.label ? boxesOf(node.label, request).map(({ right }) => right + em / 2) : [];
+  const left = [1, 1.4, 1.8]
+    .map((times) => place.x + times * LABEL_WIDTH * em)
+    .find((x) => ends.every((end) => end <= x));
+  return left === undefined ? [] : [{ ...place.box, left, right: card.box.right - PAD * em }];
+}
+
+/** The next of 1, 2, 5, 10, 20 … */
+function roundedUp(least: number): number {
+  let power = 1;
+  while (5 * power < least) power *= 10;
+  return power * ([1, 2].find((step) => step * power >= least) ?? 5);
+}
+
+/** The server from which its new keys come, unless clients write them. */
+function sourceOf(name: string, { input: { nodes, data } }: ShardsRequest): string | null {
+  const keys = data?.placement?.servers.find((server) => server.name === name)?.keys;
+  const master = nodes.filter(isServer).find((node) => node.name === name)?.master;
+  return master ?? keys?.findLast(({ from }) => from)?.from ?? null;
+}
+
+export function squareShapes(filled: readonly FilledCard[], request: ShardsRequest): SquaresShape[] {
+  const { input, layout } = request;
+  const placement = input.data?.placement;
+  // Under load alone they would pass for the queues.
+  const isAboutLoad =
+    layout.isHeavy && input.nodes.filter(isServer).every(({ maxmemory }) => maxmemory === 0);
+  if (!placement?.hasManyKeys || isAboutLoad) return [];
+  const movedFrom = (server: string): number =>
+    layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
+  const pitches = PITCHES.map((pitch) => pitch * request.type.facts);
+  const smallest = Math.min(...pitches);
+  const rooms = filled.flatMap((each) => {
+    const [box] = [...each.free, ...besideLabel(each, request)].toSorted(
+      (a, b) => placesIn(b, smallest) - placesIn(a, smallest),
+    );
+    const { count: keys, node } = each;
+    return keys !== null && box && placesIn(box, smallest) >= LEAST_PLACES ? { keys, node, box } : [];
+  });
+  const keysEach = roundedUp(Math.max(1, ...rooms.map(({ keys, box }) => keys / placesIn(box, smallest))));
+  const pitch =
+    pitches.find((each) => rooms.every(({ keys, box }) => keys <= keysEach * placesIn(box, each))) ??
+    smallest;
+  return rooms.map(({ keys, node: { name, shard }, box }) => ({
+    server: name,
+    shard,
+    source: sourceOf(name, request),
+    count: Math.ceil(keys / keysEach),
+    keysEach,
+    hollow: Math.round(movedFrom(name) / keysEach),
+    columns: columnsIn(box, pitch),
+    pitch,
+    x: box.left,
+    y: box.top,
+  }));
+}
