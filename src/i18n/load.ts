@@ -16,8 +16,9 @@ export type LoadSituation =
       readonly type: 'strained';
       readonly remedy: Remedy | null;
       readonly futile: Futility | null;
-      /** Of the only node. */
-      readonly massEviction?: Strain['massEviction'];
+      /** The keys of the only node, after a mass eviction. */
+      readonly evicted?: number;
+      readonly kept?: number;
     })
   | {
       readonly type: 'balanced';

@@ -41,7 +41,8 @@ import {
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
-import { createMeter, followLoadChange, keysEvictedIn, missRatioIn, takeSample } from './load/load';
+import { createMeter, followLoadChange, keysEvictedIn, takeSample } from './load/load';
+import { missRatioOf } from './load/misses';
 import type { Meter } from './load/load';
 import { followAdd, followScaling } from './scaling';
 import type { Scalings } from './scaling';
@@ -377,7 +378,7 @@ export function totals(run: RunState): Totals {
     writesLost,
     keysLost: keysIn(checkers.ledger.preloaded.losses),
     keysEvicted: keysEvictedIn(run),
-    missRatio: missRatioIn(run),
+    missRatio: missRatioOf(strainsOf(run).lookups),
     writesAtRisk: writesAtRisk(checkers.ledger, run, rolesOf(run), () => masterWithoutSlots(run)),
     unserved,
     unreadable: totalAt(monitor.reads, run.now),

@@ -280,7 +280,7 @@ export interface Totals {
   readonly keysLost: number;
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;
-  /** The share of reads that have found no key, by INFO: 0…1. */
+  /** V10. The share of the latest reads that have found no key, 0…1. */
   readonly missRatio: number;
   /** W11. Acknowledged writes that will be lost if things go on as they are. */
   readonly writesAtRisk: number;

@@ -51,6 +51,8 @@ describe('squares', () => {
     const { squares, cards } = after([world, 'add', 'operator scale-out', 'run for=500ms']).scene;
     expect(squares.map(({ count, keysEach }) => Math.round((count * keysEach) / 50))).toEqual([3, 3, 3, 3]);
     expect(cards.flatMap(({ keys }) => keys)).toEqual([]);
+    const { keysEach, pitch } = after([world, 'add', 'run for=1s']).scene.squares[0] ?? {};
+    expect(squares[0]).toMatchObject({ keysEach, pitch });
   });
 
   test('show that a modulo would move three quarters', () => {
@@ -63,27 +65,32 @@ describe('squares', () => {
 });
 
 describe('a full server', () => {
-  test('has a container twice as wide with twice the memory', () => {
+  test('is twice as wide with twice the memory', () => {
     const widthAfter = (...lines: string[]): number => {
-      const { box } = after([...cache('allkeys-lru'), ...lines]).scene.gauges[1] ?? expect.unreachable();
+      const { box } = after([...cache('allkeys-lru'), ...lines]).scene.cards[0] ?? expect.unreachable();
       return box.right - box.left;
     };
     expect(widthAfter('node n1 CONFIG SET maxmemory 14mb') / widthAfter()).toBeCloseTo(2);
   });
 
-  test('shows the evictions and misses of its INFO', () => {
-    const { caption, moment } = after([
+  test('shows the evictions of its INFO, and that reads miss the keys that it lacks', () => {
+    const { caption, moment, scene } = after([
       ...cache('allkeys-lru'),
       'workload rate=0',
       'run for=1s',
       'node n1 INFO stats',
     ]);
     const info = JSON.stringify(moment.known.notes.findLast(({ type }) => type === 'reply'));
-    const field = (name: string): number => Number(new RegExp(`${name}:(\\d+)`).exec(info)?.[1]);
-    const share = field('keyspace_misses') / (field('keyspace_misses') + field('keyspace_hits'));
-    expect(caption).toContain(
-      `${field('evicted_keys')} keys evicted · ${Math.round(100 * share)} % of reads`,
-    );
+    const [, evicted, percent] = /^(\d+) keys evicted · (\d+) % of reads/.exec(caption ?? '') ?? [];
+    expect(evicted).toBe(/evicted_keys:(\d+)/.exec(info)?.[1] ?? expect.unreachable());
+    const lacking = 1 - (scene.cards[0]?.count ?? NaN) / 360;
+    expect(Math.abs(Number(percent) / 100 - lacking)).toBeLessThan(0.15);
+  });
+
+  test('misses fewer reads once it has more memory', () => {
+    const missesAfter = (...lines: string[]) =>
+      after([...cache('allkeys-lru'), 'run for=30s', ...lines]).input.data?.placement?.missRatio ?? NaN;
+    expect(missesAfter('node n1 CONFIG SET maxmemory 14mb', 'run for=30s')).toBeLessThan(missesAfter() / 2);
   });
 
   test.each(['noeviction', 'volatile-lru'])('names %s if it cannot evict', (policy) => {

@@ -141,7 +141,7 @@ export const labels: Labels = {
     atRisk: 'writes at risk',
     keysLost: 'initial keys lost',
     evicted: 'keys evicted',
-    missed: 'reads missed',
+    missed: 'of reads miss',
     one: {
       errors: 'error seen',
       lost: 'write lost',

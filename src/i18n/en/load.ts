@@ -67,10 +67,10 @@ function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
 
 export const loadSituations = {
   strained(of: Of<'strained'>): Said {
-    if (of.massEviction)
+    if (of.evicted)
       return {
         headline: `${names(of.nodes)} has evicted most of its keys`,
-        line: `To stay within maxmemory, it dropped ${count(of.massEviction.evicted, 'key', 'keys')} and kept ${number(of.massEviction.kept)}.`,
+        line: `To stay within maxmemory, it dropped ${count(of.evicted, 'key', 'keys')} and kept ${number(of.kept ?? 0)}.`,
       };
     const { headline, line } = trouble(of);
     return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };

@@ -36,11 +36,12 @@ export const shards: ShardsTexts = {
   lost: (keys) => `lost writes to ${keys.join(', ')}`,
   scale: (keys) => [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`],
   modulo: (divisor, keys) => [
-    `For comparison: mod ${divisor} would move the ${number(keys)} hollow keys`,
+    `For comparison: mod ${divisor} would move the ${count(keys, 'hollow key', 'hollow keys')}`,
+    `Hollow: mod ${divisor} would move ${count(keys, 'key', 'keys')}`,
     `□ mod ${divisor} would move ${number(keys)}`,
   ],
   evicted: (keys, missRatio) => [
-    `${count(keys, 'key', 'keys')} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} of reads found nothing` : ''}`,
+    `${count(keys, 'key', 'keys')} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} of reads find nothing` : ''}`,
     `${number(keys)} evicted${missRatio > 0 ? ` · ${shards.percent(missRatio)} misses` : ''}`,
     `${number(keys)} evicted`,
   ],

@@ -69,10 +69,10 @@ function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
 
 export const loadSituations = {
   strained(of: Of<'strained'>): Said {
-    if (of.massEviction)
+    if (of.evicted)
       return {
         headline: `${josa(names(of.nodes), '이/가')} 키 대부분을 축출했습니다`,
-        line: `maxmemory를 넘지 않도록 키 ${number(of.massEviction.evicted)}개를 지우고 ${number(of.massEviction.kept)}개를 남겼습니다.`,
+        line: `maxmemory를 넘지 않도록 키 ${number(of.evicted)}개를 지우고 ${number(of.kept ?? 0)}개를 남겼습니다.`,
       };
     const { headline, line } = trouble(of);
     return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };

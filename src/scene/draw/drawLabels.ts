@@ -49,9 +49,12 @@ function writeKeys(element: Element, keys: readonly KeyName[], server: string): 
   const line = select(element).text('');
   keys.forEach(({ text, key, isLost }, index) => {
     if (index > 0) line.append('tspan').text(', ');
-    const span = line.append('tspan').text(text);
+    const span = line
+      .append('tspan')
+      .attr('class', isLost ? 'hs-lost-name' : null)
+      .text(text);
     if (key === null) return;
-    if (isLost) span.attr('class', 'hs-lost-name').attr('data-lost', wholeKeyText(key));
+    if (isLost) span.attr('data-lost', wholeKeyText(key));
     else span.attr('data-key', wholeKeyText(key)).attr('data-on', server);
   });
 }

@@ -17,7 +17,8 @@ export function ownKeyLines(server: string, { name, master, kept = [], lost = []
   const most = Math.min(all.length, MOST_NAMES - (master === server ? 1 : 0));
   return Array.from({ length: most }, (_, fewer) => {
     const rest = all.length - most + fewer;
-    const others = rest > 0 ? [{ key: null, isLost: false, text: `+${rest}` }] : [];
+    const others =
+      rest > 0 ? [{ key: null, isLost: all.every(({ isLost }) => isLost), text: `+${rest}` }] : [];
     const keys = [...all.slice(0, most - fewer), ...others];
     return { keys, tone: 'ink', text: keys.map(({ text }) => text).join(', ') };
   });

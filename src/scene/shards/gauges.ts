@@ -1,10 +1,8 @@
 // The gauges in a server's card: its load, and its memory against maxmemory. Pure.
-import type { Box } from '../diagram/geometry';
 import { loadOf, memoryOf } from '../diagram/metrics';
-import { isServer } from '../diagram/servers';
 import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/stage';
-import { bytesIn } from '../memorySize';
+import { containerIn } from './memoryLimits';
 import { note } from './notes';
 import type { Card, GaugeKind, GaugeShape, ShardsRequest } from './shapes';
 
@@ -36,20 +34,6 @@ function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts 
       };
 }
 
-const MOST_TICKS = 16;
-
-/** All containers have one scale. Where a person is offered more memory, it has room for twice the initial limit. */
-function containerIn(room: Box, { maxmemory }: ServerView, { input, layout }: ShardsRequest) {
-  const initial = bytesIn(input.data?.placement?.initialMaxmemory ?? '') || 0;
-  const limits = input.nodes.filter(isServer).map((node) => node.maxmemory);
-  const pxPerByte = (room.right - room.left) / Math.max(layout.isHeavy ? 2 * initial : 0, ...limits);
-  const length = maxmemory <= MOST_TICKS * initial ? Math.ceil(maxmemory / initial) - 1 : 0;
-  return {
-    right: room.left + maxmemory * pxPerByte,
-    ticks: Array.from({ length }, (_, at) => room.left + (at + 1) * initial * pxPerByte),
-  };
-}
-
 export function gaugesOf(
   card: Card,
   node: ServerView,
@@ -61,7 +45,7 @@ export function gaugesOf(
     const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
     if (!reading) return [];
     const { share, isAtLimit, titles } = reading;
-    const { right, ticks } = kind === 'memory' ? containerIn(whole, node, request) : { ...whole, ticks: [] };
+    const { right, ticks } = kind === 'memory' ? containerIn(whole, node, input) : { ...whole, ticks: [] };
     const box = right - whole.left >= LEAST_FOR_WORDS * em ? { ...whole, right } : whole;
     const value = input.texts.shards.percent(share);
     const room = box.right - box.left - measure(input.texts.shards.percent(1), 'strong', em) - em * 0.2;

@@ -23,11 +23,12 @@ import {
   mostRows,
 } from './heights';
 import type { Head, Heights } from './heights';
+import { widthShare } from './memoryLimits';
 import { route } from './routes';
 import type { Card, GaugeKind, ShardsLayout } from './shapes';
 
-/** In em: a column with its gap, the same without keys under heavy traffic, the widest card of several and of one, and the names of zones at the left. */
-const widths = { least: 7, heavy: 5, card: 25, single: 34, zones: 6.5 } as const;
+/** In em: a column with its gap, the same without keys under heavy traffic, the widest card of several and of one, the narrowest of one, and the names of zones at the left. */
+const widths = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5 } as const;
 
 /** What the page's controls leave free. Lines run below the last row. */
 function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
@@ -42,15 +43,13 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
   };
 }
 
-function across(stage: Box, columns: number, hasZones: boolean, em: number) {
+function across(stage: Box, columns: number, hasZones: boolean, { input, type: { facts: em } }: Arranging) {
+  const single = Math.max(widths.small, widths.single * widthShare(input));
   const whole = stage.right - stage.left;
   const names = hasZones && whole >= (widths.zones + 13 * columns) * em ? widths.zones * em : 0;
   const each = (whole - names) / columns / em;
   const gap = em * (each < widths.least ? 0.4 : each < 14 ? 0.9 : 1.7);
-  const card = Math.min(
-    (columns > 1 ? widths.card : widths.single) * em,
-    (whole - names + gap) / columns - gap,
-  );
+  const card = Math.min((columns > 1 ? widths.card : single) * em, (whole - names + gap) / columns - gap);
   const width = columns * (card + gap) - gap;
   const left = stage.left + (whole + names - width) / 2;
   return { names, gap, card, left, right: left + width };
@@ -80,6 +79,9 @@ function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head,
 
 const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === true && !whatIf;
 
+const expectsSquares = (input: StageInput): boolean =>
+  !isHeavy(input) && input.data?.placement?.hasManyKeys === true;
+
 /** Those that have something to say. A student who looks for a fault gets none. */
 function gaugesIn(input: StageInput): GaugeKind[] {
   const hasLimit = Boolean(input.data) && input.nodes.some((node) => isServer(node) && node.maxmemory > 0);
@@ -96,9 +98,11 @@ function plan(request: Arranging, stage: Box) {
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
   const gauges = gaugesIn(input);
+  // Below a single row, the arrows of a migration would cross the caption.
+  const hasLineForScale = shown === columns.length && expectsSquares(input);
   const roomWith = (hasZones: boolean) => {
-    const x = across(stage, Math.max(1, columns.length), hasZones, em);
-    const note = shown < wanted && !input.hasField ? LABEL_LINE : 0;
+    const x = across(stage, Math.max(1, columns.length), hasZones, request);
+    const note = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE : 0;
     const height = (stage.bottom - stage.top) / em - note;
     const [isSlotted, hasArrows] = [input.deployment === 'cluster', (input.key?.names?.length ?? 0) > 1];
     return {
@@ -244,6 +248,8 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     only,
     hasField,
     input.showsModulo,
+    widthShare(input),
+    expectsSquares(input),
     isHeavy(input),
     hasWorkload(input),
     gaugesIn(input).length,

@@ -12,6 +12,9 @@ const PITCHES = [0.95, 0.75, 0.6] as const;
 /** A card with fewer places does not decide the scale. */
 const LEAST_PLACES = 10;
 const MOST_SQUARES = 250;
+/** The scale has room for the expected keys, unless they are far more, so that it stays while keys come and move. */
+const HEADROOM = 1.1;
+const MOST_GROWTH = 15;
 /** The width that a label keeps, em, so that the squares beside it stay when its words change. */
 const LABEL_WIDTH = 7.6;
 
@@ -54,10 +57,8 @@ function sourceOf(name: string, { input: { nodes, data } }: ShardsRequest): stri
 export function squareShapes(filled: readonly FilledCard[], request: ShardsRequest): SquaresShape[] {
   const { input, layout } = request;
   const placement = input.data?.placement;
-  // Under load alone they would pass for the queues.
-  const isAboutLoad =
-    layout.isHeavy && input.nodes.filter(isServer).every(({ maxmemory }) => maxmemory === 0);
-  if (!placement?.hasManyKeys || isAboutLoad) return [];
+  // Under heavy traffic they would pass for the queues, and the container shows the amount.
+  if (!placement?.hasManyKeys || layout.isHeavy) return [];
   const movedFrom = (server: string): number =>
     layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
   const pitches = PITCHES.map((pitch) => pitch * request.type.facts);
@@ -69,10 +70,12 @@ export function squareShapes(filled: readonly FilledCard[], request: ShardsReque
     const { count: keys, node } = each;
     return keys !== null && box && placesIn(box, smallest) >= LEAST_PLACES ? { keys, node, box } : [];
   });
-  const keysEach = roundedUp(Math.max(1, ...rooms.map(({ keys, box }) => keys / placesIn(box, smallest))));
-  const pitch =
-    pitches.find((each) => rooms.every(({ keys, box }) => keys <= keysEach * placesIn(box, each))) ??
-    smallest;
+  const most = Math.max(1, ...rooms.map(({ keys }) => keys));
+  const expected = HEADROOM * placement.expectedKeys;
+  const planned = expected <= MOST_GROWTH * most ? Math.max(most, expected) : most;
+  const placesWith = (pitch: number): number => Math.min(...rooms.map(({ box }) => placesIn(box, pitch)));
+  const keysEach = roundedUp(planned / placesWith(smallest));
+  const pitch = pitches.find((each) => planned <= keysEach * placesWith(each)) ?? smallest;
   return rooms.map(({ keys, node: { name, shard }, box }) => ({
     server: name,
     shard,

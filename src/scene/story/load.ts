@@ -34,7 +34,8 @@ function massEviction(known: Known): LoadSituation | null {
   const since = known.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
   for (const node of known.nodes) {
     const found = strainOn(node, 'eviction')?.massEviction;
-    if (found && found.at >= since) return { ...situation, nodes: [node.name], massEviction: found };
+    if (found && found.at >= since)
+      return { ...situation, nodes: [node.name], evicted: found.evicted, kept: found.kept };
   }
   return null;
 }

@@ -27,18 +27,14 @@ export function readAsked(
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],
-): Pick<DataView, keyof DataWanted> {
+): Pick<DataView, keyof DataWanted | 'initialMaxmemory'> {
   const { wanted, elapsedMs } = asked;
   const { tiles, placement, evictions } = wanted;
   asked.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
     ...(tiles && { tiles: asked.readTiles(run, nodes, tiles, config) }),
-    ...(placement && {
-      placement: {
-        ...asked.readPlacement(run, { ...placement, followed, elapsedMs }),
-        initialMaxmemory: config.parameters['maxmemory'],
-      },
-    }),
+    ...(placement && { placement: asked.readPlacement(run, { ...placement, config, followed, elapsedMs }) }),
     ...(evictions && { evictions: evictionsIn(run) }),
+    ...(config.parameters['maxmemory'] && { initialMaxmemory: config.parameters['maxmemory'] }),
   }));
 }

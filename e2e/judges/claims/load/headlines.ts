@@ -25,10 +25,7 @@ export const triedFor: Readonly<Record<Futility, Remedy>> = {
   oneKey: 'master',
 };
 
-function strained(
-  { kind, nodes, hotKey, remedy, futile, massEviction }: Of<'strained'>,
-  screen: Screen,
-): Clauses {
+function strained({ kind, nodes, hotKey, remedy, futile, evicted }: Of<'strained'>, screen: Screen): Clauses {
   const tried = futile ? triedFor[futile] : remedy;
   const queues = nodes.map((name) => lately(screen, name, 4).map(({ keys }) => keys));
   return {
@@ -39,8 +36,7 @@ function strained(
       kind !== 'eviction' ||
       nodes.every((name) => lately(screen, name, 1).some(({ isEvicting }) => isEvicting)),
     'it has evicted so many':
-      !massEviction ||
-      nodes.every((name) => lately(screen, name, 1).some(({ evicted }) => evicted >= massEviction.evicted)),
+      !evicted || nodes.every((name) => lately(screen, name, 1).some((moment) => moment.evicted >= evicted)),
     'that key fills the queues':
       hotKey === null || queues.every((all) => all.some((keys) => shareOf(hotKey, keys) > 1 / 4)),
     'that remedy was tried':

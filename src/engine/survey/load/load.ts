@@ -106,12 +106,5 @@ export function loadOf({ samples, changedAt }: Meter, run: RunState, index: numb
   };
 }
 
-/** `keyspace_misses` against all lookups, of all servers. */
-export function missRatioIn({ processes }: RunState): number {
-  const servers = processes.filter(({ kind }) => isServer(kind)).map(serverOf);
-  const misses = servers.reduce((sum, { keyspaceMisses }) => sum + keyspaceMisses, 0);
-  return misses === 0 ? 0 : misses / servers.reduce((sum, { keyspaceHits }) => sum + keyspaceHits, misses);
-}
-
 export const keysEvictedIn = ({ processes }: RunState): number =>
   processes.reduce((sum, each) => sum + (isServer(each.kind) ? serverOf(each).statistics.evictedKeys : 0), 0);

@@ -10,6 +10,8 @@ import { keyCount } from '../../server';
 import { mayEvict, memoryUse } from '../../server/reports/memory';
 import type { ServerState } from '../../server/state';
 import { hotKeyOf } from './hotKey';
+import { sampleLookups } from './misses';
+import type { Lookups } from './misses';
 import type { Strain } from '../view';
 
 const SECOND = 1_000_000;
@@ -43,9 +45,15 @@ export interface Strains {
   changedAt: number;
   /** Until then the effect of the last change is awaited. */
   settlesAt: number;
+  lookups: readonly Lookups[];
 }
 
-export const createStrains = (): Strains => ({ servers: new Map(), changedAt: -Infinity, settlesAt: 0 });
+export const createStrains = (): Strains => ({
+  servers: new Map(),
+  changedAt: -Infinity,
+  settlesAt: 0,
+  lookups: [],
+});
 
 const openIn = ({ strains }: Watched, kind?: Strain['kind']): Strain | undefined =>
   strains.findLast((strain) => strain.to === null && (kind ?? strain.kind) === strain.kind);
@@ -151,6 +159,7 @@ export function followStrains(log: Strains, run: RunState, { episodes }: Monitor
     watched[isQueued ? 'queuedAt' : 'freeAt'] = now;
     followEviction(watched, process, now);
   });
+  log.lookups = sampleLookups(log.lookups, run);
   if (hasPool) followOverloads(log, run);
   if (wasCalm !== (openStrains(log).length === 0)) log.settlesAt = 0;
 }

@@ -1,8 +1,11 @@
 // Which key is on which server. Source: SPEC V6. Boundary: reads only, on request; wall time is handed in.
+import { workloadIn } from '../../client/observe';
+import type { Config } from '../../config';
 import type { RunState } from '../../kernel/state';
-import { keysEvictedIn, missRatioIn } from '../load/load';
+import { keysEvictedIn } from '../load/load';
+import { missRatioOf } from '../load/misses';
 import { reshardedSlots } from '../slots/duties';
-import { trailsOf } from '../observers';
+import { strainsOf, trailsOf } from '../observers';
 import type { PlacementView, PlacementWanted } from '../view';
 import { keysOn } from './keys';
 import { chooseMigrants, crossedIn } from './migrants';
@@ -12,6 +15,7 @@ import { FEW_KEYS } from './sample';
 import { underWayIn } from './underWay';
 
 interface Reading extends PlacementWanted {
+  readonly config?: Config;
   readonly followed?: readonly string[];
   /** Wall time since the last reading, while the run plays. Without it, the result depends only on the run. */
   readonly elapsedMs?: number;
@@ -25,10 +29,13 @@ const HELD_MS = 1000;
 const isAmong = (some: readonly Migrant[], all: readonly Migrant[]): boolean =>
   some.every(({ key }) => all.some((each) => each.key === key));
 
+const expectedKeysIn = (run: RunState, { preload, deployment, masters }: Config): number =>
+  Math.max(preload, workloadIn(run)?.workload?.keys ?? 0) / (deployment === 'cluster' ? masters : 1);
+
 export function createPlacementReader(): PlacementReader {
   let held: readonly Migrant[] = [];
   let ageMs = 0;
-  return (run, { servers, modulo = 0, followed = [], elapsedMs = Infinity }) => {
+  return (run, { servers, config, modulo = 0, followed = [], elapsedMs = Infinity }) => {
     const [trails, underWay] = [trailsOf(run), underWayIn(run)];
     const crossed = crossedIn(run, trails, underWay);
     const fresh = chooseMigrants(crossed, underWay);
@@ -51,8 +58,9 @@ export function createPlacementReader(): PlacementReader {
     return {
       servers: shown,
       hasManyKeys: shown.some(({ count }) => count > FEW_KEYS),
+      expectedKeys: config ? expectedKeysIn(run, config) : 0,
       keysEvicted: keysEvictedIn(run),
-      missRatio: missRatioIn(run),
+      missRatio: missRatioOf(strainsOf(run).lookups),
       open: underWay.open,
       resharded: reshardedSlots(run).map(({ slot }) => slot),
     };

@@ -22,6 +22,8 @@ export interface DataView {
   readonly hasLostAgain: boolean;
   /** The workload uses a pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
+  /** The world's `maxmemory` at time 0, as in redis.conf. */
+  readonly initialMaxmemory?: string;
   /** Only if they were asked for. */
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;

@@ -47,9 +47,9 @@ export interface PlacementView {
   readonly resharded: readonly number[];
   /** Some server has too many keys to name them all. */
   readonly hasManyKeys: boolean;
+  /** The share of one of the first masters in the initial keys, or in those of the workload. */
+  readonly expectedKeys: number;
   /** As in the totals. */
   readonly keysEvicted: number;
   readonly missRatio: number;
-  /** The world's `maxmemory` at time 0, as in redis.conf. */
-  readonly initialMaxmemory?: string;
 }

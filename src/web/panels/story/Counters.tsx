@@ -145,7 +145,7 @@ export function Counters({ most = Infinity }: { readonly most?: number }) {
     unserved: !useYields(({ unserved }) => unserved),
     fate: !useYields(({ writesLost, writesAtRisk }) => writesLost + writesAtRisk),
     errors: !useYields((totals) => totals.errors) && errors,
-    missed: !useYields(({ missRatio }) => missRatio) && hasEvicted,
+    missed: hasEvicted,
     evicted: hasEvicted,
     keysLost: hasLostKeys,
     atRisk: hasBothFates,

@@ -1,0 +1,36 @@
+// The share of reads that find no key. Source: SPEC V10. Boundary: an observer's memory, of bounded size.
+import { serverOf } from '../../availability/condition';
+import { isServer } from '../../checkers/world';
+import type { RunState } from '../../kernel/state';
+
+/** The sums of `keyspace_misses`, and of hits and misses. */
+export interface Lookups {
+  readonly misses: number;
+  readonly all: number;
+}
+
+/** A share of fewer reads would be mostly chance. */
+const LEAST_READS = 60;
+
+function lookupsIn({ processes }: RunState): Lookups {
+  const servers = processes.filter(({ kind }) => isServer(kind)).map(serverOf);
+  const misses = servers.reduce((sum, { keyspaceMisses }) => sum + keyspaceMisses, 0);
+  return { misses, all: servers.reduce((sum, { keyspaceHits }) => sum + keyspaceHits, misses) };
+}
+
+/** Adds a sample, and drops those that the share no longer needs. A restart sets the counters back, and so the samples. */
+export function sampleLookups(samples: readonly Lookups[], run: RunState): readonly Lookups[] {
+  const now = lookupsIn(run);
+  const last = samples.at(-1);
+  if (!last || now.misses < last.misses || now.all - now.misses < last.all - last.misses)
+    return [{ misses: 0, all: 0 }, now];
+  if (now.all === last.all) return samples;
+  const first = samples.findLastIndex(({ all }) => now.all - all >= LEAST_READS);
+  return [...samples.slice(Math.max(0, first)), now];
+}
+
+export function missRatioOf(samples: readonly Lookups[]): number {
+  const [first] = samples;
+  const last = samples.at(-1);
+  return first && last && last.all > first.all ? (last.misses - first.misses) / (last.all - first.all) : 0;
+}

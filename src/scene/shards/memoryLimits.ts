@@ -1,0 +1,29 @@
+// The sizes that follow `maxmemory`: the card of a single server, and each container. Pure.
+import type { Box } from '../diagram/geometry';
+import { isServer } from '../diagram/servers';
+import type { ServerView, StageInput } from '../diagram/stage';
+import { bytesIn } from '../memorySize';
+
+const MOST_TICKS = 16;
+
+const initialLimit = ({ data }: StageInput): number => bytesIn(data?.initialMaxmemory ?? '') || 0;
+
+const largestLimit = ({ nodes }: StageInput): number =>
+  Math.max(0, ...nodes.filter(isServer).map(({ maxmemory }) => maxmemory));
+
+/** Where a person is offered more memory, a single column takes its whole width only at twice the initial limit. */
+export function widthShare(input: StageInput): number {
+  const initial = input.data?.isHeavy ? initialLimit(input) : 0;
+  return initial > 0 ? Math.min(1, largestLimit(input) / (2 * initial)) || 1 : 1;
+}
+
+/** All containers have one scale. */
+export function containerIn(room: Box, { maxmemory }: ServerView, input: StageInput) {
+  const initial = initialLimit(input);
+  const pxPerByte = (room.right - room.left) / largestLimit(input);
+  const length = maxmemory <= MOST_TICKS * initial ? Math.ceil(maxmemory / initial) - 1 : 0;
+  return {
+    right: room.left + maxmemory * pxPerByte,
+    ticks: Array.from({ length }, (_, at) => room.left + (at + 1) * initial * pxPerByte),
+  };
+}
