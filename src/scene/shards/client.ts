@@ -130,11 +130,7 @@ export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients
   const { width = measure(texts.flow.clients, 'strong', type.facts) + type.facts * 2, pill = 0 } =
     words ?? {};
   const hop = exchange && (answeredHop(exchange) ?? exchange.hops.at(-1));
-  const isLeft = (wayTo(hop?.to ?? '', layout)[0]?.x ?? Infinity) < middleOf(layout.grid) - 1;
-  const centred = middleOf(layout.grid) - width / 2;
-  const left = isLeft
-    ? Math.max(centred, line.left + pill + gap)
-    : Math.min(centred, line.right - pill - gap - width);
+  const left = Math.min(middleOf(layout.grid) - width / 2, line.right - pill - gap - width);
   const box = { ...line, left, right: left + width };
   const all = exchange
     ? withStepsApart(
@@ -163,7 +159,7 @@ export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients
     key: `${exchange?.client}#${exchange?.number} ${hop?.to}`,
     tone: toneOf[all.findLast(({ server }) => server === hop?.to)?.kind ?? 'request'],
     lines: [words?.answer ?? ''],
-    x: isLeft ? left - gap - pill / 2 : box.right + gap + pill / 2,
+    x: box.right + gap + pill / 2,
     y: (line.top + line.bottom) / 2,
     width: pill,
     height: type.facts * 1.7,

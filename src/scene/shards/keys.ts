@@ -131,12 +131,18 @@ function freeIn({ keys: room, lines }: Card, taken: readonly Box[], em: number):
 }
 
 /** Among many keys, names are for the person's own, and for those of a slot that a person moves by hand. */
-function namedKeys(held: ServerKeys, node: NodeShape, { input }: ShardsRequest): readonly PlacedKey[] {
+function namedKeys(
+  held: ServerKeys,
+  node: NodeShape,
+  { input, layout }: ShardsRequest,
+): readonly PlacedKey[] {
   const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
-  const isMovedByHand = (key: PlacedKey): boolean =>
-    node.role === 'master' && resharded.length === 0 && open.some(({ slot }) => slot === key.slot);
+  // Under heavy traffic no squares cross, so names do.
+  const isMoveNamed = (key: PlacedKey): boolean =>
+    node.role === 'master' &&
+    (layout.isHeavy || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
   const named = held.keys.filter(
-    (key) => !hasManyKeys || (key.reason === 'migration' ? isMovedByHand(key) : key.reason !== undefined),
+    (key) => !hasManyKeys || (key.reason === 'migration' ? isMoveNamed(key) : key.reason !== undefined),
   );
   const lost = (input.key?.lost ?? []).filter(
     ({ key, master, isOlder }) =>

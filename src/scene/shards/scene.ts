@@ -106,7 +106,11 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       ...(layout.bar ? [...funnelsOf(bar, request), ...copiesOf(layout.bar, request)] : []),
     ],
     arrows: arrowsOf(request),
-    texts: [...pinTexts, ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
+    texts: [
+      ...pinTexts.map((text) => ({ ...text, isOutlined: true })),
+      ...notes,
+      ...[...gauges, ...piles].flatMap(({ texts }) => texts),
+    ],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),

@@ -14,7 +14,7 @@ const LEAST_PLACES = 10;
 const MOST_SQUARES = 250;
 /** The scale has room for the expected keys, unless they are far more, so that it stays while keys come and move. */
 const HEADROOM = 1.1;
-const MOST_GROWTH = 15;
+const MOST_GROWTH = 5;
 /** The width that a label keeps, em, so that the squares beside it stay when its words change. */
 const LABEL_WIDTH = 7.6;
 

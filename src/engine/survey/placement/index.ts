@@ -55,10 +55,11 @@ export function createPlacementReader(): PlacementReader {
         ...keysOn(seen, chosen, underWay),
         ...(modulo > 1 && { movedByModulo: movedByModulo(seen.server, modulo) }),
       }));
+    const expectedKeys = config ? expectedKeysIn(run, config) : 0;
     return {
       servers: shown,
-      hasManyKeys: shown.some(({ count }) => count > FEW_KEYS),
-      expectedKeys: config ? expectedKeysIn(run, config) : 0,
+      hasManyKeys: expectedKeys > FEW_KEYS || shown.some(({ count }) => count > FEW_KEYS),
+      expectedKeys,
       keysEvicted: keysEvictedIn(run),
       missRatio: missRatioOf(strainsOf(run).lookups),
       open: underWay.open,

@@ -45,7 +45,7 @@ export interface PlacementView {
   readonly open: readonly MovingSlot[];
   /** The slots that redis-cli is moving. It opens each a moment later, and closes it a moment earlier. */
   readonly resharded: readonly number[];
-  /** Some server has too many keys to name them all. */
+  /** Some server has or will have too many keys to name them all. */
   readonly hasManyKeys: boolean;
   /** The share of one of the first masters in the initial keys, or in those of the workload. */
   readonly expectedKeys: number;
