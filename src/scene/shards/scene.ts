@@ -3,7 +3,7 @@ import { textBox } from '../diagram/gaps';
 import { linkShapes, threadOf } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import { isServer } from '../diagram/servers';
-import type { NodeShape } from '../diagram/shapes';
+import type { NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { statusContextOf } from '../diagram/status';
 import { copiesOf, funnelsOf, piecesOf } from './bar';
@@ -46,6 +46,9 @@ function withSpokenContents(
     described: [...(node.described ? [node.described] : []), ...spoken].join(', '),
   };
 }
+
+/** Requests pass behind it. */
+const outlined = (text: TextShape): TextShape => ({ ...text, isOutlined: true });
 
 /** The gauges and the queue of each server that has a card. */
 const loadShapes = (request: ShardsRequest) =>
@@ -106,11 +109,7 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       ...(layout.bar ? [...funnelsOf(bar, request), ...copiesOf(layout.bar, request)] : []),
     ],
     arrows: arrowsOf(request),
-    texts: [
-      ...pinTexts.map((text) => ({ ...text, isOutlined: true })),
-      ...notes,
-      ...[...gauges, ...piles].flatMap(({ texts }) => texts),
-    ],
+    texts: [...pinTexts.map(outlined), ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
