@@ -28,6 +28,8 @@ export interface ShardsTexts {
   /** For a screen reader. */
   holds(keys: readonly string[]): string;
   lost(keys: readonly string[]): string;
+  /** A key that is back at an older value. */
+  older(key: string): string;
   /** In the caption. */
   scale(keysEach: number): readonly string[];
   modulo(divisor: number, keys: number): readonly string[];

@@ -96,6 +96,7 @@ test('requests for votes travel during the vote, and not after fast play', () =>
 
 test('nodes and keys stand in the same places after slots have moved', () => {
   const { act, play, picture, triple } = paused({ keys: 2000, preload: 2000 }, true);
+  act('client c1 SET order:313 paid'); // in slot 56; among so many keys, only a person's own have names
   act('operator reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 100 --cluster-yes');
   play(2, { ticks: 5 });
   const { at, shards } = picture();

@@ -127,6 +127,13 @@ describe("a person's keys", () => {
     expect(lines).toEqual(['×pet, ×lang, ×score', undefined, 'city']);
   });
 
+  test('do not look lost if they have an older value', () => {
+    const saved = ['standalone', 'client c1 SET pet old', 'node n1 SAVE'];
+    const { line, scene } = after([...saved, ...written, ...restarted], { follow: 'name' });
+    expect(line).toContain('Back at an older value: pet.');
+    expect(scene.cards[0]?.keys.flatMap(({ isLost, text }) => (isLost ? [] : text))).toEqual(['pet (older)']);
+  });
+
   test.each(sweep(60, 12))('are lost or older exactly if GET says so, seed %i', (seed) => {
     const chosen = (step: number): string[] => keys.filter((_, at) => ((seed * step) >> at) & 1);
     const { moment } = after(

@@ -33,7 +33,8 @@ export const shards: ShardsTexts = {
   noReads: ['takes no reads', 'no reads'],
   waiting: (requests) => [`${number(requests)} waiting`],
   holds: (keys) => `holds ${keys.join(', ')}`,
-  lost: (keys) => `lost writes to ${keys.join(', ')}`,
+  lost: (keys) => `has lost ${keys.join(', ')}`,
+  older: (key) => `${key} (older)`,
   scale: (keys) => [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`],
   modulo: (divisor, keys) => [
     `For comparison: mod ${divisor} would move the ${count(keys, 'hollow key', 'hollow keys')}`,

@@ -27,7 +27,8 @@ export const shards: ShardsTexts = {
   noReads: ['읽기 요청 없음', '읽기 없음'],
   waiting: (requests) => [`${number(requests)}개 대기`],
   holds: (keys) => `저장된 키 ${keys.join(', ')}`,
-  lost: (keys) => `쓰기가 유실된 키 ${keys.join(', ')}`,
+  lost: (keys) => `유실된 키 ${keys.join(', ')}`,
+  older: (key) => `${key}(이전 값)`,
   scale: (keys) => [`한 칸 = 키 ${number(keys)}개`],
   modulo: (divisor, keys) => [
     `비교: mod ${divisor} 방식이라면 빈 칸의 키 ${number(keys)}개 이동`,

@@ -41,7 +41,7 @@ export function detailsIn(input: StageInput): (node: Worded) => Details[] {
     const cause = 'blocker' in status ? status.blocker?.cause : undefined;
     const counted = failing > 0 && cause ? texts.failing(failing) : [];
     const failures = look === 'master' && refusing.has(name) ? texts.refusing : counted;
-    const names = key ? ownKeyLines(name, key) : [];
+    const names = key ? ownKeyLines(name, key, texts) : [];
     if (own.length + failures.length + names.length === 0 && !chip && !rivalry) return [];
     return Array.from({ length: LENGTHS }, (_, length) => ({
       lines: [

@@ -1,20 +1,28 @@
 // The line of a master's label that names the person's own keys, and counts the rest. Pure.
 import type { KeyName, Line } from '../diagram/shapes';
-import type { StageKey } from '../diagram/stage';
+import type { StageKey, StageTexts } from '../diagram/stage';
 import { keyTextWithin } from '../key/text';
 
 const MOST_NAMES = 3;
 const KEY_LETTERS = 10;
 
-/** The longest first. Lost keys come before the others, and the followed key has its chip instead. */
-export function ownKeyLines(server: string, { name, master, kept = [], lost = [] }: StageKey): Line[] {
-  const all = [...lost, ...kept.toReversed()]
-    .filter((own) => own.master === server && own.key !== name)
+/** The longest first. Lost keys come before the others, and the followed key has its chip, unless it is lost too. */
+export function ownKeyLines(
+  server: string,
+  { name, master, kept = [], lost = [] }: StageKey,
+  texts: StageTexts,
+): Line[] {
+  const all = [...lost, ...kept.filter(({ key }) => key !== name).toReversed()]
+    .filter((own) => own.master === server)
     .map(({ key }): KeyName => {
-      const isLost = lost.some((own) => own.key === key);
-      return { key, isLost, text: `${isLost ? '×' : ''}${keyTextWithin(key, KEY_LETTERS)}` };
+      const loss = lost.find((own) => own.key === key);
+      const text = keyTextWithin(key, KEY_LETTERS);
+      if (!loss) return { key, text, isLost: false };
+      return { key, isLost: !loss.isOlder, text: loss.isOlder ? texts.shards.older(text) : `×${text}` };
     });
-  const most = Math.min(all.length, MOST_NAMES - (master === server ? 1 : 0));
+  if (all.every(({ key }) => key === name)) return [];
+  const hasChip = master === server && all.every(({ key }) => key !== name);
+  const most = Math.min(all.length, MOST_NAMES - (hasChip ? 1 : 0));
   return Array.from({ length: most }, (_, fewer) => {
     const rest = all.length - most + fewer;
     const others =

@@ -40,12 +40,12 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   mend(
     groups,
     (shape) => JSON.stringify(shape),
-    (group, { key, server, state, shard, text, box, isPinned, isLost }) => {
+    (group, { key, server, state, shard, text, box, isPinned, isLost, isOlder }) => {
       const isHere = state !== 'gone';
       group
         .attr(
           'class',
-          `hs-key hs-key-${isLost ? 'lost' : state} ${hueClass(shard)}${isPinned ? ' hs-key-pinned' : ''}`,
+          `hs-key hs-key-${isLost ? 'lost' : isOlder ? 'older' : state} ${hueClass(shard)}${isPinned ? ' hs-key-pinned' : ''}`,
         )
         .attr('data-key', isHere ? wholeKeyText(key) : null)
         .attr('data-on', isHere ? server : null)

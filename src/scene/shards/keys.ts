@@ -2,6 +2,7 @@
 import type { ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
 import { shortened } from '../diagram/type';
 import type { Letters } from '../diagram/type';
 import { keyTextWithin } from '../key/text';
@@ -57,6 +58,9 @@ function rankOf(key: PlacedKey, all: readonly PlacedKey[], pinned: readonly stri
   return weight + 1 / (2 + turn);
 }
 
+const lossOf = (key: string, server: string, input: StageInput) =>
+  input.key?.lost?.find((each) => each.key === key && each.master === server);
+
 function itemsOf(
   { name, keys: room }: Card,
   keys: readonly PlacedKey[],
@@ -66,7 +70,9 @@ function itemsOf(
   const { input, type, measure } = request;
   const widest = room.right - room.left;
   const items = keys.map((key): Item => {
-    const text = shortened(keyTextWithin(key.key, KEY_LETTERS), widest - 2, 'mono', type.facts, measure);
+    const plain = keyTextWithin(key.key, KEY_LETTERS);
+    const whole = lossOf(key.key, name, input)?.isOlder ? input.texts.shards.older(plain) : plain;
+    const text = shortened(whole, widest - 2, 'mono', type.facts, measure);
     return { key, text, width: Math.min(widest, chipWidth(text, request)), rank: rankOf(key, keys, pinned) };
   });
   const at = keys.findIndex(({ key }) => key === input.key?.name);
@@ -157,8 +163,17 @@ function namedKeys(
 function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { input }: ShardsRequest) {
   const server = node.name;
   const shard = slot === null ? node.shard : shardAt(input.ring, slot);
-  const isLost = input.key?.lost?.some((each) => each.key === key && each.master === server) === true;
-  return { key, state, from, to, server, shard, isLost };
+  const loss = lossOf(key, server, input);
+  return {
+    key,
+    state,
+    from,
+    to,
+    server,
+    shard,
+    isLost: loss?.isOlder === false,
+    isOlder: loss?.isOlder === true,
+  };
 }
 
 export function contentsOf(

@@ -54,8 +54,9 @@ export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to
   /** Of its slot's owner, which in an open slot need not be its server. */
   readonly shard: number;
   readonly isPinned: boolean;
-  /** The person's last write to it is lost. */
+  /** The person's last write to it is lost, with the key or back to an older value. */
   readonly isLost: boolean;
+  readonly isOlder: boolean;
   readonly box: Box;
 }
 
