@@ -135,7 +135,7 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       throw new Error('the fake has no ledger');
     },
     ledgerRows: () => [],
-    read: (reader) => reader({ run: { now: state.now, processes: [], observed } } as unknown as Seen),
+    read: (reader) => reader({ config, run: { now: state.now, processes: [], observed } } as unknown as Seen),
     hash: () => state.mix.toString(16),
     listen(next) {
       listener = next;
