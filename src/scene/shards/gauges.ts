@@ -8,7 +8,7 @@ import type { Card, GaugeKind, GaugeShape, ShardsRequest } from './shapes';
 
 /** In em. */
 const BAR = 0.55;
-/** The words above a narrower container take the whole width. */
+/** In em. The words above a narrower container take the card's width. */
 const LEAST_FOR_WORDS = 12;
 
 /** A replica does not evict, and is as full as its master. */

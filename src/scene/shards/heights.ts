@@ -1,5 +1,5 @@
 // Shares the height of the stage among pins, bar, client and cards. As it gets lower, the client goes, then the keys, then the pins.
-// Under heavy traffic, the keys go first. Boundary: all lengths are in em of a label, and none depends on what happens in the run.
+// Under heavy traffic, the keys go first. Boundary: all lengths are in em of a label.
 import type { GaugeKind } from './shapes';
 
 export const KEY_LINE = 1.9;
