@@ -206,6 +206,7 @@ function onRefusedInTransaction(
       client,
       verdict.slot,
       learnNode(client, readAddress(verdict.address, linkAt(client, exchange.node))),
+      out.now,
     );
     refreshTable(client, { but: -1, pause: MOVED_PAUSE }, out);
   }
@@ -260,7 +261,7 @@ function follow(
   if (isSpent(client, exchange)) return end(client, exchange, 'hops', aside.cause, out);
   client.redirects += 1;
   const to = linkAt(client, node).name;
-  const news = how === 'MOVED' ? correctSlot(client, slot, node) : true;
+  const news = how === 'MOVED' ? correctSlot(client, slot, node, out.now) : true;
   if (news || client.kind === 'client')
     client.why = say(exchange, { type: 'redirectFollowed', slot, to, how, causes: [aside.cause] }, out);
   ask(client, exchange, node, out, how === 'ASK');

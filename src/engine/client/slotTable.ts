@@ -2,11 +2,11 @@
 // Source: SPEC C22, C23; refreshSlotsCache of ioredis. Boundary: the table may be stale; nothing here checks it.
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds, seconds } from '../kernel/time';
-import type { Duration } from '../kernel/time';
+import type { Duration, Instant } from '../kernel/time';
 import type { Reply } from '../server/reply';
 import { SLOTS_ANSWER, learnNode, randomNode, slotsRequest, transmit } from './links';
 import { tell } from './said';
-import type { ClientState, Link } from './state';
+import type { ClientState, Link, TableRange } from './state';
 
 /** After a MOVED: one refresh is enough for many of them. */
 export const MOVED_PAUSE = milliseconds(100);
@@ -50,6 +50,8 @@ export function onSlots(client: ClientState, from: Link, reply: Reply, cause: No
   for (const range of reply.items) learnRange(client, from, range, out);
   const changed = client.table.reduce((count, node, slot) => (node === before[slot] ? count : count + 1), 0);
   const causes = [cause, client.why];
+  // A refresh after a MOVED completes that correction.
+  if (changed > 0 && client.oldTable?.until !== client.refreshedAt) keepOldTable(client, before, out.now);
   if (changed > 0) tell({ type: 'slotTableUpdated', from: from.name, changed, causes }, out);
 }
 
@@ -76,9 +78,28 @@ const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (r
 const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
 const numberOf = (reply: Reply | undefined): number => (reply?.type === 'integer' ? reply.value : 0);
 
+const MOST_RANGES = 16;
+
+/** V12. Empty if there are too many to draw. */
+export function rangesIn(table: Int16Array): TableRange[] {
+  const ranges: TableRange[] = [];
+  let first = 0;
+  for (let slot = 1; slot <= table.length; slot++) {
+    if (slot < table.length && table[slot] === table[first]) continue;
+    if (ranges.push([first, slot - 1, table[first] ?? -1]) > MOST_RANGES) return [];
+    first = slot;
+  }
+  return ranges;
+}
+
+function keepOldTable(client: ClientState, table: Int16Array, until: Instant): void {
+  client.oldTable = { immutable: true, until, ranges: rangesIn(table) };
+}
+
 /** C23. Corrects the slot of a MOVED at once. Returns whether that changed the table. */
-export function correctSlot(client: ClientState, slot: number, node: number): boolean {
+export function correctSlot(client: ClientState, slot: number, node: number, now: Instant): boolean {
   const news = client.table[slot] !== node;
+  if (news && client.refreshing < 0) keepOldTable(client, client.table, now);
   client.table[slot] = node;
   return news;
 }

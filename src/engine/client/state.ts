@@ -123,6 +123,15 @@ export interface Listening {
   shardChannels: readonly string[];
 }
 
+/** Consecutive slots that the table gives to one node. */
+export type TableRange = readonly [first: number, last: number, node: number];
+
+interface OldTable {
+  readonly immutable: true;
+  readonly until: Instant;
+  readonly ranges: readonly TableRange[];
+}
+
 /** Indexes from here on are those of sessions, not of nodes. */
 export const SESSIONS = 1 << 20;
 
@@ -137,6 +146,8 @@ export interface ClientState {
   readonly listening: Listening;
   /** Slot -> index in `nodes`, or -1. Empty in a plain client and without a cluster. */
   readonly table: Int16Array;
+  /** V12. The table before its last correction. Only for a picture. */
+  oldTable: OldTable | null;
   /** In the order of their deadlines, because all have the same timeout. */
   readonly exchanges: Exchange[];
   /** The deadline timer is armed. */
@@ -245,6 +256,7 @@ export function createClient({
     pool: pool ? { ...pool, queues: new Map() } : null,
     trace: [],
     lastMaster: -1,
+    oldTable: null,
     workload:
       kind === 'workload'
         ? { distribution: 'uniform', valueSize: 0, ...settings, octaves: [], since: ZERO, due: 0, writes: 0 }

@@ -5,8 +5,13 @@ import type { ClientState, Exchange } from './state';
 export const TRACED_US = 1_000_000;
 /** At most so many requests a second are kept. */
 export const MOST_RATE = 1000;
-/** An entry is these numbers: when it ended, when it was due, its number, its node, its slot, and 1 for a failure. */
-export const ENTRY = 6;
+/** An entry is these numbers: when it ended, when it was due, its number, its node, its slot, 1 for a failure, and 1 for a read. */
+export const ENTRY = 7;
+
+type Traced = Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'> & Partial<Pick<Exchange, 'request'>>;
+
+/** The workload sends only GET and SET. */
+export const isGet = (request: Traced['request']): boolean => request?.argv[0] === 'GET';
 
 const GOLDEN_RATIO = 0.618_033_988_749_895;
 
@@ -15,13 +20,13 @@ export const sampleRank = (number: number, rate: number): number => ((number * G
 
 export function trace(
   { trace: entries, workload }: ClientState,
-  { number, askedAt, meantFor, slot }: Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'>,
+  { number, askedAt, meantFor, slot, request }: Traced,
   now: number,
   hasFailed: 0 | 1,
 ): void {
   if (workload === null) return;
   if (workload.rate > MOST_RATE && sampleRank(number, workload.rate) >= MOST_RATE) return;
-  entries.push(now, askedAt, number, meantFor, slot, hasFailed);
+  entries.push(now, askedAt, number, meantFor, slot, hasFailed, isGet(request) ? 1 : 0);
   if (now - (entries[0] as number) < 2 * TRACED_US) return;
   let old = 0;
   while (now - (entries[old] as number) > TRACED_US) old += ENTRY;

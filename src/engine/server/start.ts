@@ -76,7 +76,9 @@ export function finishStart(
     persistence.keysLoaded = 'keys' in file ? file.keys : file.baseKeys;
     if ('keys' in file) restoreHistory(server, file, asReplica, out);
     else restoreCounts(server, file);
-    note(out, { type: 'loaded', from: source === 'aof' ? 'aof' : 'rdb', keys: countKeys(server.dataset) });
+    const from = source === 'aof' ? 'aof' : 'rdb';
+    persistence.loaded = { from, at: out.now };
+    note(out, { type: 'loaded', from, keys: countKeys(server.dataset) });
   }
   if (server.parameters.appendonly) openAppendOnlyFile(server, out);
   getReady(server, out);

@@ -111,7 +111,8 @@ export function followKey(framing: Framing, key: string | null): void {
 
 /** What a person does to a key shows on its server in the next frame. */
 function placeKeysSoon(framing: Framing): void {
-  if (framing.asked.wanted.placement) framing.dataAge = Infinity;
+  const { placement, storage } = framing.asked.wanted;
+  if (placement || storage) framing.dataAge = Infinity;
 }
 
 /** True when the page shows the note. */

@@ -1,12 +1,12 @@
 // The workload's latest requests as one buffer, since each frame has up to a thousand. Pure.
 import type { TracedRequest } from '../../engine/survey/view';
 
-const STRIDE = 7;
+const STRIDE = 8;
 
 export function packRequests(requests: readonly TracedRequest[]): Float64Array {
   const packed = new Float64Array(requests.length * STRIDE);
-  requests.forEach(({ dueAt, failedAt, server, slot, rank, weight, isOver }, index) =>
-    packed.set([dueAt, failedAt, server, slot, rank, weight, Number(isOver)], index * STRIDE),
+  requests.forEach(({ dueAt, failedAt, server, slot, rank, weight, isOver, isRead }, index) =>
+    packed.set([dueAt, failedAt, server, slot, rank, weight, Number(isOver), Number(isRead)], index * STRIDE),
   );
   return packed;
 }
@@ -22,6 +22,7 @@ export function unpackRequests(packed: Float64Array): TracedRequest[] {
       rank: packed[at + 4] ?? 0,
       weight: packed[at + 5] ?? 1,
       isOver: packed[at + 6] === 1,
+      isRead: packed[at + 7] === 1,
     });
   return requests;
 }

@@ -1,5 +1,5 @@
 // The data that a view has asked for besides the usual frame. Boundary: reads only; frames.ts decides when.
-import { createPlacementReader, createTileReader, evictionsIn } from '../../engine';
+import { createPlacementReader, createTileReader, evictionsIn, storageOf } from '../../engine';
 import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
 
 export interface Asked {
@@ -29,12 +29,13 @@ export function readAsked(
   followed: readonly string[],
 ): Pick<DataView, keyof DataWanted | 'initialMaxmemory'> {
   const { wanted, elapsedMs } = asked;
-  const { tiles, placement, evictions } = wanted;
+  const { tiles, placement, evictions, storage } = wanted;
   asked.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
     ...(tiles && { tiles: asked.readTiles(run, nodes, tiles, config) }),
     ...(placement && { placement: asked.readPlacement(run, { ...placement, config, followed, elapsedMs }) }),
     ...(evictions && { evictions: evictionsIn(run) }),
+    ...(storage && { storage: storageOf(run, followed) }),
     ...(config.parameters['maxmemory'] && { initialMaxmemory: config.parameters['maxmemory'] }),
   }));
 }

@@ -1,7 +1,7 @@
 // The append-only file: what is appended, when it is synced, and how the file is turned on, off and rewritten.
 // Source: SPEC D6, D7, D8; feedAppendOnlyFile, flushAppendOnlyFile, startAppendOnly, stopAppendOnly,
 // backgroundRewriteDoneHandler.
-// Boundary: commands are not kept, because reading the file gives the data set; only their length is counted.
+// Boundary: reading the file gives the data set, so commands are counted, and only the last few are kept.
 import type { Outbox } from '../../kernel/process';
 import { note } from '../notes';
 import { respBytes } from '../resp';
@@ -11,7 +11,8 @@ import { isPostponed, stallLeft } from './stall';
 import { unixTime } from './clock';
 import { appendOnlyFile } from './disk';
 import { takeBase } from './rdbFile';
-import type { Child, RdbFile } from './shapes';
+import { EMPTY_TAIL } from './shapes';
+import type { AofTail, Child, RdbFile } from './shapes';
 import { followSync } from './synced';
 import { traitsOf } from '../../versions';
 
@@ -24,6 +25,15 @@ export const ANY_DB = -1;
 
 const TRANSACTION = respBytes(['MULTI']) + respBytes(['EXEC']);
 
+const TAIL_COMMANDS = 6;
+
+const withCommand = ({ total, rewritten, latest }: AofTail, argv: readonly string[]): AofTail => ({
+  immutable: true,
+  total: total + 1,
+  rewritten,
+  latest: [...latest.slice(1 - TAIL_COMMANDS), argv],
+});
+
 /** D6. Appends the changes of one command in the form that replicas get. Several changes become a transaction. */
 export function appendToFile(
   { persistence: { aof } }: ServerState,
@@ -34,6 +44,7 @@ export function appendToFile(
   for (const { db, argv, only } of changes) {
     if (only === 'replicas') continue;
     aof.buffered += respBytes(argv);
+    aof.tail = withCommand(aof.tail, argv);
     if (db === ANY_DB || aof.selected === db) continue;
     aof.buffered += respBytes(['SELECT', String(db)]);
     aof.selected = db;
@@ -105,6 +116,7 @@ export function adoptAsBase(server: ServerState, file: RdbFile): boolean {
   if (!traitsOf(server).reusesCopyAsBase || !server.parameters['aof-use-rdb-preamble']) return false;
   const { aof } = server.persistence;
   setBase(server, file, { appended: 0, changes: 0 });
+  aof.tail = EMPTY_TAIL;
   aof.currentBytes = file.bytes;
   aof.rewriteBase = file.bytes;
   aof.dirtySeen = server.dirty;
@@ -148,6 +160,7 @@ export function rewriteInBackground(server: ServerState, out: Outbox): boolean {
   flushAppendOnlyFile(server, out);
   aof.appendedSinceFork = 0;
   aof.changesSinceFork = 0;
+  aof.totalAtFork = aof.tail.total;
   aof.countedOffset = traitsOf(server).keepsOffsetInAof ? server.offset : 0;
   persistence.rewrites += 1;
   persistence.rewriteScheduled = false;
@@ -163,6 +176,7 @@ export function onRewritten(server: ServerState, { file, startedAt }: Child, out
   if (aof.state === 'off') persistence.disk = { ...persistence.disk, aof: fileOf(file) };
   else {
     setBase(server, file, { appended: aof.appendedSinceFork, changes: aof.changesSinceFork });
+    aof.tail = { ...aof.tail, rewritten: aof.totalAtFork };
     aof.currentBytes = file.bytes + aof.appendedSinceFork;
     aof.rewriteBase = aof.currentBytes;
     aof.state = 'on';
@@ -194,6 +208,7 @@ export const fileOf = ({ format, dataset, keys, bytes, aside }: RdbFile) =>
     baseBytes: bytes,
     appendedBytes: 0,
     changes: 0,
+    tail: EMPTY_TAIL,
     countedOffset: 0,
     endOffset: null,
     aside,
@@ -211,6 +226,7 @@ export function openAppendOnlyFile(server: ServerState, out: Outbox): void {
   setBase(server, { format, keys: baseKeys, bytes: baseBytes }, { appended: appendedBytes, changes });
   aof.currentBytes = baseBytes + appendedBytes;
   aof.rewriteBase = baseBytes;
+  aof.tail = disk.aof.tail;
   aof.countedOffset = disk.aof.countedOffset;
 }
 

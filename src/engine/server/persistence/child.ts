@@ -38,7 +38,7 @@ export function fork(
 /** D4. For BGSAVE, a save point, or a copy that goes to the replicas through the disk. */
 export function saveInBackground(server: ServerState, out: Outbox): RdbFile {
   const { persistence } = server;
-  const file = takeRdb(server, savedHistory(server));
+  const file = { ...takeRdb(server, savedHistory(server)), takenAt: out.now };
   persistence.saves += 1;
   persistence.lastSaveTry = unixTime(server, out.now);
   fork(server, { type: 'rdb', target: 'disk', file }, out);
@@ -48,7 +48,7 @@ export function saveInBackground(server: ServerState, out: Outbox): RdbFile {
 /** D5. SAVE: the server answers no client meanwhile. */
 export function saveNow(server: ServerState, out: Outbox): void {
   const { persistence } = server;
-  const file = takeRdb(server, savedHistory(server));
+  const file = { ...takeRdb(server, savedHistory(server)), takenAt: out.now };
   out.spend(writingTime(file, server));
   spendAsleep(server, stallLeft(server, out.now), out);
   replaceRdb(server, file, out.now);

@@ -47,7 +47,7 @@ export function fileToLoad(
 
 /** The data set that the append-only file gives if it is read now. */
 export function appendOnlyFile(server: ServerState): AppendOnlyFile {
-  const { baseFormat, baseKeys, baseBytes, appendedBytes, changes, countedOffset, endOffset } =
+  const { baseFormat, baseKeys, baseBytes, appendedBytes, changes, tail, countedOffset, endOffset } =
     server.persistence.aof;
   const dataset = freezeDataset(server.dataset);
   return {
@@ -58,6 +58,7 @@ export function appendOnlyFile(server: ServerState): AppendOnlyFile {
     baseBytes,
     appendedBytes,
     changes,
+    tail,
     countedOffset,
     endOffset,
     aside: extentOf(server),

@@ -70,11 +70,24 @@ export interface RdbFile {
   readonly history: SavedHistory | null;
   /** M8. Only a replica that gets the file as a full copy reads them. */
   readonly openSlots?: OpenSlots;
+  /** V13. Absent in a file that the world began with. */
+  readonly takenAt?: Instant;
   readonly aside: Extent;
 }
 
 /** The format of a base that was written without aof-use-rdb-preamble. Every version reads it. */
 export const PLAIN_COMMANDS = 0;
+
+/** V13. The end of an append-only file. Only for a picture. */
+export interface AofTail {
+  readonly immutable: true;
+  /** How many commands were ever appended, and how many of them a rewrite has replaced by the base. */
+  readonly total: number;
+  readonly rewritten: number;
+  readonly latest: readonly (readonly string[])[];
+}
+
+export const EMPTY_TAIL: AofTail = { immutable: true, total: 0, rewritten: 0, latest: [] };
 
 /** appendonlydir: a base, and what has been appended since. `dataset` is the result of reading both. */
 export interface AppendOnlyFile {
@@ -87,6 +100,7 @@ export interface AppendOnlyFile {
   readonly appendedBytes: number;
   /** The number of changes that were appended. */
   readonly changes: number;
+  readonly tail: AofTail;
   /** R38. The offset at which its last part began, plus the bytes of that part; and the offset at which it was closed. */
   readonly countedOffset: number;
   readonly endOffset: number | null;
@@ -131,6 +145,9 @@ interface Aof {
   appendedSinceFork: number;
   changes: number;
   changesSinceFork: number;
+  tail: AofTail;
+  /** `tail.total` when the current rewrite began. */
+  totalAtFork: number;
   /** server.dirty at the end of the last turn. */
   dirtySeen: number;
   /** Bytes that were appended in this turn. */
@@ -202,6 +219,8 @@ export interface Persistence {
   saveScheduled: boolean;
   rewriteScheduled: boolean;
   keysLoaded: number;
+  /** V13. The file that this life began with, and when it had been read. */
+  loaded: { readonly from: 'rdb' | 'aof'; readonly at: Instant } | null;
   keysExpired: number;
   /** D14. Until then the disk writes nothing to the platter. */
   stalledUntil: Instant;
@@ -222,6 +241,8 @@ const createAof = (state: Aof['state']): Aof => ({
   appendedSinceFork: 0,
   changes: 0,
   changesSinceFork: 0,
+  tail: EMPTY_TAIL,
+  totalAtFork: 0,
   dirtySeen: 0,
   buffered: 0,
   selected: null,
@@ -251,6 +272,7 @@ export const createPersistence = (disk: Disk, startedAt: number): Persistence =>
   saveScheduled: false,
   rewriteScheduled: false,
   keysLoaded: 0,
+  loaded: null,
   keysExpired: 0,
   stalledUntil: ZERO,
   restored: null,

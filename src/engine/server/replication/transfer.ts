@@ -76,7 +76,7 @@ export function startCopy(server: ServerState, out: Outbox): void {
     for (const client of waiting) beginCopy(server, client, file, out);
     return;
   }
-  const file = { ...takeRdb(server, savedHistory(server)), format };
+  const file = { ...takeRdb(server, savedHistory(server)), format, takenAt: out.now };
   for (const client of waiting) beginCopy(server, client, file, out);
   const takes = microseconds(
     file.bytes / BYTES_PER_US + file.keys * Math.max(0, server.parameters['rdb-key-save-delay']),

@@ -3,7 +3,7 @@ import { serverOf } from '../../availability/condition';
 import { isServer } from '../../checkers/world';
 import { workloadIn } from '../../client/observe';
 import type { Link } from '../../client/state';
-import { ENTRY, MOST_RATE, TRACED_US, sampleRank } from '../../client/trace';
+import { ENTRY, MOST_RATE, TRACED_US, isGet, sampleRank } from '../../client/trace';
 import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import type { EvictedKey, TracedRequest } from '../view';
@@ -38,7 +38,14 @@ export function requestsIn(run: RunState): TracedRequest[] {
     return servers.get(node) ?? -1;
   };
   const requests: TracedRequest[] = [];
-  const add = (dueAt: number, number: number, node: number, slot: number, failedAt: number): void => {
+  const add = (
+    dueAt: number,
+    number: number,
+    node: number,
+    slot: number,
+    failedAt: number,
+    isRead: boolean,
+  ): void => {
     const rank = sampleRank(number, rate);
     if (rank < MOST_RATE && run.now - Math.max(dueAt, failedAt) < TRACED_US)
       requests.push({
@@ -47,18 +54,20 @@ export function requestsIn(run: RunState): TracedRequest[] {
         isOver: failedAt >= 0 && failedAt <= resumedAt,
         server: serverAt(node),
         slot,
+        isRead,
         rank,
         weight,
       });
   };
   for (let entry = 0; entry < trace.length; entry += ENTRY) {
-    const [endedAt = 0, dueAt = 0, number = 0, node = 0, slot = 0, failure] = trace.slice(
+    const [endedAt = 0, dueAt = 0, number = 0, node = 0, slot = 0, failure, read] = trace.slice(
       entry,
       entry + ENTRY,
     );
-    add(dueAt, number, node, slot, failure === 1 ? endedAt : -1);
+    add(dueAt, number, node, slot, failure === 1 ? endedAt : -1, read === 1);
   }
-  for (const { askedAt, number, meantFor, slot } of exchanges) add(askedAt, number, meantFor, slot, -1);
+  for (const { askedAt, number, meantFor, slot, request } of exchanges)
+    add(askedAt, number, meantFor, slot, -1, isGet(request));
   return requests;
 }
 

@@ -1,12 +1,14 @@
 // Where the data of a run is, as the picture shows it. Source: SPEC W13, V5. Boundary: types only.
 import type { EvictedKey } from './loadView';
 import type { PlacementView, PlacementWanted } from './placementView';
+import type { StorageView } from './storageView';
 
 /** What a view needs besides the usual data. */
 export interface DataWanted {
   readonly tiles?: TilesWanted;
   readonly placement?: PlacementWanted;
   readonly evictions?: true;
+  readonly storage?: true;
 }
 
 export interface DataView {
@@ -28,6 +30,7 @@ export interface DataView {
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;
   readonly evictions?: readonly EvictedKey[];
+  readonly storage?: StorageView | undefined;
 }
 
 export interface WritesAtRisk extends Writes {

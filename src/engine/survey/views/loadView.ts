@@ -33,6 +33,7 @@ export interface TracedRequest {
   /** The process that has answered it, or should have; -1 if the client knows none. */
   readonly server: number;
   readonly slot: number;
+  readonly isRead: boolean;
   /** Those below n are an even sample of n requests a second. */
   readonly rank: number;
   /** How many requests it stands for. */

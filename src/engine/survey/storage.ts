@@ -1,0 +1,70 @@
+// What a single server has in memory, in its snapshot and in its append-only file. Source: SPEC V13. Boundary: reads only, on request.
+import { serversOf } from '../checkers/world';
+import type { RunState } from '../kernel/state';
+import type { Instant } from '../kernel/time';
+import { databaseAt, findEntry, keyAt, keysIn } from '../server/keyspace/dataset';
+import type { Dataset } from '../server/keyspace/dataset';
+import { diskAfterKill, diskAfterOutage, diskAt } from '../server/persistence/disk';
+import { countKeys } from '../server/persistence/rdbFile';
+import type { AofTail, AppendOnlyFile, Persistence } from '../server/persistence/shapes';
+import type { AofView, KeySample, StorageView } from './view';
+
+const MOST_KEYS = 8;
+const MOST_WORDS = 30;
+const MOST_BYTES = 120;
+const LOADED_US = 2_500_000;
+
+/** The followed keys come first. Among many, other names would change all the time. */
+function sampleOf(dataset: Dataset, followed: readonly string[]): KeySample {
+  const database = databaseAt(dataset, 0);
+  const length = keysIn(database) > MOST_KEYS ? 0 : keysIn(database);
+  const others = Array.from({ length }, (_, place) => keyAt(database, place)).toSorted();
+  const keys = [...new Set([...followed, ...others])].flatMap((key) => {
+    const value = findEntry(database, key)?.value;
+    return value === undefined
+      ? []
+      : { key, value: typeof value === 'string' ? value.slice(0, MOST_BYTES) : null };
+  });
+  return { count: countKeys(dataset), keys };
+}
+
+const lastOf = ({ latest }: AofTail, count: number): string[][] =>
+  latest
+    .slice(Math.max(0, latest.length - count))
+    .map((argv) => argv.slice(0, MOST_WORDS).map((word) => word.slice(0, MOST_BYTES)));
+
+function aofView({ tail, baseKeys }: AppendOnlyFile, { tail: safe }: AppendOnlyFile): AofView {
+  const unsynced = tail.total - safe.total;
+  return {
+    baseKeys,
+    commands: tail.total - tail.rewritten,
+    unsynced,
+    safeTail: lastOf(safe, safe.total - safe.rewritten),
+    unsafeTail: lastOf(tail, unsynced),
+  };
+}
+
+function loadedFrom({ loading, loaded }: Persistence, now: Instant): StorageView['loadedFrom'] {
+  if (loading) return loading.source === 'master' ? null : loading.source;
+  return loaded && now - loaded.at < LOADED_US ? loaded.from : null;
+}
+
+/** Undefined unless the world is one server without slots. */
+export function storageOf(run: RunState, followed: readonly string[]): StorageView | undefined {
+  const [only, ...others] = serversOf(run);
+  if (!only || only.cluster || others.length > 0) return undefined;
+  const { server } = only;
+  const { persistence } = server;
+  const now = run.now as Instant;
+  const isDead = only.status === 'dead';
+  const written = isDead ? diskAt(persistence.disk, now) : diskAfterKill(server, now);
+  const { rdb, aof } = isDead ? written : diskAfterOutage(server, now);
+  return {
+    memory: isDead ? { count: 0, keys: [] } : sampleOf(server.dataset, followed),
+    rdb: rdb && { ...sampleOf(rdb.dataset, followed), age: now - (rdb.takenAt ?? 0) },
+    aof: written.aof && aof && aofView(written.aof, aof),
+    hasSavePoints: !isDead && server.parameters.save !== '',
+    isAppending: !isDead && persistence.aof.state !== 'off',
+    loadedFrom: isDead ? null : loadedFrom(persistence, now),
+  };
+}

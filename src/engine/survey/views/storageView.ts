@@ -1,0 +1,29 @@
+// A single server's memory and files. Source: SPEC V13. Boundary: types only.
+
+/** The number of keys, and the first few as bytes. */
+export interface KeySample {
+  readonly count: number;
+  /** `value` is the beginning of a string, and null for other types. */
+  readonly keys: readonly { readonly key: string; readonly value: string | null }[];
+}
+
+export interface AofView {
+  readonly baseKeys: number;
+  /** The commands after the base, and how many at their end a power cut would lose. */
+  readonly commands: number;
+  readonly unsynced: number;
+  /** The last commands that a power cut would leave, and the last that it would lose. */
+  readonly safeTail: readonly (readonly string[])[];
+  readonly unsafeTail: readonly (readonly string[])[];
+}
+
+export interface StorageView {
+  readonly memory: KeySample;
+  /** `age` is in µs. */
+  readonly rdb: (KeySample & { readonly age: number }) | null;
+  readonly aof: AofView | null;
+  readonly hasSavePoints: boolean;
+  readonly isAppending: boolean;
+  /** The file that a start is reading, or has just read. */
+  readonly loadedFrom: 'rdb' | 'aof' | null;
+}
