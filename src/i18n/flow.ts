@@ -1,15 +1,30 @@
 // The words that only Flow has. Boundary: types only.
 import type { CatchUp, WriteState } from '../engine/survey/view';
 
+/** A single server's memory and files. Lists have the longest wording first. */
+interface StorageTexts {
+  readonly memory: readonly string[];
+  readonly titles: Readonly<Record<'rdb' | 'aof', readonly string[]>>;
+  /** At the arrow to each file, and at the arrow back. */
+  readonly written: Readonly<Record<'rdb' | 'aof', string>>;
+  readonly loaded: readonly string[];
+  readonly noFile: string;
+  age(seconds: number): string;
+  /** What the append-only file has before the commands that are listed. */
+  base(keys: number): string;
+  earlier(commands: number): string;
+  unsynced(commands: number): readonly string[];
+}
+
 export interface FlowTexts {
   readonly clients: string;
   /** In two lines. */
   readonly sameClients: readonly string[];
   /** Between two islands. */
   cut(oneWay: boolean): string;
-  /** Above the strips: what tiles stand for, and that a single server's first strip is its memory. */
+  /** Above the strips: what tiles stand for. */
   readonly scale: string;
-  readonly inMemory: string;
+  readonly storage: StorageTexts;
   /** In the tile of the initial keys, the longest wording first. */
   readonly initial: readonly string[];
   /** Below the frame of a backlog. Without it, no frame is drawn. */
@@ -19,7 +34,7 @@ export interface FlowTexts {
   /** Below the tiles with a dot, the longest wording first. */
   readonly promoted: readonly string[];
   /** The accessible name of a strip. */
-  strip(server: string, isDisk: boolean): string;
+  strip(server: string): string;
   /** What a click on a tile says. With `isOpen` there are more writes than that. */
   bundle(writes: number, initialKeys: number, isOpen: boolean): string;
   readonly states: Readonly<Record<WriteState, string>>;

@@ -90,7 +90,7 @@ export interface KeySaid extends Said {
 
 /** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. `wrote` is the error of a script that has written. */
 export interface Answer {
-  readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode';
+  readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode' | 'published';
   readonly node: string;
   /** Its name. */
   readonly command: string;

@@ -33,6 +33,8 @@ export type SequenceEvent =
   | 'noAnswer'
   | 'reset'
   | 'loaded'
+  | 'writesRdb'
+  | 'loadsRdb'
   | 'stale'
   | 'tilt'
   | 'forgets'

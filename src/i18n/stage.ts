@@ -11,6 +11,7 @@ import type {
   ServerView,
 } from '../engine/survey/view';
 import type { DataTexts } from './data';
+import type { ClientTexts } from './clients';
 import type { FlowTexts } from './flow';
 import type { ShardsTexts } from './shards';
 
@@ -136,7 +137,7 @@ export interface Doubt {
 }
 
 /** The messages that are drawn as arrows. */
-export type ArrowKind = SentMessage['kind'] | 'update' | 'handover';
+export type ArrowKind = SentMessage['kind'] | 'update' | 'handover' | 'publish';
 
 /** A label of the server's state names these causes, or the label only says that requests fail. */
 type UnnamedCause =
@@ -169,6 +170,7 @@ export interface StageTexts {
   readonly state: StateText;
   readonly data: DataTexts;
   readonly flow: FlowTexts;
+  readonly clients: ClientTexts;
   readonly shards: ShardsTexts;
   /** Missing where there are no sentinels. */
   readonly sentinel?: SentinelTexts;

@@ -1,5 +1,6 @@
 // The messages between page and worker. Each carries its run's number. The page asks for time by ticks, one per animation frame
 // and never a second one before the first is answered, so frames never pile up when a page is slow or hidden.
+import type { ClientDetails } from './messages/clients';
 import type { Authored } from '../runs/share/authored';
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { Action, Instant, Note, NoteContent, TimedAction } from '../engine/record';
@@ -303,6 +304,7 @@ export interface Frame {
   readonly requests?: Float64Array;
   /** The request in the middle of the stage. The host chooses it, and how long it stays. Empty when there is none. */
   readonly exchanges: readonly Followed[];
+  readonly clientDetails?: readonly ClientDetails[];
   /** Absent unless a key is followed. */
   readonly keyView?: KeyView;
   readonly end: number;

@@ -71,9 +71,9 @@ test('a line chooses the smaller side, Escape ends the drawing, and the tool sta
 test('a client and nodes that are only painted can be chosen, too', async ({ page }) => {
   await enlarge(page, { masters: 100, replicas: 2 });
   await page.goto('?scenario=six-masters-two-replicas&seed=7');
-  await expect(page.locator('.hs-client circle')).toBeVisible();
+  await expect(page.locator('.hs-client > rect')).toBeVisible();
   await beginToDraw(page);
-  const [x, y] = await middleOf(page, '.hs-client circle');
+  const [x, y] = await middleOf(page, '.hs-client > rect');
   await lasso(page, [x, y], 60);
   await expect(chosen(page)).toHaveText('w1');
   await button(page, 'Draw a line').click();

@@ -31,7 +31,9 @@ export function untrueIn(
       : null;
   return [
     ...scene.rays.flatMap(({ kind, server }) =>
-      stopped.includes(server) && !['request', 'again', 'lost'].includes(kind) ? `${server} answers` : [],
+      stopped.includes(server) && !['request', 'again', 'lookup', 'lost'].includes(kind)
+        ? `${server} answers`
+        : [],
     ),
     ...dots.flatMap(({ kind, arrivesAt }) =>
       Number.isNaN(arrivesAt) || arrivals.has(arrivesAt) ? [] : `no ${kind} is travelling`,

@@ -25,7 +25,7 @@ export function inputFrom(
   words: Catalogue,
   subject = saidAt(moment, words, false).subject,
 ): StageInput {
-  const { at, nodes, metrics, data, flights, requests, exchanges, keyView } = moment;
+  const { at, nodes, metrics, data, flights, requests, exchanges, clientDetails, keyView } = moment;
   const { cuts, ring, run } = moment.known;
   const { deployment } = run.config;
   return {
@@ -36,6 +36,7 @@ export function inputFrom(
     flights,
     requests,
     exchanges,
+    clientDetails,
     cuts,
     ring,
     deployment,

@@ -7,7 +7,7 @@ import type { Known } from '../../scene/story/facts';
 import type { DataWanted } from '../../scene/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
-import { shownExchanges } from '../../worker/messages/wording';
+import { shownClients, shownExchanges } from '../../worker/messages/wording';
 import type { Message, Work } from './work';
 
 /** A shared run is one, and so is the triple of a transcript. */
@@ -21,7 +21,7 @@ export interface WatchedRun {
 /** What a page holds of a run that is paused at an instant. */
 export interface Moment extends Pick<
   StageInput,
-  'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges'
+  'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges' | 'clientDetails'
 > {
   readonly known: Known;
   /** In the whole run. */
@@ -100,6 +100,7 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     flights,
     requests,
     exchanges,
+    clientDetails: shownClients(frame.clientDetails),
     hash,
     keyView: frame.keyView ?? null,
   };

@@ -43,7 +43,7 @@ export const data: DataTexts = {
       ['Keys beside a master', 'The keys in its memory: what DBSIZE answers, added up over all databases.'],
       [
         'Dots and red crosses',
-        'Dots are the clients’ requests. Crosses stand at the server that makes requests fail. At a red bar, none gets through.',
+        'Filled dots are the clients’ writes, and hollow ones their reads. Crosses stand at the server that makes requests fail. At a red bar, none gets through.',
       ],
       [
         'A triangle at the ring',

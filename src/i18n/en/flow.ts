@@ -25,9 +25,23 @@ export const flow: FlowTexts = {
     ],
     gotFull: () => ['full copy: everything was sent', 'full copy'],
   },
-  inMemory: 'in memory',
+  storage: {
+    memory: ['memory: the keys as they are now', 'memory'],
+    titles: { rdb: ['snapshot (RDB)', 'RDB'], aof: ['log (AOF)', 'AOF'] },
+    written: { rdb: 'now and then', aof: 'every write' },
+    loaded: ['loaded at restart', 'loaded'],
+    noFile: 'no file',
+    age: (seconds) => (seconds < 120 ? `${seconds} s old` : `${number(Math.floor(seconds / 60))} min old`),
+    base: (keys) => `base: ${count(keys, 'key', 'keys')}`,
+    earlier: (commands) => `${number(commands)} earlier`,
+    unsynced: (commands) => [
+      `${number(commands)} not fsynced: lost in a power cut`,
+      `${number(commands)} not fsynced yet`,
+      'not fsynced',
+    ],
+  },
   promoted: ['since its promotion', 'new'],
-  strip: (server, isDisk) => (isDisk ? `writes on the disk of ${server}` : `writes on ${server}`),
+  strip: (server) => `writes on ${server}`,
   bundle: (writes, keys, isOpen) =>
     [
       ...(keys > 0 ? [count(keys, 'initial key', 'initial keys')] : []),

@@ -165,6 +165,10 @@ export const key: KeyTexts = {
       headline: `${node} answered ${command}`,
       line: `Answer: ${reply}`,
     }),
+    published: ({ node, reply }) => ({
+      headline: `${node} has published the message`,
+      line: `It passes it on to other nodes, but its answer counts only its own subscribers: ${reply}`,
+    }),
     anyNode: ({ node, command, reply }) => ({
       headline: `${node} answered ${command}`,
       line: `No other node was asked. Answer: ${reply}`,

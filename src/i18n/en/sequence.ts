@@ -12,7 +12,7 @@ export const sequence: SequenceTexts = {
   time: (seconds) => `${seconds} s`,
   arrows: {
     copy: () => 'copy',
-    snapshot: () => 'full copy',
+    snapshot: () => 'full copy (RDB)',
     slotRequest: () => 'SYNCSLOTS: send me the slots',
     slotSnapshot: () => 'snapshot of the slots',
     slotWrites: () => 'writes since the snapshot',
@@ -63,6 +63,8 @@ export const sequence: SequenceTexts = {
     noAnswer: () => 'gives up: no answer',
     reset: () => 'reset',
     loaded: () => 'has loaded its data',
+    writesRdb: () => 'makes an RDB, buffers new writes',
+    loadsRdb: () => 'loads the RDB',
     stale: () => 'reads an old value',
     tilt: () => 'enters TILT',
     forgets: (node) => `forgets ${node}`,

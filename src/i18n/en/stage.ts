@@ -25,6 +25,7 @@ import {
   zoneName,
 } from '../stage';
 import { data } from './data';
+import { clients } from './clients';
 import { flow } from './flow';
 import { list, namedSlots, number } from './format';
 import { shards } from './shards';
@@ -247,6 +248,7 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
+  clients,
   shards,
   role: (node, standing) =>
     inZone(
@@ -282,6 +284,7 @@ export const stage: StageTexts = {
       promote: ['be the master', 'take over'],
       update: ['not yours any more', 'step down'],
       handover: ['let me take over?', 'my turn?'],
+      publish: ['passes it on', 'PUBLISH'],
     })[kind],
   refusing: ['refuses: cluster down', 'cluster down'],
   missingVote: ['vote missing', 'no vote'],

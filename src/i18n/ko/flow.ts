@@ -17,9 +17,23 @@ export const flow: FlowTexts = {
     gotPartial: (writes) => [`놓친 쓰기 ${number(writes)}개만 받음`, `${number(writes)}개만 받음`],
     gotFull: () => ['전체 복사: 모두 새로 받음', '전체 복사'],
   },
-  inMemory: '메모리',
+  storage: {
+    memory: ['메모리: 키의 현재 값', '메모리'],
+    titles: { rdb: ['스냅샷(RDB)', 'RDB'], aof: ['로그(AOF)', 'AOF'] },
+    written: { rdb: '가끔 저장', aof: '쓰기마다' },
+    loaded: ['재시작 시 로딩', '로딩'],
+    noFile: '파일 없음',
+    age: (seconds) => (seconds < 120 ? `${seconds}초 전` : `${number(Math.floor(seconds / 60))}분 전`),
+    base: (keys) => `베이스: 키 ${number(keys)}개`,
+    earlier: (commands) => `이전 명령 ${number(commands)}개`,
+    unsynced: (commands) => [
+      `fsync 전 ${number(commands)}개: 정전 시 유실`,
+      `fsync 전 ${number(commands)}개`,
+      'fsync 전',
+    ],
+  },
   promoted: ['승격 후 받은 쓰기', '승격 후'],
-  strip: (server, isDisk) => (isDisk ? `${server} 디스크에 있는 쓰기` : `${server}에 있는 쓰기`),
+  strip: (server) => `${server}에 있는 쓰기`,
   bundle: (writes, keys, isOpen) =>
     [
       ...(keys > 0 ? [`초기 키 ${number(keys)}개`] : []),

@@ -172,6 +172,10 @@ export const key: KeyTexts = {
       headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
       line: `응답: ${reply}`,
     }),
+    published: ({ node, reply }) => ({
+      headline: `${josa(node, '이/가')} 메시지를 발행했습니다`,
+      line: `다른 노드에도 전달하지만 응답에는 자신의 구독자만 셉니다. 응답: ${reply}`,
+    }),
     anyNode: ({ node, command, reply }) => ({
       headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
       line: `이 노드에만 보낸 명령입니다. 응답: ${reply}`,

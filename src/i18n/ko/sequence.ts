@@ -13,7 +13,7 @@ export const sequence: SequenceTexts = {
   time: (seconds) => `${seconds}초`,
   arrows: {
     copy: () => '복제',
-    snapshot: () => '전체 복사',
+    snapshot: () => '전체 복사(RDB)',
     slotRequest: () => 'SYNCSLOTS: 슬롯 요청',
     slotSnapshot: () => '슬롯 스냅샷',
     slotWrites: () => '스냅샷 이후의 쓰기',
@@ -64,6 +64,8 @@ export const sequence: SequenceTexts = {
     noAnswer: () => '응답 없이 포기',
     reset: () => '초기화',
     loaded: () => '데이터 로딩 완료',
+    writesRdb: () => 'RDB 생성, 새 쓰기는 버퍼에 보관',
+    loadsRdb: () => 'RDB 로딩',
     stale: () => '오래된 값 읽음',
     tilt: () => 'TILT 모드 진입',
     forgets: (node) => `목록에서 ${node} 제거`,

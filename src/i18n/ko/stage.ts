@@ -26,6 +26,7 @@ import {
   zoneName,
 } from '../stage';
 import { data } from './data';
+import { clients } from './clients';
 import { flow } from './flow';
 import { list, number } from './format';
 import { shards } from './shards';
@@ -248,6 +249,7 @@ export const stage: StageTexts = {
   serverName,
   data,
   flow,
+  clients,
   shards,
   role: (node, standing) =>
     inZone(
@@ -281,6 +283,7 @@ export const stage: StageTexts = {
       promote: ['승격 지시', '승격'],
       update: ['슬롯 담당 바뀜', '담당 바뀜'],
       handover: ['페일오버 요청', '전환 요청'],
+      publish: ['메시지 전달', '전달'],
     })[kind],
   refusing: ['요청 거부: 클러스터 다운', '요청 거부'],
   missingVote: ['표를 받지 못함', '표 없음'],

@@ -1,4 +1,4 @@
-// The client's request as rays: out to the node that it asks, and back on the same ray, with the last answer in the one pill.
+// The client's request as rays: out to the node that it asks, and back if the answer is a redirect, an error or an old value.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
 import { isTrafficName, isWorkloadName } from '../../engine/names';
 import { mutesRequests } from '../subject';
@@ -12,7 +12,8 @@ import type { TypeScale } from './type';
 export const toneOf: Readonly<Record<RayKind, Tone>> = {
   request: 'quiet',
   again: 'agreed',
-  answer: 'agreed',
+  lookup: 'asking',
+  delivery: 'agreed',
   stale: 'suspected',
   moved: 'redirected',
   ask: 'redirected',
@@ -20,20 +21,19 @@ export const toneOf: Readonly<Record<RayKind, Tone>> = {
   lost: 'failed',
 };
 
-/** A redirect shows both directions; any other hop only the latest. */
 function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
   switch (how) {
     case 'waiting':
       return [isSentOn ? 'again' : 'request'];
     case 'ok':
-      return isSentOn ? ['again', 'answer'] : ['answer'];
+      return ['again'];
     case 'stale':
-      return ['stale'];
+      return ['request', 'stale'];
     case 'moved':
     case 'ask':
       return ['request', how];
     case 'error':
-      return isSentOn ? ['request', 'error'] : ['error'];
+      return ['request', 'error'];
     case 'timeout':
     case 'refused':
     case 'disconnected':
@@ -45,7 +45,7 @@ function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
 export const isShutDown = ({ text, hops }: Pick<Exchange, 'text' | 'hops'>): boolean =>
   /^SHUTDOWN\b/i.test(text) && hops.at(-1)?.how === 'disconnected';
 
-export const isOutward = (kind: RayKind) => kind === 'request' || kind === 'again' || kind === 'lost';
+export const isOutward = (kind: RayKind) => ['request', 'again', 'lookup', 'lost'].includes(kind);
 const isSentOn = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
 
 /** The distance between two rays of one node, px. */

@@ -35,8 +35,11 @@ export const pillBox = ({ x, y, width, height }: PillShape): Box => ({
   bottom: y + height / 2,
 });
 
-export function textBox({ text, isStrong, size, anchor, x, y }: TextShape, { measure }: Letters): Box {
-  const width = measure(text, isStrong ? 'strong' : 'plain', size);
+export function textBox(
+  { text, isStrong, isMono, size, anchor, x, y }: TextShape,
+  { measure }: Letters,
+): Box {
+  const width = measure(text, isMono ? 'mono' : isStrong ? 'strong' : 'plain', size);
   const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left, right: left + width, top: y - size * 0.45, bottom: y + size * 0.45 };
 }

@@ -142,3 +142,7 @@ export function pinPath(geometry: Geometry, angle: number): string {
   });
   return `M${from}L${to}m-2,0a2,2 0 1 0 4,0a2,2 0 1 0 -4,0`;
 }
+
+/** A sheet with a folded corner. */
+export const filePath = ({ left, right, top, bottom }: Box, fold: number): string =>
+  `M${rounded(left)},${rounded(top)}H${rounded(right - fold)}L${rounded(right)},${rounded(top + fold)}V${rounded(bottom)}H${rounded(left)}Z`;

@@ -14,6 +14,7 @@ import type { Path } from './paths';
 import { linkName, readPicked } from './picked';
 import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './stage';
+import { typeScale } from './type';
 
 /** The part of a line between two shares of its length. */
 const partOf = (path: Path, from: number, to: number): string =>
@@ -23,6 +24,23 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
   if (node.awaitsCopy || (node.copying !== null && !isCut)) return 'copying';
   if (!node.linkUp || isCut) return 'parted';
   return isStale(behind) ? 'behind' : 'follows';
+}
+
+/** The RDB is drawn while it travels. A small one takes no time, so Flow keeps it for as long as it shows what has arrived. */
+function fileOn(
+  path: Path,
+  node: ServerView,
+  { data, settings }: StageInput,
+  layout: Layout,
+): Pick<LinkShape, 'file'> {
+  const hasArrived = data?.tiles?.rows.some(
+    ({ name, catchUp }) => name === node.name && catchUp?.kind === 'gotFull',
+  );
+  const share = hasArrived ? 1 : node.awaitsCopy ? null : node.copying;
+  if (share === null) return {};
+  const size = typeScale(layout.width, settings.theme).mono;
+  const margin = Math.min(0.5, (2 * size) / lengthOf(path));
+  return lengthOf(path) < size ? {} : { file: { ...pointAt(path, margin + share * (1 - 2 * margin)), size } };
 }
 
 /** A dead master or a dead replica has no arrow. */
@@ -64,6 +82,7 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
           gap > 0 ? partOf(path, 0, 0.5 - gap) + partOf(path, 0.5 + gap, end) : partOf(path, copied, end),
         copied: copied > 0 ? partOf(path, 0, copied) : '',
         head: arrowHead(path.points.at(-1) ?? middle, pointAt(path, end * 0.97), size),
+        ...(!isCut(master, name) && fileOn(path, node, input, layout)),
         middle: { ...middle, turn: (Math.atan2(middle.y - before.y, middle.x - before.x) * 180) / Math.PI },
       },
     ];

@@ -143,6 +143,8 @@ export interface LinkShape {
   readonly head: string;
   /** The place of its mark, with the direction of the line there in degrees. */
   readonly middle: Point & { readonly turn: number };
+  /** The RDB file of a full resync, and the size of its letters. */
+  readonly file?: Point & { readonly size: number };
 }
 
 /** Scissors, a tick, or an arrow in the direction that still passes. `turn` is in degrees. */
@@ -169,7 +171,16 @@ export interface WallShape {
   readonly words: (Point & { readonly text: string }) | null;
 }
 
-export type RayKind = 'request' | 'again' | 'answer' | 'stale' | 'moved' | 'ask' | 'error' | 'lost';
+export type RayKind =
+  | 'request'
+  | 'again'
+  | 'lookup'
+  | 'delivery'
+  | 'stale'
+  | 'moved'
+  | 'ask'
+  | 'error'
+  | 'lost';
 
 export interface RayShape {
   readonly key: string;
@@ -227,8 +238,7 @@ export interface Scene<L extends Layout = Layout> {
   readonly links: readonly LinkShape[];
   /** The line between the ends of the selected link. */
   readonly thread: readonly Point[] | null;
-  /** The ring has its client in the middle instead. */
-  readonly clients?: readonly ClientShape[];
+  readonly clients: readonly ClientShape[];
   readonly mesh?: readonly MeshLine[];
   readonly walls: readonly WallShape[];
   readonly rays: readonly RayShape[];
@@ -247,8 +257,25 @@ export interface TextShape extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
   readonly size: number;
   readonly isStrong: boolean;
+  readonly isMono?: boolean;
   /** It counts such writes. */
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
+}
+
+export interface ClientLine extends Point {
+  readonly kind: 'name' | 'command' | 'reply' | 'detail';
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+/** Consecutive slots in a client's own table. */
+export interface TableCell {
+  readonly first: number;
+  readonly last: number;
+  readonly server: string | null;
+  readonly shard: number;
+  readonly state: 'right' | 'stale' | 'corrected' | 'unknown';
+  readonly text: string;
 }
 
 export interface ClientShape {
@@ -258,6 +285,8 @@ export interface ClientShape {
   readonly spoken: string;
   readonly selected: boolean;
   readonly box: Box;
-  readonly lines: readonly { readonly text: string; readonly kind: 'name' | 'command' | 'detail' }[];
-  readonly tone: Tone;
+  /** What the card says, for a screen reader. */
+  readonly described: string;
+  readonly lines: readonly ClientLine[];
+  readonly table: readonly (TableCell & { readonly box: Box })[];
 }

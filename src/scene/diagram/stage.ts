@@ -4,6 +4,7 @@ import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../run';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
+import type { ShownClient } from '../../worker/messages/wording';
 import type { Subject } from '../subject';
 import type { Box } from './geometry';
 
@@ -58,6 +59,7 @@ export interface StageInput {
   /** The workload's latest requests: see worker/frames/requests.ts. */
   readonly requests?: Float64Array;
   readonly exchanges: readonly Exchange[];
+  readonly clientDetails?: readonly ShownClient[];
   readonly cuts: readonly Cut[];
   /** What the headline is about. The same object while it does not change. */
   readonly subject?: Subject;

@@ -3,7 +3,8 @@
 import { isTrafficName } from '../../engine/names';
 import { arrowShapes } from '../signs/arrows';
 import type { ArrowShape } from '../signs/arrows';
-import { messagesIn } from '../signs/messages';
+import { messagesIn, publishedIn } from '../signs/messages';
+import { withLabels } from '../signs/streamLabels';
 import { standingStill, streamShapes } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
 import { controlBoxes } from './corner';
@@ -91,6 +92,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
     now.hasMesh !== drawn.hasMesh ||
     JSON.stringify(now.whatIf) !== JSON.stringify(drawn.whatIf) ||
     JSON.stringify(now.key) !== JSON.stringify(drawn.key) ||
+    JSON.stringify(now.clientDetails) !== JSON.stringify(drawn.clientDetails) ||
     !sameSettings(now, drawn) ||
     now.texts !== drawn.texts ||
     now.cuts !== drawn.cuts ||
@@ -169,17 +171,22 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
 function placeSigns<L extends Layout, S extends Scene<L>>(
   staging: Staging<L, S>,
   { scene, changed }: Staged<S>,
-  { input, type, measure }: SceneRequest<L>,
+  { input, type, measure, exchange, quiet }: SceneRequest<L>,
   isSequel: boolean,
 ): void {
   const { view, motion } = staging;
-  const streams = streamShapes(input, (server) => view.streamTo(server, scene, { type, measure }));
+  const letters = { type, measure };
+  const streams = withLabels(
+    streamShapes(input, (server) => view.streamTo(server, scene, letters)),
+    { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
+  );
   staging.streams =
     isSequel && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams;
   const { seats } = scene.layout;
-  const messages = messagesIn(input, motion.movers).filter(
-    ({ from, to }) => seats.has(from) && seats.has(to),
-  );
+  const messages = [
+    ...messagesIn(input, motion.movers),
+    ...publishedIn(input, quiet ? null : exchange),
+  ].filter(({ from, to }) => seats.has(from) && seats.has(to));
   if (messages.length === 0) staging.arrows = [];
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
     const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];

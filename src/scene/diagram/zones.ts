@@ -22,10 +22,11 @@ export function zonesOf(input: StageInput): Zone[] {
     return [...groups].flatMap(([name, members]) => (name === null ? [] : { kind, name, members }));
   };
   const [zones, hosts] = [groupedBy('zone'), groupedBy('host')];
-  // One host for all, or one for each, tells nothing apart.
-  const sharesHosts = hosts.length > 1 && hosts.some(({ members }) => members.length > 1);
+  // One host for all tells nothing apart. One for each is drawn only for a few that an author has named.
+  const areNamed = !input.whatIf && hosts.length <= 3 && hosts.every(({ name }) => !/[.:]/.test(name));
+  const showsHosts = hosts.length > 1 && (areNamed || hosts.some(({ members }) => members.length > 1));
   return [
-    ...(zones.length > 1 || !sharesHosts ? zones : hosts),
+    ...(zones.length > 1 || !showsHosts ? zones : hosts),
     ...(outside.length > 0 ? [{ kind: 'outside', name: '', members: outside } as const] : []),
   ];
 }

@@ -16,6 +16,7 @@ const looks: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = 
   vote: ['vote', 'agreed'],
   promote: ['promote', 'asking'],
   handover: ['handover', 'asking'],
+  publish: ['publish', 'agreed'],
   update: ['update', 'ink'],
 };
 

@@ -1,10 +1,10 @@
 // Draws the labels beside nodes and the replication arrows as SVG.
 // Boundary: draws shapes as they come.
 import { select } from 'd3';
-import { mend, setAttribute, write } from './brush';
+import { mend, setAll, setAttribute, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { CUT_SIGN } from './drawWalls';
-import { pathThrough } from '../diagram/geometry';
+import { filePath, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { KeyName, Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
 import { wholeKeyText } from '../key/text';
@@ -113,6 +113,30 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
         );
     },
   );
+  drawFiles(layer, links);
+}
+
+function drawFiles(layer: Layer, links: readonly LinkShape[]): void {
+  layer
+    .selectAll<SVGGElement, unknown>('g.hs-rdb')
+    .data(links.flatMap(({ file, shard }) => (file ? { ...file, shard } : [])))
+    .join((enter) => {
+      const group = enter.append('g').attr('aria-hidden', true);
+      group.append('path');
+      group.append('text').attr('class', 'hs-mono').text('RDB');
+      return group;
+    })
+    .each(function place({ x, y, size, shard }) {
+      const box = {
+        left: x - size * 1.3,
+        right: x + size * 1.3,
+        top: y - size * 0.75,
+        bottom: y + size * 0.7,
+      };
+      setAll(this, { class: `hs-rdb ${hueClass(shard)}` });
+      setAll(this.querySelector('path'), { d: filePath(box, size * 0.45) });
+      setAll(this.querySelector('text'), { x, y, 'font-size': size });
+    });
 }
 
 /** The sign in the gap of an arrow: a clock's hands for a replica that is behind, a bar for a broken link. */

@@ -1,15 +1,16 @@
-// Draws streams of requests as SVG. All dots of a stream are one path, and so are its crosses.
+// Draws streams of requests as SVG. All dots of a stream are one path, and so are its crosses and the holes that mark reads.
 import { pathThrough, rounded, towards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { StreamShape } from '../signs/traffic';
-import { setAll, setAttribute } from './brush';
+import { setAll, setAttribute, write } from './brush';
 import type { Brush, Layer } from './brush';
 
 /** More streams share one element for each colour. */
 const MOST_STREAMS = 12;
 /** The width of a dot, em. */
-const DOT = 0.38;
+const DOT = 0.44;
+const HOLE = 0.25;
 
 /** Each has a round cap, and no length. */
 export const dotsPath = (dots: readonly Point[]): string =>
@@ -31,6 +32,27 @@ function barPath({ course: { at, stop } }: StreamShape, em: number): string {
   return pathThrough([-0.5, 0.5].map((lane) => towards(at(stop, lane), middle, -em * 0.3)));
 }
 
+/** A stream with a label also has a standing line. */
+function drawStreamLabels(layer: Layer, streams: readonly StreamShape[], em: number): void {
+  const labelled = streams.flatMap(({ label, course, shard }) => (label ? { ...label, course, shard } : []));
+  layer
+    .selectAll<SVGPathElement, unknown>('path.hs-stream-line')
+    .data(labelled)
+    .join((enter) => enter.insert('path', 'g'))
+    .each(function place({ course, shard }) {
+      const d = pathThrough(Array.from({ length: 41 }, (_, step) => course.at(step / 40, 0)));
+      setAll(this, { class: `hs-stream-line ${hueClass(shard)}`, fill: 'none', d });
+    });
+  layer
+    .selectAll<SVGTextElement, unknown>('text')
+    .data(labelled)
+    .join('text')
+    .each(function place({ text, x, y }) {
+      setAll(this, { class: 'hs-stream-label', 'font-size': em, x, y });
+      write(this, text);
+    });
+}
+
 export function drawTraffic(
   layer: Layer,
   streams: readonly StreamShape[],
@@ -46,19 +68,23 @@ export function drawTraffic(
     .selectAll<SVGGElement, [string, StreamShape[]]>('g')
     .data([...groups], ([key]) => key)
     .join((enter) => {
-      const group = enter.append('g');
-      for (const part of ['casing', 'requests', 'stop', 'failures'])
+      const group = enter.insert('g', 'text');
+      for (const part of ['casing', 'requests', 'reads', 'stop', 'failures'])
         group.append('path').attr('class', `hs-${part}`);
       return group;
     })
     .each(function place([key, own]) {
-      const [casing = null, requests = null, stop = null, failures = null] = this.children;
+      const [casing = null, requests = null, reads = null, stop = null, failures = null] = this.children;
       const d = dotsPath(own.flatMap(({ dots }) => dots));
       const stopped = isCrowd ? [] : own.filter(({ isStopped, dots }) => isStopped && dots.length > 0);
       setAttribute(this, 'class', `hs-stream ${hueClass(own[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', isCrowd ? null : key);
       setAll(casing, { d: own[0]?.course.crossesSlots ? d : '', 'stroke-width': em * DOT + 2.5 });
       setAll(requests, { d, 'stroke-width': em * DOT });
+      setAll(reads, {
+        d: dotsPath(own.flatMap(({ dots }) => dots.filter(({ isRead }) => isRead))),
+        'stroke-width': em * HOLE,
+      });
       setAll(stop, { d: stopped.map((stream) => barPath(stream, em)).join(''), 'stroke-width': em * 0.26 });
       setAll(failures, {
         d: crossesPath(
@@ -68,4 +94,5 @@ export function drawTraffic(
         'stroke-width': em * 0.16,
       });
     });
+  drawStreamLabels(layer, streams, em);
 }

@@ -37,5 +37,12 @@ export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[]
         'stroke-dasharray': `0 ${gap}`,
         'stroke-dashoffset': 0,
       });
+    const reads = stream.dots.filter(({ isRead }) => isRead).length;
+    // In a mixed stream, some of the dots are hollow.
+    const readGap = reads === stream.dots.length ? gap : gaps.find((each) => each > gap && each % gap === 0);
+    setAll(
+      group.select<SVGPathElement>('.hs-reads').node(),
+      reads > 0 && readGap ? { d, 'stroke-dasharray': `0 ${readGap}`, 'stroke-dashoffset': 0 } : { d: '' },
+    );
   }
 }

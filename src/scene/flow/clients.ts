@@ -1,17 +1,21 @@
 // The clients of Flow: one box on each island that has some, with an arrow to each master that they write to. A request is drawn
 // only if it says more than that arrow: a person's command, a redirect, an error, a read from a replica. Pure.
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
+import { calloutOf, raysOf } from '../clients/arrows';
+import { fitCard, placeCard } from '../clients/card';
+import { MOST_CLIENTS, chooseClients, crowd } from '../clients/choose';
+import type { ClientContent } from '../clients/choose';
 import { cutTest } from '../diagram/cuts';
-import { isMuted, raysAlong } from '../diagram/exchange';
+import { isMuted } from '../diagram/exchange';
 import { distance, towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
 import { isServer } from '../diagram/servers';
-import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
+import type { RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import type { Arranging, SceneRequest, StreamCourse } from '../diagram/view';
 import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
-import { answerPill, clientWords } from './requestWords';
+import { calloutPill } from './callout';
 import type { Sizes } from './sizes';
 import { bandAlong, straight } from '../diagram/paths';
 import type { Letters } from '../diagram/type';
@@ -113,8 +117,7 @@ function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowReque
   );
 }
 
-/** Sentinels stand beyond the rows, so a request to one has no ray. */
-function lineOf(server: string, { box }: PlacedClients, { seats, sizes }: FlowLayout) {
+function lineOf(server: string, { box }: Pick<PlacedClients, 'box'>, { seats, sizes }: FlowLayout) {
   const seat = seats.get(server);
   if (!seat || seat.shard < 0) return undefined;
   if (seat.x === sizes.node) return lineTo(box, seat);
@@ -174,33 +177,118 @@ function steadyRays(
   });
 }
 
+/** Sentinels stand beyond the rows, so the way to one leads over them. */
+function wayToSentinel(name: string, box: Box, { layout, type }: FlowRequest): Point[] {
+  const seat = layout.seats.get(name);
+  const island = layout.islands.find(({ sentinels }) => sentinels.includes(name));
+  if (!seat || !island) return [];
+  const x = (box.left + box.right) / 2;
+  const y = Math.max(type.line / 2 + 1.5, Math.min(island.box.top, box.top) - type.line / 2);
+  const turn = {
+    x: Math.min(layout.sizes.watch.left, seat.x - seat.r - type.line),
+    y: Math.max(y, seat.y - seat.r * 1.4),
+  };
+  return [{ x, y: box.top - 2 }, { x, y }, { x: turn.x, y }, turn, towards(seat, turn, seat.r + 3)];
+}
+
+function raysFrom(
+  box: Box,
+  content: ClientContent,
+  exchange: Exchange | null,
+  request: FlowRequest,
+): RayShape[] {
+  return raysOf(content, exchange, (server) => {
+    const [from, to] = content.command ? wayToSentinel(server, box, request) : [];
+    return from && to ? [from, to] : lineOf(server, { box }, request.layout);
+  }).map((ray) => {
+    const rest = wayToSentinel(ray.server, box, request).slice(2);
+    return rest.length > 0 ? { ...ray, rest } : ray;
+  });
+}
+
+/** Across a partition, only the sender is drawn apart. Clients that reach both sides are drawn on both. */
+function contentsOn(
+  placed: PlacedClients,
+  exchange: Exchange | null,
+  most: number,
+  { input, layout }: FlowRequest,
+) {
+  if (layout.islands.length === 1) return chooseClients(input, exchange, most);
+  if (exchange && !isMuted(exchange, input)) return chooseClients(input, exchange, 1);
+  const name = exchange?.client ?? placed.names[0] ?? null;
+  const first = layout.clients.find(({ names }) => name !== null && names.includes(name));
+  const { clients, sameClients } = input.texts.flow;
+  const label = placed.names.length === 1 && input.clientDetails?.find((each) => each.name === name)?.label;
+  const labels = [
+    ...(label ? [[label]] : []),
+    ...(first && first !== placed ? [sameClients] : []),
+    [clients],
+    [name ?? ''],
+  ];
+  return [{ ...crowd(name, ...labels), isSender: true }];
+}
+
+/** The first card has the place from which the streams begin, and the others stand below it. */
+function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: FlowRequest) {
+  const { layout, type } = request;
+  const { left, right, top, bottom } = placed.box;
+  const island = layout.islands.find(({ box }) => box.bottom > top)?.box ?? placed.box;
+  const floor = layout.disk?.top ?? island.bottom;
+  const level = (top + bottom) / 2;
+  const gap = type.mono / 2;
+  const most = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((floor - level) / (type.mono * 3.5) + 0.5)));
+  const isTraffic = ({ name }: ClientContent): number => Number(isTrafficName(name ?? ''));
+  const contents = contentsOn(placed, exchange, most, request).toSorted(
+    (a, b) => isTraffic(b) - isTraffic(a),
+  );
+  const free = Math.min(
+    2 * (level - island.top),
+    (floor - level) / (contents.length - 0.5) - gap,
+    type.mono * 7.6,
+  );
+  let next: number | null = null;
+  return contents.map((content) => {
+    const spare = content.table.length > 0 ? Math.max(0, layout.sizes.node - right - type.facts * 8) : 0;
+    const room = {
+      width: right - left + spare,
+      height: Math.max(bottom - top, type.mono * 2.8, free),
+      omitsSlot: true,
+    };
+    const card = fitCard(content, room, request);
+    const width = Math.max(right - left, card.width);
+    const y = next === null ? level : next + card.height / 2;
+    next = y + card.height / 2 + gap;
+    const shape = placeCard({ ...card, width }, { x: left + width / 2, y }, request);
+    return { content, shape: contents.length > 1 ? shape : { ...shape, names: placed.names } };
+  });
+}
+
 export function clientShapes(request: FlowRequest) {
   const { input, layout, exchange, quiet } = request;
-  const { texts, selection } = input;
   const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
   const parts = layout.clients.map((placed) => {
-    const { names, box } = placed;
-    const isShown = exchange !== null && placed === sender && !quiet && !isRoutine(exchange, request);
-    const isTold = isShown && !isMuted(exchange, input);
-    const moving = isShown ? raysAlong(exchange, (server) => lineOf(server, placed, layout)) : [];
-    const rays = isTold ? moving : moving.map(({ step: _, ...ray }) => ray);
-    const name = isShown ? exchange.client : (names[0] ?? null);
-    const client: ClientShape = {
-      name,
-      names,
-      spoken: texts.client(name ?? ''),
-      selected: name !== null && selection === name,
-      box,
-      ...clientWords(isTold ? exchange : null, name, box, request),
-    };
-    const pills = isTold ? answerPill(exchange, rays, box, request) : [];
-    // Beside a question to a sentinel, the arrow to the master would pass for its ray.
-    const steady = isTold && rays.length === 0 ? [] : steadyRays(placed, rays, request);
-    return { client, isTold, rays: [...steady, ...rays], pills };
+    const shown = exchange && placed === sender && !quiet && !isRoutine(exchange, request) ? exchange : null;
+    const isTold = shown !== null && !isMuted(shown, input);
+    const cards = cardsOn(placed, shown, request).map(({ content, shape }) => {
+      const own = raysFrom(shape.box, content, shown, request);
+      return { shape, own, callout: isTold ? calloutOf(content, shape, own, input) : null };
+    });
+    const rays = cards.flatMap(({ own }) => (isTold ? own : own.map(({ step: _, ...ray }) => ray)));
+    const clients = cards.map(({ shape }) => shape);
+    const box = clients[0]?.box ?? placed.box;
+    const column = { ...box, bottom: clients.at(-1)?.box.bottom ?? box.bottom };
+    const pills = cards.flatMap(({ callout }) =>
+      callout ? calloutPill(callout, rays, column, request) : [],
+    );
+    // From the card of one client, the standing arrows would pass for its requests.
+    const isPersonal = (isTold || cards.length > 1) && !isTrafficName(clients[0]?.name ?? '');
+    const steady =
+      isPersonal || rays.some(({ rest }) => rest) ? [] : steadyRays({ ...placed, box }, rays, request);
+    return { clients, isTold, rays: [...steady, ...rays], pills };
   });
   return {
-    clients: parts.map(({ client }) => client),
+    clients: parts.flatMap(({ clients }) => clients),
     rays: parts.flatMap(({ rays }) => rays),
     pills: parts.flatMap(({ pills }) => pills),
     asked: parts.some(({ isTold }) => isTold) ? asked : null,

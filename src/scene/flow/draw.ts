@@ -7,11 +7,13 @@ import { drawChips } from '../draw/drawChips';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
-import { drawClients, drawTexts } from '../draw/drawNotes';
+import { drawClients } from '../draw/drawClients';
+import { drawTexts } from '../draw/drawNotes';
 import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { drawStrips } from './drawStrips';
 import type { FlowScene, StrokeShape, WatchLine } from './shapes';
+import { drawStorage } from './storage/draw';
 
 function drawGround(layer: Layer, { islands, strokes }: FlowScene, { type }: Brush): void {
   layer
@@ -49,6 +51,7 @@ function drawWatching(layer: Layer, lines: readonly WatchLine[], { type }: Brush
 }
 
 export function drawFlow(layers: Layers, scene: FlowScene, brush: Brush): void {
+  drawStorage(layers.zones, scene, brush);
   drawGround(layers.ground, scene, brush);
   drawStrips(layers.strips, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
   drawWatching(layers.watching, scene.watching, brush);

@@ -35,18 +35,6 @@ test('[W16] a write that no replica has is only on its master, and is lost with 
   expect(old).toEqual(promoted);
 });
 
-test('[W16] a single server has its memory above its disk', () => {
-  const simulation = after(
-    'standalone seed=7 rate=0',
-    'run until=1s',
-    set('a'),
-    'node n1 SAVE',
-    'run for=1s',
-    set('b'),
-  );
-  expect(told(flowOf(simulation))).toEqual(['n1: a copied, b only-here', 'n1 disk: a copied, missing']);
-});
-
 const split = after(
   'sentinel replicas=2 down-after-milliseconds=1000 rate=50 reads=0% seed=7',
   'run until=2s',

@@ -15,7 +15,7 @@ const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
 
 export const flow: StageView<FlowLayout, FlowScene> = {
   name: 'flow',
-  wants: ({ tiles }) => ({ tiles }),
+  wants: ({ tiles, disk }) => ({ tiles, ...(disk && { storage: true }) }),
   createLayout,
   scene: flowScene,
   draw: drawFlow,

@@ -16,7 +16,7 @@ import type { Row } from './rows';
 import { placeSentinels } from './sentinels';
 import { sizesOf } from './sizes';
 import type { Sizes } from './sizes';
-import { stack } from './stack';
+import { stack, weightOf } from './stack';
 import type { StackedIsland } from './stack';
 
 /** From one node of a shared row to the next, in radii. */
@@ -47,8 +47,7 @@ function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging):
   const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
   const least = Math.min(3, (sizes.right - sizes.node) / (small * SPACING));
   const most = Math.floor(Math.max(1, least, room / (small * SPACING)));
-  const nodes = row.kind === 'disk' ? [] : foremost(row.nodes, most, input);
-  return nodes.map((node, at) => ({
+  return foremost(row.nodes, most, input).map((node, at) => ({
     name: node.name,
     shard: shardOf(node),
     front: isFront(node),
@@ -81,7 +80,9 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
 
 /** On an island that has no sentinels, and none of their lines, labels may use their column. */
 function placeRows(bands: StackedIsland['bands'], sizes: Sizes, request: Arranging) {
-  const rows = bands.flatMap((band) => band.rows.map(({ row, y }) => placeRow(row, y, sizes, request)));
+  const rows = bands.flatMap((band) =>
+    band.rows.flatMap(({ row, y }) => (row.kind === 'disk' ? [] : placeRow(row, y, sizes, request))),
+  );
   const watched = request.input.nodes.filter(isSentinel).map(({ follows }) => follows);
   const isFree =
     bands.every(({ sentinels }) => sentinels.length === 0) &&
@@ -124,6 +125,23 @@ const frameOf = ({ node, master, outer, left, client, isWide }: Sizes) => ({
   right: outer[1] - (isWide ? 6 : 2),
 });
 
+function diskBox(
+  stacked: readonly StackedIsland[],
+  pitch: number,
+  sizes: Sizes,
+  { input, size, type }: Arranging,
+): Box | undefined {
+  const found = stacked
+    .flatMap(({ bands }) => bands.flatMap(({ rows }) => rows))
+    .find(({ row }) => row.kind === 'disk');
+  if (!found) return undefined;
+  const half = (pitch * weightOf(found.row)) / 2;
+  const button = addButtonOn(size);
+  const bottom = Math.min(found.y + half, input.hasField ? button.y - button.r - 2 : Infinity);
+  const left = sizes.right - sizes.node > type.facts * 30 ? sizes.node - sizes.master * 1.4 : sizes.left;
+  return { left, right: sizes.right, top: found.y - half, bottom };
+}
+
 function measured(request: Arranging, before: FlowLayout | null) {
   const { input, size, type, measure } = request;
   const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
@@ -152,6 +170,7 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
   const { size } = request;
   const { pitch, stacked, servers, sizes, watchers, zones } = measured(request, before);
   const seated = stacked.map(({ bands }) => placeRows(bands, sizes, request));
+  const disk = diskBox(stacked, pitch, sizes, request);
   const all = seated.flat();
   const rows = all.map(({ placed }) => placed);
   const neighbours = (at: number): string[] => [at - 1, at + 1].flatMap((i) => rows[i]?.names ?? []);
@@ -183,7 +202,8 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
     detail: 'labels',
     route,
     lane,
-    taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box)],
+    taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box), ...(disk ? [disk] : [])],
+    disk,
     tiles: { servers, keys: NAMED_KEYS },
     sizes,
     islands,

@@ -40,6 +40,8 @@ export interface FlowLayout extends Layout {
   readonly zones: readonly (Zone & { readonly box: Box })[];
   readonly more: PlacedSentinels['more'];
   readonly clients: readonly PlacedClients[];
+  /** Of a single server: the room for its files, and for the arrows above them. */
+  readonly disk?: Box;
   /** The room for tiles, each with its gap, px. */
   readonly stripLength: number;
   /** The values of the followed key stand after the strips. */

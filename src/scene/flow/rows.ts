@@ -7,7 +7,7 @@ import { isStanding } from '../diagram/status';
 import type { Zone } from '../diagram/zones';
 import { LABELLED } from '../subject';
 
-/** A server and its disk have a strip of tiles each. Servers that have no room for a row share one. */
+/** A server has a strip of tiles; a single one has its keys there, and a row for its disk. Servers that have no room for a row share one. */
 export type Row =
   | { readonly kind: 'server' | 'disk'; readonly nodes: readonly [ServerView] }
   | { readonly kind: 'others'; readonly nodes: readonly NodeView[] };

@@ -13,6 +13,7 @@ import { wallsOf } from './cuts';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './places';
 import type { FlowScene, StrokeShape } from './shapes';
+import { storageShapes } from './storage';
 import { captionOf, noteAt } from './stripNotes';
 import { pickedPill, stripShape } from './strips';
 import { valueTiles } from './values';
@@ -69,13 +70,19 @@ function withCrown(node: NodeShape, { input, layout }: FlowRequest): NodeShape {
   };
 }
 
+const withContents = (node: NodeShape, contents: readonly string[]): NodeShape =>
+  node.watch || contents.length === 0
+    ? node
+    : { ...node, described: [node.described, ...contents].join('; ') };
+
 export function flowScene(request: FlowRequest): FlowScene {
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
   const world = statusContextOf(input, input.deployment);
+  const storage = storageShapes(request);
   const chips = rows.flatMap((row) => chipAt(row, request));
   const nodes = withSpokenChips(labelledNodes(request, world, chips), input.key).map((node) =>
-    withCrown(node, request),
+    withContents(withCrown(node, request), input.playing ? [] : storage.spoken),
   );
   const links = linkShapes(input, layout);
   const filled = rows.flatMap((row) =>
@@ -85,6 +92,7 @@ export function flowScene(request: FlowRequest): FlowScene {
   const titles = zoneShapes(request);
   const words = [
     ...titles,
+    storage,
     ...filled.map(({ row, strip }) => noteAt(strip, row, nodes, request)),
     ...rows.flatMap((row) => (row.kind === 'server' ? [] : labelAt(row, request))),
   ];
@@ -102,8 +110,13 @@ export function flowScene(request: FlowRequest): FlowScene {
     clients,
     islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
     strips,
+    storage: storage.boxes,
     tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
-    texts: [...absences(request), ...words.flatMap(({ texts }) => texts), ...captionOf(strips, request)],
+    texts: [
+      ...absences(request),
+      ...words.flatMap(({ texts }) => texts),
+      ...(rays.some(({ rest }) => rest) ? [] : captionOf(strips, request)),
+    ],
     strokes: [...rulesOf(request), ...words.flatMap(({ strokes }) => strokes)],
   });
   return {

@@ -1,6 +1,6 @@
 // What Flow draws besides the shapes that it shares with the ring. Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
-import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes';
+import type { Scene, TextShape, Tone } from '../diagram/shapes';
 import type { Tie } from '../diagram/ties';
 import type { TileRow, WriteState } from '../run';
 import type { FlowLayout } from './places';
@@ -31,7 +31,6 @@ export interface TileShape extends Point {
 }
 
 export interface StripShape {
-  /** The server; for its disk with ` disk` after it. */
   readonly key: string;
   readonly server: string;
   readonly shard: number;
@@ -49,7 +48,7 @@ export interface StripShape {
   readonly inlet: readonly [Point, Point] | null;
 }
 
-/** A bracket below tiles, the frame of a backlog, the box of a zone, the line between two shards, or the sign of a disk. */
+/** A bracket below tiles, the frame of a backlog, the box of a zone, the line between two shards, or an arrow between memory and disk. */
 export interface StrokeShape {
   readonly kind: 'bracket' | 'backlog' | 'frame' | 'rule' | 'disk';
   readonly path: string;
@@ -63,6 +62,15 @@ export interface WatchLine extends Tie {
   readonly head: string;
 }
 
+/** A single server's memory, its disk, a file, the unsynced end of one, or a key. */
+export interface StorageBox {
+  readonly kind: 'memory' | 'disk' | 'rdb' | 'aof' | 'absent' | 'unsynced' | 'key' | 'saved' | 'lost';
+  readonly box: Box;
+  readonly text?: string;
+  /** Of a key in memory. */
+  readonly held?: { readonly key: string; readonly on: string };
+}
+
 export interface FlowScene extends Scene<FlowLayout> {
   /** Empty unless the network is partitioned. */
   readonly islands: readonly Box[];
@@ -72,5 +80,5 @@ export interface FlowScene extends Scene<FlowLayout> {
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];
   readonly watching: readonly WatchLine[];
-  readonly clients: readonly ClientShape[];
+  readonly storage: readonly StorageBox[];
 }

@@ -18,7 +18,8 @@ const LABELS = [Infinity, 3, 2, 1, 0];
 const LEAST_PITCH = 12;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
-const weightOf = ({ kind }: Row): number => (kind === 'others' ? SHORT : 1);
+export const weightOf = ({ kind }: Pick<Row, 'kind'>): number =>
+  ({ server: 1, others: SHORT, disk: 1.9 })[kind];
 
 interface Plan {
   readonly islands: readonly Island[];

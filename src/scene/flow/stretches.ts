@@ -73,13 +73,9 @@ function widen(stretches: readonly Stretch[]): void {
   }
 }
 
-/** `spanOf` says where the writes of those places begin and end. A disk has the columns of the `memory` above it, also empty ones. */
-export function stretchesOf(row: TileRow, ruler: Ruler, memory?: TileRow) {
-  const own = columnsIn(row);
-  const empty = (memory ? columnsIn(memory) : []).flatMap((column) =>
-    own.some(({ place }) => place === column.place) ? [] : { ...column, tiles: [] },
-  );
-  const columns = [...own, ...empty].sort((a, b) => a.place - b.place);
+/** `spanOf` says where the writes of those places begin and end. */
+export function stretchesOf(row: TileRow, ruler: Ruler) {
+  const columns = columnsIn(row).sort((a, b) => a.place - b.place);
   const before = (limit: number): number =>
     columns.reduce((sum, { place, size }) => sum + (place < limit ? size : 0), 0);
   const total = before(Infinity);

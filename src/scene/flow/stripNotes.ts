@@ -1,5 +1,4 @@
 // The words at the strips of Flow: a note on what matters most about each, and the caption of their scale. Pure.
-import { storesIn } from '../diagram/data';
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
 import { isServer } from '../diagram/servers';
@@ -39,7 +38,7 @@ function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest
 
 /** The one thing that matters most about a strip. Lost writes are named for as long as the data has them. */
 function noteOf(strip: StripShape, request: FlowRequest): Note | null {
-  const [{ key, server, tiles }, { input }] = [strip, request];
+  const [{ key, tiles }, { input }] = [strip, request];
   const { data, texts } = input;
   const inState = (wanted: WriteState) => tiles.filter(({ state }) => state === wanted);
   const own = <T extends { readonly name: string }>(all: readonly T[] = []) =>
@@ -64,8 +63,6 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
     const wordings = joined(texts.data.unreplicated(alone.writes, alone.isPartial ? '+' : ''));
     return { pile: 'unreplicated', tone: 'quiet', tiles: inState('only-here'), wordings };
   }
-  const pending = storesIn(input).find(({ kind }) => (kind === 'disk') === (key !== server))?.pending;
-  if (pending) return { tone: 'quiet', tiles: inState('only-here'), wordings: [pending] };
   const moved = inState('moved');
   if (moved.length > 0) return { tone: 'quiet', tiles: moved, wordings: [texts.flow.states.moved] };
   const dotted = tiles.filter(({ hasDot }) => hasDot);
@@ -158,7 +155,7 @@ export function noteAt(
   };
 }
 
-/** Above the first strip: that tiles are writes and not keys, and that a single server's first strip is its memory. */
+/** Above the first strip: that tiles are writes and not keys. */
 export function captionOf(strips: readonly StripShape[], { input, layout, type }: FlowRequest): TextShape[] {
   const { data, texts } = input;
   const [island] = layout.islands;
@@ -168,15 +165,11 @@ export function captionOf(strips: readonly StripShape[], { input, layout, type }
   if (!isWide && layout.islands.length === 1 && island.sentinels.length > 0) return []; // their line runs there
   const isBundled =
     data.tiles.pace !== 'few' && strips.some(({ tiles }) => tiles.some(({ place }) => place >= 0));
-  const text = [
-    ...(data.disk && !strips[0]?.isDead ? [texts.flow.inMemory] : []),
-    ...(isBundled ? [texts.flow.scale] : []),
-  ].join(' · ');
+  const text = isBundled ? texts.flow.scale : '';
   const above = isWide ? first.y - tile / 2 - 4 : first.label.top;
   const y =
     (layout.islands.length > 1 || layout.zones.length > 0 ? island.box.top - 2 : above) - type.line / 2;
-  const place =
-    isWide || data.disk ? { x: strip, anchor: 'start' as const } : { x: right, anchor: 'end' as const };
+  const place = isWide ? { x: strip, anchor: 'start' as const } : { x: right, anchor: 'end' as const };
   const tone: Tone = 'quiet';
   return text ? [{ key: 'scale', text, tone, isStrong: false, size: type.mono, y, ...place }] : [];
 }

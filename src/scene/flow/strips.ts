@@ -121,7 +121,7 @@ function shapesOf(
   const nameWidth = Math.min(widthOf(keyText(view.longestKey), request), ruler.named - gap - 1);
   const { state, writes, place, isPromoted } = tile;
   const isHeld = state === 'copied' || state === 'only-here';
-  const bundle = `${row.name}${row.isDisk ? ' disk' : ''} ${place} ${isHeld && kind === 'single' ? 'held' : state}`;
+  const bundle = `${row.name} ${place} ${isHeld && kind === 'single' ? 'held' : state}`;
   const edges = kind === 'bar' ? edgesOf(box, origin, ruler.cell, writes) : [box.left, box.right];
   const [height, told] = [box.bottom - box.top, toldOf(tile, view.isPartial && left === 0, request)];
   const isSqueezed = kind === 'single' && box.right - box.left - gap < nameWidth;
@@ -143,7 +143,7 @@ function shapesOf(
       writes: upTo(at + 1) - upTo(at),
       place,
       text,
-      ...(!row.isDisk && values?.places.get(row.name) === place && { valueOn: row.name }),
+      ...(values?.places.get(row.name) === place && { valueOn: row.name }),
       isSingle: kind === 'single',
       isSent: isHeld && isSent(row, place),
       hasDot: isPromoted && isHeld && kind !== 'fold',
@@ -156,14 +156,9 @@ function shapesOf(
 function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowRequest) {
   const { gap, isWide } = request.layout.sizes;
   const ruler = rulerOf(view, request);
-  const memory = row.isDisk ? view.rows.find(({ isDisk }) => !isDisk) : undefined;
   const loss = lossApart(row, ruler);
   const room = ruler.room - Math.max(...view.rows.map((each) => lossApart(each, ruler).length));
-  const { stretches, spanOf } = stretchesOf(
-    loss.rest,
-    { ...ruler, room },
-    memory && lossApart(memory, ruler).rest,
-  );
+  const { stretches, spanOf } = stretchesOf(loss.rest, { ...ruler, room });
   const lost: Stretch = { kind: 'bar', tiles: loss.tiles, left: room, right: room + loss.length };
   const origin = strip.left + ruler.head;
   const head: Stretch = {
@@ -187,34 +182,30 @@ function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowReque
 }
 
 export function stripShape(
-  { kind, names: [server = ''], strip }: PlacedRow,
+  { names: [server = ''], strip }: PlacedRow,
   request: FlowRequest,
 ): StripShape | null {
   const { input, layout } = request;
   const servers = input.nodes.filter(isServer);
-  const [view, node, isDisk] = [
-    input.data?.tiles,
-    servers.find(({ name }) => name === server),
-    kind === 'disk',
-  ];
-  const row = view?.rows.find((each) => each.name === server && each.isDisk === isDisk);
-  if (!view || !row || !node || !strip) return null;
-  const key = isDisk ? `${server} disk` : server;
+  const view = input.data?.tiles;
+  const node = servers.find(({ name }) => name === server);
+  const row = view?.rows.find((each) => each.name === server && !each.isDisk);
+  if (!view || !row || !node || !strip || layout.disk) return null;
   const [clients, seat] = [
     layout.clients.find(({ masters }) => masters.includes(server)),
     layout.seats.get(server),
   ];
-  const picked = input.pickedTile?.strip === key ? input.pickedTile.told : [];
+  const picked = input.pickedTile?.strip === server ? input.pickedTile.told : [];
   return {
-    key,
+    key: server,
     server,
     shard: (input.deployment === 'cluster' ? node : (servers[0] ?? node)).shard,
-    isDead: !isDisk && node.process === 'dead',
-    spoken: [input.texts.flow.strip(server, isDisk), ...picked].join(', '),
+    isDead: node.process === 'dead',
+    spoken: [input.texts.flow.strip(server), ...picked].join(', '),
     box: strip,
     ...contentOf(row, strip, view, request),
-    source: isDisk ? server : node.master,
-    inlet: clients && seat && !isDisk && node.role === 'master' ? lineTo(clients.box, seat) : null,
+    source: node.master,
+    inlet: clients && seat && node.role === 'master' ? lineTo(clients.box, seat) : null,
   };
 }
 

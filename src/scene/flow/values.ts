@@ -14,7 +14,7 @@ export interface ValueTiles {
 /** Null if the strips have no room for tiles that wide. */
 export function valueTiles({ input: { data, key }, layout, type, measure }: FlowRequest): ValueTiles | null {
   const { rows = [], pace, hasInitialKeys, longestKey = '' } = data?.tiles ?? {};
-  if (!key || layout.sizes.isWide || pace !== 'few' || hasInitialKeys) return null;
+  if (!key || layout.disk || layout.sizes.isWide || pace !== 'few' || hasInitialKeys) return null;
   const held = key.chips.flatMap(({ node, isEmpty, value }) => {
     const tile = rows
       .find(({ name, isDisk }) => name === node && !isDisk)

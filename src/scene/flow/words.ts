@@ -1,6 +1,4 @@
-// The words of Flow besides the labels of servers: the label of a disk or of a shared row, and what is not there. Pure.
-import { storesIn } from '../diagram/data';
-import { rounded } from '../diagram/geometry';
+// The words of Flow besides the labels of servers: the label of a shared row, and what is not there. Pure.
 import type { Line, TextShape } from '../diagram/shapes';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
@@ -11,37 +9,21 @@ export interface Words {
   readonly strokes: readonly StrokeShape[];
 }
 
-function linesOf({ kind, names, label }: PlacedRow, request: FlowRequest): Line[] {
+function linesOf({ names, label }: PlacedRow, request: FlowRequest): Line[] {
   const { input, layout, type, measure } = request;
   const members = input.nodes.filter(({ name }) => names.includes(name));
   const { flow } = input.texts;
-  if (kind === 'others') {
-    const seated = names.filter((name) => layout.seats.has(name)).length;
-    const title = flow.others(
-      names.length,
-      members.every(({ role }) => role === 'master'),
-    );
-    if (measure(title, 'strong', type.title) > label.right - label.left)
-      return seated < names.length ? [{ text: `+${names.length - seated}`, tone: 'ink' }] : [];
-    return [
-      { text: title, tone: 'ink' },
-      ...(seated < names.length ? [{ text: flow.shown(seated), tone: 'quiet' as const }] : []),
-    ];
-  }
-  const disk = kind === 'disk' && storesIn(input).at(-1);
-  if (!disk) return [];
-  const isWhole = measure(disk.title, 'strong', type.title) <= label.right - label.left;
+  const seated = names.filter((name) => layout.seats.has(name)).length;
+  const title = flow.others(
+    names.length,
+    members.every(({ role }) => role === 'master'),
+  );
+  if (measure(title, 'strong', type.title) > label.right - label.left)
+    return seated < names.length ? [{ text: `+${names.length - seated}`, tone: 'ink' }] : [];
   return [
-    { text: isWhole ? disk.title : input.texts.data.disk, tone: 'ink' },
-    { text: disk.keys, tone: 'quiet' },
+    { text: title, tone: 'ink' },
+    ...(seated < names.length ? [{ text: flow.shown(seated), tone: 'quiet' as const }] : []),
   ];
-}
-
-/** A cylinder. */
-function diskPath(x: number, y: number, r: number): string {
-  const [rx, ry, side] = [r * 0.8, r * 0.28, r * 1.1].map(rounded) as [number, number, number];
-  const arc = (sweep: number, across: number): string => `a${rx},${ry} 0 0 ${sweep} ${across},0`;
-  return `M${rounded(x - rx)},${rounded(y - side / 2)}${arc(1, 2 * rx)}v${side}${arc(1, -2 * rx)}v${-side}${arc(0, 2 * rx)}`;
 }
 
 export function labelAt(row: PlacedRow, request: FlowRequest): Words {
@@ -66,12 +48,7 @@ export function labelAt(row: PlacedRow, request: FlowRequest): Words {
       y: (top + bottom) / 2 + (at - (lines.length - 1) / 2) * type.line,
     };
   });
-  const { node, replica } = layout.sizes;
-  return {
-    texts,
-    strokes:
-      row.kind === 'disk' ? [{ kind: 'disk', path: diskPath(node, row.y, replica), tone: 'quiet' }] : [],
-  };
+  return { texts, strokes: [] };
 }
 
 /** The number of sentinels that have no place, and that a master on an island has no clients. */

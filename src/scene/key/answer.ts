@@ -31,7 +31,8 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
   }
   const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
   if (!isKeyless || isKeyNews || (phase !== 'calm' && phase !== 'outcome')) return null;
-  const type = known.run.config.deployment === 'cluster' ? 'anyNode' : 'keyless';
+  const inCluster = command === 'PUBLISH' ? 'published' : 'anyNode';
+  const type = known.run.config.deployment === 'cluster' ? inCluster : 'keyless';
   return { type, node, command, reply: cutTo(replyText(reply), REPLY_LETTERS) };
 }
 

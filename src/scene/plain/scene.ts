@@ -1,4 +1,6 @@
 // The tour's Flow as data: the usual rows, with one app above them and its arrow to the master. Pure.
+import { fitCard, placeCard } from '../clients/card';
+import { crowd } from '../clients/choose';
 import { isMuted, wordingsOf } from '../diagram/exchange';
 import { rounded } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
@@ -65,11 +67,12 @@ export function plainScene(given: Request): PlainScene {
   const request = { ...given, input: { ...input, data: input.data && { ...input.data, disk: null } } };
   const scene = flowScene(request);
   const { app } = layout;
-  const name = { text: input.texts.flow.clients, kind: 'name' } as const;
+  const room = { width: app.right - app.left, height: app.bottom - app.top };
+  const card = { ...fitCard(crowd(null, [input.texts.flow.clients]), room, request), ...room };
   return {
     ...scene,
     nodes: scene.nodes.map((node) => (layout.seats.size > 1 ? node : { ...node, crowned: false })),
-    clients: [{ name: null, names: [], spoken: '', selected: false, box: app, lines: [name], tone: 'ink' }],
+    clients: [placeCard(card, { x: app.left + room.width / 2, y: app.top + room.height / 2 }, request)],
     walls: [], // the labels and the arrow between the rows show a cut
     pills: pillsOf(request),
     arrows: arrowsOf(request),

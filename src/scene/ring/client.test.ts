@@ -1,4 +1,4 @@
-// The client in the middle as text: rays, the one pill, and what the circle says.
+// The client in the middle as text: rays, the one pill, and what its card says.
 import { describe, expect, test } from 'vitest';
 import { stepBadge } from '../diagram/exchange';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
@@ -19,7 +19,7 @@ const drawnAt = (width: number, height: number) => ({
 const drawn = drawnAt(1060, 730);
 
 function told(exchange: Exchange | null | undefined, quiet = false, subject = wholeWorld): string[] {
-  const { rays, pills, mark, centre } = clientShapes(exchange ?? null, quiet, drawn, {
+  const { rays, pills, mark, clients } = clientShapes(exchange ?? null, quiet, drawn, {
     ...redirect,
     subject,
   });
@@ -27,7 +27,9 @@ function told(exchange: Exchange | null | undefined, quiet = false, subject = wh
     ...rays.map(({ kind, past, step }) => `${step ?? 'ray'} ${kind}${past ? ', past' : ''}`),
     ...pills.map(({ tone, lines }) => `pill ${tone} "${lines.join(' ')}"`),
     ...(mark ? ['mark'] : []),
-    `client ${centre.lines.map(({ text }) => `"${text}"`).join(' ')} ${centre.tone}`,
+    ...clients.map(({ lines }) =>
+      [...lines.map(({ text }, at) => (at > 0 ? `"${text}"` : text)), lines.at(-1)?.tone].join(' '),
+    ),
   ];
 }
 
@@ -51,10 +53,9 @@ describe('a redirect', () => {
       '1 request',
       '2 moved',
       '3 again',
-      'ray answer',
       'pill redirected "MOVED to n3"',
       'mark',
-      'client "SET foo bar" "slot 12182" quiet',
+      'client "SET foo bar" "slot 12182" "→ OK" agreed',
     ]);
   });
   test('for this once looks different', () => {
@@ -71,11 +72,10 @@ test('says in one quiet line what became of a request', () => {
   expect(lastOf(suspicion.exchanges[0])).toBe('client "GET user:7" "no answer" failed');
 });
 
-test("a program's long key keeps both its ends, in letters that can be read", () => {
+test("a program's long key keeps both its ends", () => {
   const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:mail:stalled-check:4711' };
-  const key = clientShapes(long ?? null, false, drawnAt(390, 350), redirect).centre.lines[1];
+  const key = clientShapes(long ?? null, false, drawnAt(390, 350), redirect).clients[0]?.lines[2];
   expect(key?.text).toMatch(/^bull.*….*4711$/);
-  expect(key?.size).toBeGreaterThanOrEqual(12);
 });
 
 test.each([
@@ -84,25 +84,24 @@ test.each([
   ['bull:{a-very-long-name-of-a-queue}:wait', /^bull.*….*wait$/],
 ])("a program's long key keeps its hash tag if that fits: %s", (name, shown) => {
   const long = asked && { ...asked, program: 'mail', text: `evalsha ${name}` };
-  const key = clientShapes(long ?? null, false, drawnAt(820, 600), redirect).centre.lines[1];
+  const key = clientShapes(long ?? null, false, drawnAt(820, 600), redirect).clients[0]?.lines[2];
   expect(key?.text).toMatch(shown);
-  expect(key?.size).toBeGreaterThanOrEqual(12);
 });
 
 test('says less on a phone held sideways, and cuts no word', () => {
-  const { centre } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274), redirect);
-  expect(centre.lines.map(({ text }) => text)).toEqual(['SET foo']);
+  const { clients } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274), redirect);
+  expect(clients[0]?.lines.map(({ text }) => text)).toEqual(['client', 'SET foo']);
 });
 
 test('steps back while something else speaks', () => {
-  expect(told(asked, true)).toEqual(['mark', 'client "SET foo bar" "slot 12182" quiet']);
+  expect(told(asked, true)).toEqual(['mark', 'client "SET foo bar" "slot 12182" "→ OK" agreed']);
 });
 
 test('while the headline is about a server, a background request has no text, and a typed one has', () => {
   const subject = { nodes: ['n4'] };
   expect(told(asked && { ...asked, client: 'w1' }, false, subject)).toEqual([
-    'ray answer, past',
-    `client "${plainTexts.idle}" quiet`,
+    'ray again, past',
+    `${plainTexts.idle} ink`,
   ]);
   expect(told(asked && { ...asked, client: 'c1' }, false, subject)).toEqual(told(asked));
 });
@@ -118,11 +117,16 @@ describe.each([
   test.each([...seats.keys()])('covers no client, node or number when %s answers', (to) => {
     const exchange = answer('moved', 'MOVED 12182 127.0.0.1:7002');
     const hops = exchange?.hops.map((hop) => ({ ...hop, to })) ?? [];
-    const { pills, rays } = clientShapes(exchange ? { ...exchange, hops } : null, false, here, redirect);
+    const { pills, rays, clients } = clientShapes(
+      exchange ? { ...exchange, hops } : null,
+      false,
+      here,
+      redirect,
+    );
     expect(pills.map(({ lines }) => lines.join(' '))).toEqual(['MOVED to n3']);
     for (const { x, y, width: wide, height: high } of pills) {
       const box = { left: x - wide / 2, right: x + wide / 2, top: y - high / 2, bottom: y + high / 2 };
-      expect(touchesCircle(box, { ...geometry, r: geometry.client })).toBe(false);
+      expect(clients.some((client) => overlaps(box, client.box))).toBe(false);
       expect([...seats.values()].some((seat) => overlaps(box, boxAround(seat)))).toBe(false);
       expect(rays.some((ray) => touchesCircle(box, stepBadge(ray, here.type)))).toBe(false);
       expect(distance({ x, y }, geometry)).toBeLessThan(geometry.ring);
@@ -145,9 +149,9 @@ test.each([
 ])('the answer to %s, with n3 cut from %s, has %i rays to the middle', (client, other, count) => {
   const exchange = answer('ok', '"Ada"');
   const cuts = [{ from: ['n3'], to: [other], oneWay: false }];
-  const { rays, pills } = clientShapes(exchange ? { ...exchange, client } : null, false, drawn, {
+  const { rays, clients } = clientShapes(exchange ? { ...exchange, client } : null, false, drawn, {
     ...redirect,
     cuts,
   });
-  expect([rays.length, pills.length]).toEqual([count, 1]);
+  expect([rays.length, clients[0]?.lines.at(-1)?.text]).toEqual([count, '→ "Ada"']);
 });

@@ -1,44 +1,82 @@
-// Everything that the stage shows of a client: its command, its request and the answer as rays, and the key's slot.
-// Boundary: pure.
+// The clients in the middle of the ring: where their cards stand and their arrows run, and the key's slot. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
+import { calloutOf, raysOf } from '../clients/arrows';
+import { fitCard, placeCard } from '../clients/card';
+import { MOST_CLIENTS, chooseClients } from '../clients/choose';
+import type { ClientContent } from '../clients/choose';
 import { cutTest, isCutFromClients } from '../diagram/cuts';
-import { answeredHop, isMuted, isOutward, raysAlong, stepBadge, wordingsOf } from '../diagram/exchange';
-import { fenceRadius, slotAngle, touchesCircle, towards } from '../diagram/geometry';
+import { isMuted, isOutward, stepBadge } from '../diagram/exchange';
+import { between, fenceRadius, grown, slotAngle, touchesCircle, towards } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
-import { centreOf } from './centre';
-import { pillOf } from './pill';
+import { clearance, pillOf } from './pill';
 import type { Drawn } from './pill';
 import type { RingScene } from './shapes';
 
-type ClientShapes = Pick<RingScene, 'rays' | 'pills' | 'mark' | 'centre'>;
+/** Between two cards, px. */
+const GAP = 5;
 
-type World = Pick<StageInput, 'nodes' | 'texts' | 'cuts' | 'subject'>;
+/** One above the other, each on the side of its server, so that no arrow crosses a card. */
+function stackedCards(exchange: Exchange | null, drawn: Drawn, input: StageInput) {
+  const { geometry, seats } = drawn.layout;
+  const { client, ringInner } = geometry;
+  const em = drawn.type.mono;
+  const most = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((ringInner * 1.3) / (em * 3))));
+  const levelOf = ({ delivery, command }: ClientContent): number =>
+    seats.get(delivery?.from ?? command?.hops.at(-1)?.to ?? '')?.y ?? geometry.y;
+  const contents = chooseClients(input, exchange, most).toSorted((a, b) => levelOf(a) - levelOf(b));
+  const height =
+    contents.length > 1 ? (ringInner * 1.3) / contents.length - GAP : Math.max(client * 1.5, em * 2.8);
+  const request = { ...drawn, input };
+  const cards = contents.map((content) => {
+    const needs =
+      contents.length > 1 || content.table.length > 0
+        ? ringInner * 1.15
+        : Math.min(em * 5.6, ringInner * 1.8);
+    return fitCard(content, { width: Math.max(client * 2, needs), height }, request);
+  });
+  let top = geometry.y - cards.reduce((sum, card) => sum + card.height + GAP, -GAP) / 2;
+  return cards.map((card) => {
+    const shape = placeCard(card, { x: geometry.x, y: top + card.height / 2 }, request);
+    top += card.height + GAP;
+    return { content: card.content, shape };
+  });
+}
 
 /** `quiet`: the rays have been seen, or would disturb a vote. */
 export function clientShapes(
   exchange: Exchange | null,
   quiet: boolean,
-  drawn: Drawn,
-  world: World,
-): ClientShapes {
-  const rays =
-    exchange && !quiet ? raysOf(exchange, drawn, world).map((ray) => withFreeStep(ray, drawn)) : [];
+  given: Drawn,
+  input: StageInput,
+): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark'> {
+  const cards = input.whatIf ? [] : stackedCards(exchange, given, input);
+  const clients = cards.map(({ shape }) => shape);
+  if (!exchange) return { clients, rays: [], pills: [], mark: null };
+  const drawn = {
+    ...given,
+    taken: [...(given.taken ?? []), ...clients.map(({ box }) => grown(box, clearance))],
+  };
+  const parts = (quiet ? [] : cards).map(({ content, shape }) => {
+    const own = raysFrom(shape.box, content, exchange, drawn, input).map((ray) => withFreeStep(ray, drawn));
+    return { own, callout: calloutOf(content, shape, own, input) };
+  });
+  const all = parts.flatMap(({ own }) => own);
   // A terminal or a node's own redis-cli is not in the middle: its command has crossed no cut on the way from there.
-  const isInMiddle = exchange && (isClientName(exchange.client) || isTrafficName(exchange.client));
-  const shown = rays.filter(({ server }) => isInMiddle || !isCutFromClients(server, world.cuts));
-  if (!exchange || isMuted(exchange, world)) {
-    const last = shown.slice(-1).map((ray) => ({ ...ray, past: true, step: undefined }));
-    return { rays: last, pills: [], mark: null, centre: centreOf(null, drawn) };
+  const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
+  const rays = all.filter(({ server }) => isInMiddle || !isCutFromClients(server, input.cuts));
+  if (isMuted(exchange, input)) {
+    const last = rays.slice(-1).map((ray) => ({ ...ray, past: true, step: undefined }));
+    return { clients, rays: last, pills: [], mark: null };
   }
-  const said = answeredHop(exchange);
-  const ray = said && rays.findLast(({ server, kind }) => server === said.to && !isOutward(kind));
-  const pill = ray && pillOf(wordingsOf(said, world), ray, rays, drawn);
   return {
-    rays: shown,
-    pills: pill ? [pill] : [],
+    clients,
+    rays,
+    pills: parts.flatMap(
+      ({ callout }) => (callout && pillOf(callout.wordings, callout.ray, all, drawn)) ?? [],
+    ),
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
-    centre: centreOf(exchange, drawn),
   };
 }
 
@@ -53,15 +91,30 @@ function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
   );
 }
 
-function raysOf(exchange: Exchange, drawn: Drawn, { cuts }: World): RayShape[] {
-  const { geometry, seats } = drawn.layout;
+/** Where the line from the middle of a box to a point leaves it. */
+function exitOf({ left, right, top, bottom }: Box, to: Point): Point {
+  const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
+  const across = (right - middle.x) / Math.abs(to.x - middle.x);
+  return between(middle, to, Math.min(across, (bottom - middle.y) / Math.abs(to.y - middle.y)));
+}
+
+function raysFrom(
+  box: Box,
+  content: ClientContent,
+  exchange: Exchange,
+  { layout }: Drawn,
+  { cuts }: StageInput,
+): RayShape[] {
+  const { geometry, seats } = layout;
   const last = exchange.hops.at(-1);
   const swallowedAt = last?.answer === '' && cutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
-  return raysAlong(exchange, (server) => {
+  return raysOf(content, exchange, (server) => {
     const seat = seats.get(server);
-    return seat && [towards(geometry, seat, geometry.client + 5), towards(seat, geometry, seat.r + 5)];
+    if (!seat) return undefined;
+    const start = exitOf(grown(box, 5), seat);
+    return [start, towards(seat, start, seat.r + 5)];
   }).map((ray, at, all) =>
-    swallowedAt && at === all.length - 1
+    swallowedAt && at === all.length - 1 && isOutward(ray.kind)
       ? { ...ray, to: towards(geometry, swallowedAt, fenceRadius(geometry) - 3) }
       : ray,
   );

@@ -193,27 +193,6 @@ export function drawSpokes(layer: Layer, { spokes, layout }: RingScene, brush: B
     .call(settle, brush, ({ from, to }) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }));
 }
 
-// ── The middle ─────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** The invisible button on the client; motion draws the client itself. */
-export function drawClientButton(layer: Layer, { client, layout }: RingScene): void {
-  const { x, y, client: r } = layout.geometry;
-  layer
-    .selectAll<SVGCircleElement, NonNullable<RingScene['client']>>('circle')
-    .data(client ? [client] : [])
-    .join('circle')
-    .attr('class', 'hs-client-button')
-    .attr('role', 'button')
-    .attr('tabindex', function stop() {
-      return this.getAttribute('tabindex') ?? -1;
-    })
-    .attr('aria-label', ({ spoken }) => spoken)
-    .attr('aria-pressed', ({ selected }) => `${selected}`)
-    .attr('cx', x)
-    .attr('cy', y)
-    .attr('r', r + 4);
-}
-
 // ── The key's slot ─────────────────────────────────────────────────────────────────────────────────────────────
 
 export function drawMark(layer: Layer, { mark, layout }: RingScene, brush: Brush): void {

@@ -1,7 +1,8 @@
 // Draws the ring into the layers of the stage.
-import { setAttribute, write } from '../draw/brush';
+import { setAll, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
 import { drawChips } from '../draw/drawChips';
+import { drawClients } from '../draw/drawClients';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
@@ -9,7 +10,6 @@ import { drawWalls } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { drawData } from './drawData';
 import {
-  drawClientButton,
   drawGround,
   drawMark,
   drawMesh,
@@ -34,7 +34,7 @@ export function drawScene(layers: Layers, picture: RingScene, brush: Brush): voi
   drawWalls(layers.walls, picture, brush);
   drawLinks(layers.links, picture);
   drawPin(layers.mark, picture);
-  drawClientButton(layers['client-button'], picture);
+  drawWhatIf(layers.client, picture);
   drawNodes(layers.nodes, picture, brush);
   drawTags(layers.tags, picture);
   drawData(layers.data, picture, brush);
@@ -47,27 +47,32 @@ export function drawScene(layers: Layers, picture: RingScene, brush: Brush): voi
 export function drawExchange(layers: Layers, picture: RingScene, brush: Brush): void {
   drawMark(layers.mark, picture, brush);
   drawRays(layers.rays, picture, brush);
-  drawClient(layers.client, picture);
+  drawClients(layers, picture.clients, brush);
   drawPills(layers.pills, picture, brush);
 }
 
-function drawClient(layer: Layer, { centre, layout }: Pick<RingScene, 'centre' | 'layout'>): void {
-  const { x, y, client } = layout.geometry;
-  const element = layer.node();
-  if (!element) return;
-  setAttribute(element, 'class', `hs-client hs-tone-${centre.tone}`);
-  setAttribute(element, 'data-idle', `${centre.idle}`);
-  setAttribute(element, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
-  if (!element.firstChild) layer.append('circle');
-  setAttribute(element.querySelector('circle'), 'r', (centre.radius ?? client).toFixed(1));
-  layer
+function drawWhatIf(layer: Layer, { centre, layout: { geometry } }: RingScene): void {
+  const group = layer
+    .selectAll<SVGGElement, unknown>('g.hs-what-if')
+    .data(centre ? [centre] : [])
+    .join((enter) =>
+      enter
+        .append('g')
+        .attr('class', 'hs-what-if')
+        .call((added) => added.append('circle')),
+    )
+    .attr('transform', `translate(${geometry.x.toFixed(1)},${geometry.y.toFixed(1)})`);
+  group.select('circle').attr('r', ({ radius }) => radius.toFixed(1));
+  group
     .selectAll<SVGTextElement, CentreLine>('text')
-    .data(centre.lines)
+    .data(({ lines }) => lines)
     .join('text')
     .each(function place({ kind, text, size, y }) {
-      setAttribute(this, 'class', `hs-client-${kind}${kind === 'command' && !centre.idle ? ' hs-mono' : ''}`);
-      setAttribute(this, 'font-size', size.toFixed(1));
-      setAttribute(this, 'y', y.toFixed(1));
+      setAll(this, {
+        class: kind === 'command' ? 'hs-tone-ink hs-mono hs-strong' : 'hs-tone-quiet',
+        'font-size': size,
+        y,
+      });
       write(this, text);
     });
 }

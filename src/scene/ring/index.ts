@@ -18,9 +18,9 @@ export const ring: StageView<RingLayout, RingScene> = {
   scene,
   draw: drawScene,
   streamTo,
-  occupied: ({ taken = [], centre, data, layout: { geometry } }, { type }) => [
+  occupied: ({ taken = [], clients, data, layout: { geometry } }, { type }) => [
     ...taken,
-    boxAround({ ...geometry, r: (centre.radius ?? geometry.client) * 0.85 }),
+    ...clients.map(({ box }) => box),
     ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
     ...ringNumbers(geometry, type.mono).map((number) => boxAround({ ...number, r: number.r * 1.2 })),
   ],

@@ -134,8 +134,8 @@ describe('tags', () => {
 
 test('a loss that is thought of marks its servers, and takes the place of the client', () => {
   const whatIf = { names: ['cache-0', 'cache-4'], title: 'what if', line: 'zone a is lost' };
-  const { nodes, centre, client, rays } = pictureOf(cluster([1, 1, 1]), laptop, { whatIf });
+  const { nodes, centre, clients, rays } = pictureOf(cluster([1, 1, 1]), laptop, { whatIf });
   expect(nodes.flatMap(({ name, lost }) => (lost ? name : []))).toEqual(whatIf.names);
-  expect(centre.lines.map(({ text }) => text).join(' ')).toBe('what if zone a is lost');
-  expect([client, rays]).toEqual([null, []]);
+  expect(centre?.lines.map(({ text }) => text).join(' ')).toBe('what if zone a is lost');
+  expect([clients, rays]).toEqual([[], []]);
 });

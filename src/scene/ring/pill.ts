@@ -13,7 +13,7 @@ export interface Drawn {
   readonly texts: StageTexts;
   readonly type: TypeScale;
   readonly measure: Measure;
-  /** Labels and chips, which the pill and the numbers of a redirect leave in sight. */
+  /** Clients, labels and chips, which the pill and the numbers of a redirect leave in sight. */
   readonly taken?: readonly Box[];
   readonly covered?: Box | null;
 }
@@ -41,12 +41,12 @@ function outsideOf({ left, right, top, bottom }: Box, { x, y, ringInner }: Geome
 /** The number of places to try between the middle and the ring, in each direction. */
 const places = 12;
 /** The gap between the pill and the client, px. */
-const clearance = 5;
+export const clearance = 5;
 
 /** A small stage and the large letters of a slide leave less room for padding. */
 const paddingOf = ({ mono, least }: TypeScale): number => mono * (least || mono <= 12 ? 0.35 : 0.85);
 
-/** Never over the client, a node, a chip, a button or one of the `marks`; if possible inside the ring, on the ray, and clear of the ring's numbers. */
+/** Never over a node, a chip, a button or one of the `marks`; if possible inside the ring, on the ray, and clear of the ring's numbers. */
 function spotFor(
   ray: RayShape,
   marks: readonly Circle[],
@@ -69,7 +69,6 @@ function spotFor(
       y: geometry.y + (row * ringInner) / places,
     };
     const box = boxOf(at, width, height);
-    if (touchesCircle(box, { ...geometry, r: client + clearance })) continue;
     const outside = outsideOf(box, geometry);
     const cost =
       awayFrom(ray, at) +
@@ -101,7 +100,7 @@ export function pillOf(
   const { layout, type, measure } = drawn;
   const { ringInner, client } = layout.geometry;
   const [tone, padding, marks] = [toneOf[ray.kind], paddingOf(type), marksOf(rays, type)];
-  const isRedirect = tone === 'redirected';
+  const isRedirect = tone === 'redirected' || ray.kind === 'lookup';
   // In so small a ring one line covers the slots. Only a redirect is worth that.
   if (!isRedirect && ringInner - client < type.mono * 1.3 + padding + clearance) return null;
   for (const lines of wordings) {

@@ -8,7 +8,7 @@ import { dotsFrom } from '../diagram/layout';
 import { linkShapes, threadOf } from '../diagram/links';
 import { meshLines } from '../diagram/mesh';
 import { isServer, outsidersIn, shardOf } from '../diagram/servers';
-import type { Exchange, ServerView, StageInput } from '../diagram/stage';
+import type { ServerView, StageInput } from '../diagram/stage';
 import { withSymptomTexts } from '../diagram/symptomTexts';
 import { roughly } from '../diagram/type';
 import type { Letters } from '../diagram/type';
@@ -53,11 +53,6 @@ function spokeShapes(
   });
 }
 
-function clientOf({ processes, selection, texts }: StageInput, exchange: Exchange | null) {
-  const name = clientIn(processes, exchange);
-  return name === null ? null : { name, spoken: texts.client(name), selected: selection === name };
-}
-
 const wordBoxes = ({ nodes, chips }: Pick<RingScene, 'nodes' | 'chips'>, letters: Letters): Box[] => [
   ...chips.map(({ box }) => box),
   ...nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
@@ -68,7 +63,7 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
   const input = withSymptomTexts(request.input);
   const drawn = { layout, texts: input.texts, type, measure };
   const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout);
-  const client = input.whatIf ? null : clientOf(input, exchange);
+  const client = input.whatIf ? null : clientIn(input.processes, exchange);
   const words = wordShapes(input, { links, client }, drawn);
   return {
     layout,
@@ -78,7 +73,6 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
     links,
     thread: threadOf(input, layout),
     mesh: meshLines(input, layout),
-    client,
     ...words,
     ...clientShapes(
       exchange,
@@ -86,7 +80,7 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
       { ...drawn, covered: input.covered, taken: wordBoxes(words, drawn) },
       input,
     ),
-    ...(input.whatIf && { centre: whatIfCentre(input.whatIf, drawn) }),
+    centre: input.whatIf ? whatIfCentre(input.whatIf, drawn) : null,
   };
 }
 

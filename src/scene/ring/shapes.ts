@@ -2,7 +2,7 @@
 import type { Box, Geometry, Point } from '../diagram/geometry';
 import type { Layout, Seat } from '../diagram/layout';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
-import type { Scene, Tone } from '../diagram/shapes';
+import type { Scene } from '../diagram/shapes';
 import type { DataShapes } from './dataShapes';
 
 export interface RingSeat extends Seat {
@@ -47,12 +47,8 @@ export interface CentreLine {
 }
 
 export interface CentreShape {
-  /** There is no request. */
-  readonly idle: boolean;
-  /** Px, if the circle is larger than that of the client. */
-  readonly radius?: number;
+  readonly radius: number;
   readonly lines: readonly CentreLine[];
-  readonly tone: Tone;
 }
 
 /** The frame of a zone or host: the edge of a thick line through each row of its nodes. */
@@ -75,7 +71,6 @@ export interface RingScene extends Scene<RingLayout> {
   readonly mark: { readonly key: string; readonly angle: number } | null;
   /** Angle of the followed key's slot. */
   readonly pin: number | null;
-  readonly centre: CentreShape;
-  /** The process in the middle, with its name in a selection. */
-  readonly client: { readonly name: string; readonly spoken: string; readonly selected: boolean } | null;
+  /** A loss that is only thought of, in place of the clients. */
+  readonly centre: CentreShape | null;
 }

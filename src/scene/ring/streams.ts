@@ -9,7 +9,7 @@ export function streamTo(server: string, { layout, walls }: RingScene): StreamCo
   const seat = seats.get(server);
   if (!seat) return null;
   const { client, ring, ringInner, masterRadius } = geometry;
-  const start = client * 0.55;
+  const start = client * 0.35;
   const end = distance(geometry, seat) - masterRadius * 1.25;
   const at = bandAlong(
     straight(towards(geometry, seat, start), towards(geometry, seat, end)),

@@ -1,9 +1,11 @@
 // The text in the middle of the ring for a loss that is only thought of. Pure.
 import type { WhatIf } from '../diagram/stage';
 import { shortened } from '../diagram/type';
-import { chord } from './centre';
 import type { Drawn } from './pill';
 import type { CentreLine, CentreShape } from './shapes';
+
+/** The room for letters in a circle at this distance from its middle: its width, less a margin at the edge. */
+const chord = (radius: number, y: number) => 2 * Math.sqrt(Math.max(0, radius ** 2 - y ** 2)) * 0.9;
 
 /** Smaller letters cannot be read, px. */
 const least = 9;
@@ -77,5 +79,5 @@ function centreWith(
     fitted('command', title, top, type.title, drawn),
     ...below.map((each) => ({ ...each, size })),
   ];
-  return { idle: false, tone: 'quiet', radius, lines };
+  return { radius, lines };
 }

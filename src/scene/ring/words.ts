@@ -16,7 +16,7 @@ import { withoutZoneTexts, zoneShapes, zoneTeller } from './zones';
 
 export function wordShapes(
   input: StageInput,
-  { links, client }: Pick<RingScene, 'links' | 'client'>,
+  { links, client }: Pick<RingScene, 'links'> & { readonly client: string | null },
   drawn: Drawn,
 ): Pick<RingScene, 'zones' | 'tags' | 'nodes' | 'walls' | 'data' | 'pin' | 'chips' | 'taken'> {
   const zones = zoneShapes(input, drawn);
@@ -24,7 +24,7 @@ export function wordShapes(
   const tags = tagShapes(input, teller !== 'tags', drawn);
   const taken = [...tags.map((tag) => tagBox(tag, drawn)), ...zones.flatMap(({ title }) => title?.box ?? [])];
   const isZoneTold = teller === 'frames' || (teller === 'tags' && tags.length > 0);
-  const beside = { client: client?.name ?? null, arrows: links, labels: [], taken };
+  const beside = { client, arrows: links, labels: [], taken };
   const signs = wallBoxes(
     wallsOf(input, beside, drawn).map((wall) => ({ ...wall, words: null })),
     drawn,

@@ -2,6 +2,7 @@
 // Boundary: pure; positions are in layout.ts.
 import type { Catalogue } from '../../i18n';
 import type { Change, Trace, TracedProcess } from '../../worker/trace/types';
+import { cutTo } from '../key/text';
 import type { Note } from '../run';
 import type { Row } from './rows';
 
@@ -78,10 +79,11 @@ function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): 
 }
 
 function clientLabel(
-  { name, kind }: TracedProcess,
+  { name, kind, label }: TracedProcess,
   all: readonly TracedProcess[],
   { sequence }: Catalogue,
 ): string {
+  if (label) return cutTo(label, 14);
   if (kind === 'operator') return 'operator';
   if (kind === 'sockets') return sequence.lanes.programs;
   if (kind === 'workload')

@@ -179,6 +179,22 @@ function exampleOf({ at, order, from, says }: TracedMessage, { sequence }: Catal
   return slot ? [{ type: 'action', at, order: order - 0.1, text: sequence.eachSlot(slot) }] : [];
 }
 
+/** What master and replica do before and after the RDB of a full resync travels. */
+function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Catalogue): Event[] {
+  const { at, order, from, to, says } = message;
+  if (says.type !== 'snapshot') return [];
+  const step = { type: 'event', tone: 'ink', notes: [] } as const;
+  const loaded = notes.find(
+    (each) => each.note.type === 'replicaLinkUp' && each.process === to && each.order > order,
+  );
+  return [
+    { ...step, at, order: order - 0.1, lane: from, text: sequence.events.writesRdb('') },
+    ...(loaded
+      ? [{ ...step, at: loaded.at, order: loaded.order, lane: to, text: sequence.events.loadsRdb('') }]
+      : []),
+  ];
+}
+
 /** A chapter without notes stands after everything of its instant. */
 function unnoted(chapter: Chapter, { notes, messages }: Trace, words: Catalogue): Event[] {
   const { at, summary } = chapter;
@@ -196,6 +212,7 @@ export function rowsOf(trace: Trace, chapters: readonly Chapter[], words: Catalo
   return [
     ...trace.messages.map((message) => arrowOf(message, trace.until, words)),
     ...trace.messages.flatMap((message) => exampleOf(message, words)),
+    ...trace.messages.flatMap((message) => resyncSteps(message, trace, words)),
     ...trace.notes.flatMap((traced) => rowOf(traced, titles.get(traced.note.n), words)),
     ...chapters.flatMap((chapter) => unnoted(chapter, trace, words)),
   ].toSorted((a, b) => a.order - b.order || a.at - b.at);

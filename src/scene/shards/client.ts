@@ -1,22 +1,26 @@
-// The client of Shards, above the servers: its command, its rays and the answer. Pure.
+// The clients of Shards, side by side above the bar: where their cards stand and their arrows run. Pure.
 import { isTrafficName } from '../../engine/names';
+import { calloutOf, raysOf } from '../clients/arrows';
+import type { Callout } from '../clients/arrows';
+import { fitCard, placeCard } from '../clients/card';
+import { MOST_CLIENTS, chooseClients } from '../clients/choose';
+import type { ClientContent } from '../clients/choose';
 import {
   answeredHop,
   clientIn,
-  detailOf,
   isMuted,
   isOutward,
-  raysAlong,
   stepBadge,
   toneOf,
   wordingsOf,
 } from '../diagram/exchange';
+import { distance } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import type { ClientShape, PillShape, RayShape } from '../diagram/shapes';
+import { hasWorkload } from '../diagram/requests';
+import type { PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/stage';
 import { cardOf, isClearTo, smooth } from './routes';
 import type { ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
-import { distance } from '../diagram/geometry';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
@@ -51,9 +55,14 @@ function straddled(way: readonly Point[], aside: number): Point[] {
   return way.map(({ x, y }, at) => ({ x: at < 2 ? x + aside : x, y: at > 0 ? y - turn * aside * 2 : y }));
 }
 
-function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[] {
-  const inset = (box.bottom - box.top) / 2;
-  return raysAlong(exchange, (server) => {
+function raysFrom(
+  box: Box,
+  content: ClientContent,
+  exchange: Exchange | null,
+  layout: ShardsLayout,
+): RayShape[] {
+  const inset = Math.min(box.bottom - box.top, box.right - box.left) / 2;
+  return raysOf(content, exchange, (server) => {
     const [end] = wayTo(server, layout);
     return (
       end && [{ x: Math.max(box.left + inset, Math.min(box.right - inset, end.x)), y: box.bottom + 5 }, end]
@@ -72,8 +81,8 @@ function raysFrom(box: Box, exchange: Exchange, layout: ShardsLayout): RayShape[
   });
 }
 
-/** With a workload, the client stands above the bar. Its rays pass behind the slot numbers, and are numbered on their longer piece. */
-function behindBar(ray: RayShape, { bar }: ShardsLayout): RayShape {
+/** Rays pass behind the slot numbers, and are numbered on their longer piece, or below the bar where names stand above it. */
+function behindBar(ray: RayShape, { bar }: ShardsLayout, hasPins: boolean): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
   if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
   const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
@@ -82,7 +91,9 @@ function behindBar(ray: RayShape, { bar }: ShardsLayout): RayShape {
   return {
     ...ray,
     gap: [enters, leaves],
-    stepAt: enters > 1 - leaves ? enters * stepAt : leaves + (1 - leaves) * stepAt,
+    stepAt: (hasPins ? from.y > to.y : enters > 1 - leaves)
+      ? enters * stepAt
+      : leaves + (1 - leaves) * stepAt,
   };
 }
 
@@ -96,73 +107,99 @@ const withStepsApart = (rays: readonly RayShape[], { type }: ShardsRequest): Ray
     return isTaken ? { ...ray, stepAt: isOutward(ray.kind) ? 0.1 : 0.9 } : ray;
   });
 
-/** The longest command and answer that have room side by side. */
-function wordsOf(exchange: Exchange, room: number, { input, type, measure }: ShardsRequest) {
-  const widthOf = (text: string): number => (text ? measure(text, 'mono', type.mono) + type.mono * 1.4 : 0);
-  const [hop, detail] = [answeredHop(exchange), detailOf(exchange, input.texts)];
-  const words = exchange.text.split(' ');
-  const commands =
-    detail.kind === 'seeks'
-      ? [detail.text]
-      : [exchange.text, words.slice(0, (exchange.keys?.length ?? 0) > 1 ? 1 : 2).join(' '), words[0] ?? ''];
-  const failure = detail.tone === 'failed' ? [detail.text] : [];
-  const answers =
-    hop && detail.kind !== 'seeks' ? wordingsOf(hop, input).map((lines) => lines.join(' ')) : failure;
-  return [...answers, '']
-    .flatMap((answer) =>
-      commands.map((command) => ({ command, answer, width: widthOf(command), pill: widthOf(answer) })),
-    )
-    .find(({ command, answer, width, pill }) => width + pill <= room && !`${command}${answer}`.includes('…'));
+const pillWidth = (lines: readonly string[], { type, measure }: ShardsRequest): number =>
+  measure(lines.join(' '), 'mono', type.mono) + type.mono * 1.2;
+
+/** The room to keep after the sender's card for a redirect or an error. */
+function calloutRoom({ isSender, command }: ClientContent, most: number, request: ShardsRequest): number {
+  const hop = isSender && command && answeredHop(command);
+  if (!hop || hop.how === 'ok') return 0;
+  const widths = wordingsOf(hop, request.input).map(
+    (lines) => pillWidth(lines, request) + request.type.facts / 2,
+  );
+  return widths.find((width) => width <= most) ?? 0;
 }
 
-export function clientShapes(request: ShardsRequest): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
-  const { input, layout, type, measure, quiet } = request;
-  const { texts, selection, processes } = input;
+/** Above the servers that it talks to, so that its arrows are short. Streams begin in the middle. */
+function wantedX(
+  { name, command, delivery, namesServer }: ClientContent,
+  { input, layout }: ShardsRequest,
+): number {
+  const isSource = isTrafficName(name ?? '') || (!namesServer && hasWorkload(input));
+  const servers = delivery ? [delivery.from] : (command?.hops.slice(-2).map(({ to }) => to) ?? []);
+  const places = isSource ? [] : servers.flatMap((server) => wayTo(server, layout)[0]?.x ?? []);
+  return places.length > 0 ? (Math.min(...places) + Math.max(...places)) / 2 : middleOf(layout.grid);
+}
+
+function cardsIn(line: Box, exchange: Exchange | null, request: ShardsRequest) {
+  const { input, type } = request;
+  const whole = line.right - line.left;
+  const gap = type.facts * 0.7;
+  const contents = chooseClients(
+    input,
+    exchange,
+    Math.max(1, Math.min(MOST_CLIENTS, Math.floor(whole / type.facts / 8))),
+  ).toSorted((a, b) => wantedX(a, request) - wantedX(b, request));
+  const kept = contents.map((content) => calloutRoom(content, whole / (contents.length + 1), request));
+  const width = (whole - Math.max(...kept) + gap) / contents.length - gap;
+  const room = { width, height: line.bottom - line.top, isInline: true, omitsSlot: true };
+  const cards = contents.map((content) => fitCard(content, room, request));
+  let rest = cards.reduce((sum, card) => sum + card.width + gap, Math.max(...kept) - gap);
+  let free = line.left;
+  return cards.map((card, at) => {
+    const left = Math.max(free, Math.min(wantedX(card.content, request) - card.width / 2, line.right - rest));
+    const shape = placeCard(card, { x: left + card.width / 2, y: line.bottom - card.height / 2 }, request);
+    const taken = card.width + gap + (kept[at] ?? 0);
+    free = left + taken;
+    rest -= taken;
+    return { content: card.content, shape, free: at === cards.length - 1 ? line.right : free - gap };
+  });
+}
+
+/** After the card, up to `free`. */
+function pillAfter(box: Box, free: number, { ray, wordings }: Callout, request: ShardsRequest): PillShape[] {
+  const em = request.type.facts;
+  const left = box.right + em / 2;
+  const lines = wordings.find(
+    (each) => left + pillWidth(each, request) <= free + 1 && !each.join().endsWith('…'),
+  );
+  if (!lines) return [];
+  const width = pillWidth(lines, request);
+  const place = { x: left + width / 2, y: box.bottom - em * 0.95, width, height: em * 1.7 };
+  return [{ key: ray.key, tone: toneOf[ray.kind], lines: [lines.join(' ')], ...place }];
+}
+
+export function clientShapes(
+  request: ShardsRequest,
+  hasPins: boolean,
+): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
+  const { input, layout, quiet } = request;
   const isDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
   const isInSight = !isDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
   const exchange = isInSight ? request.exchange : null;
-  const [line, name, gap] = [layout.client, clientIn(processes, exchange), type.facts * 0.5];
-  if (!line || input.whatIf || (name === null && !exchange)) return { clients: [], rays: [], pills: [] };
-  const words =
-    exchange && !isMuted(exchange, input)
-      ? wordsOf(exchange, line.right - line.left - gap, request)
-      : undefined;
-  const { width = measure(texts.flow.clients, 'strong', type.facts) + type.facts * 2, pill = 0 } =
-    words ?? {};
-  const hop = exchange && (answeredHop(exchange) ?? exchange.hops.at(-1));
-  const left = Math.min(middleOf(layout.grid) - width / 2, line.right - pill - gap - width);
-  const box = { ...line, left, right: left + width };
-  const all = exchange
-    ? withStepsApart(
-        raysFrom(box, exchange, layout).map((ray) => behindBar(ray, layout)),
-        request,
-      )
-    : [];
+  if (!layout.client || input.whatIf || (!exchange && clientIn(input.processes, null) === null))
+    return { clients: [], rays: [], pills: [] };
   // A request without words is not worth a way round other cards.
   const isDirect = ({ server }: RayShape): boolean =>
-    layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
-  const rays = words
-    ? all
-    : quiet
-      ? []
-      : all.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true }));
-  const client: ClientShape = {
-    name,
-    names: name === null ? [] : [name],
-    spoken: texts.client(name ?? ''),
-    selected: name !== null && selection === name,
-    box,
-    lines: [words ? { text: words.command, kind: 'command' } : { text: texts.flow.clients, kind: 'name' }],
-    tone: 'ink',
+    !quiet && layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
+  const parts = cardsIn(layout.client, exchange, request).map(({ content, shape, free }) => {
+    const all = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, hasPins));
+    if (exchange && isMuted(exchange, input))
+      return {
+        shape,
+        pills: [],
+        rays: all.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true })),
+      };
+    const callout = calloutOf(content, shape, all, input);
+    return {
+      shape,
+      rays: withStepsApart(all, request),
+      pills: callout ? pillAfter(shape.box, free, callout, request) : [],
+    };
+  });
+  return {
+    clients: parts.map(({ shape }) => shape),
+    rays: parts.flatMap(({ rays }) => rays),
+    pills: parts.flatMap(({ pills }) => pills),
   };
-  const answer: PillShape = {
-    key: `${exchange?.client}#${exchange?.number} ${hop?.to}`,
-    tone: toneOf[all.findLast(({ server }) => server === hop?.to)?.kind ?? 'request'],
-    lines: [words?.answer ?? ''],
-    x: box.right + gap + pill / 2,
-    y: (line.top + line.bottom) / 2,
-    width: pill,
-    height: type.facts * 1.7,
-  };
-  return { clients: [client], rays, pills: pill > 0 ? [answer] : [] };
 }

@@ -1,10 +1,12 @@
-// Shares the height of the stage among pins, bar, client and cards. As it gets lower, the client goes, then the keys, then the pins.
+// Shares the height of the stage among clients, pins, bar and cards. As it gets lower, the client goes, then the keys, then the pins.
 // Under heavy traffic, the keys go first. Boundary: all lengths are in em of a label.
 import type { GaugeKind } from './shapes';
 
 export const KEY_LINE = 1.9;
 export const KEY_HEIGHT = 1.6;
-export const CLIENT_HEIGHT = 1.9;
+const CLIENT_HEIGHT = 1.9;
+/** With a second line, such as a slot table. */
+const TALL_CLIENT = 3.4;
 export const PAD = 0.45;
 export const LABEL_LINE = 1.3;
 /** From the middle of a node to the top of its crown, in radii. */
@@ -23,12 +25,15 @@ export type GaugeSize = keyof typeof gaugeHeights;
 
 export interface Heights {
   readonly head: Head;
-  /** Above the bar. With a workload, the client stands there, too. */
+  /** Above the bar: the clients, and the pins below them. */
   readonly pins: number;
   readonly bar: number;
   /** From the bar to the first row. */
   readonly funnel: number;
-  readonly hasClient: boolean;
+  /** Of the clients' cards; 0 without room for them. */
+  readonly client: number;
+  /** Between the pins and the bar. */
+  readonly arrows: number;
   readonly gap: number;
   /** Of the first row, and of the others. */
   readonly gauges: readonly [GaugeSize, GaugeSize];
@@ -45,14 +50,14 @@ export interface Room {
   readonly hasArrows: boolean;
   readonly hasZones: boolean;
   readonly isHeavy: boolean;
-  /** Its requests come from a client above the bar. */
   readonly hasWorkload: boolean;
   /** Of each server. */
   readonly gauges: readonly GaugeKind[];
 }
 
 /** What should have room. `lines` are those for keys, in all rows. */
-type Wish = Pick<Heights, 'pins' | 'funnel' | 'gauges'> & { readonly lines: number };
+type Wish = Pick<Heights, 'pins' | 'funnel' | 'gauges'> &
+  Partial<Pick<Heights, 'client' | 'arrows'>> & { readonly lines: number };
 
 export const headHeight = ({ r, isStacked, lines }: Head): number =>
   0.25 + r * (CROWN + 1.25) + (isStacked ? lines * LABEL_LINE : 0) + 0.25;
@@ -65,7 +70,7 @@ function headsFor({ cardWidth }: Room): Head[] {
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];
 }
 
-export const bands = { pins: 2.4, arrows: 1.9, bar: 1.7, client: 5.6, funnel: 1 } as const;
+export const bands = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
 const gapOf = ({ hasZones }: Room): number => (hasZones ? 2.1 : 1.35);
 /** The first zone's name may stand above it. */
 const titleOf = ({ hasZones }: Room): number => (hasZones ? 0.8 : 0);
@@ -77,7 +82,7 @@ function spare(
   head: Head,
   { pins, funnel, gauges: [first, others] }: Wish,
 ): number {
-  const above = funnel + titleOf(room) + (room.isSlotted ? pins + bands.bar : room.hasWorkload ? pins : 0);
+  const above = funnel + titleOf(room) + pins + (room.isSlotted ? bands.bar : 0);
   const gauges = room.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
   return room.height - above - gauges - rows * headHeight(head) - (rows - 1) * gapOf(room);
 }
@@ -118,7 +123,7 @@ function wishesWithWorkload(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
     ...[rows, fewest, 0].map((lines) => ({ pins, funnel: 2.2, lines })),
     { pins, funnel: bands.funnel, lines: 0 },
     { pins: CLIENT_HEIGHT + 0.3, funnel: 0.7, lines: 0 },
-  ];
+  ].map((wish) => ({ ...wish, client: CLIENT_HEIGHT }));
 }
 
 function wishesWithout(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
@@ -126,10 +131,19 @@ function wishesWithout(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
   // With many rows, a run is about its replicas, so their keys matter more than the client.
   const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
   const withArrows = room.hasArrows ? [rows + 2, rows + 1] : [];
+  const pins = room.isSlotted ? bands.pins : 0;
+  const wishOf = (client: number, lines: number, arrows = 0) => ({
+    client,
+    lines,
+    arrows,
+    pins: client + 0.4 + pins + arrows,
+    funnel: 2.2,
+  });
   return [
-    ...withArrows.map((lines) => ({ pins: bands.pins + bands.arrows, funnel: bands.client, lines })),
-    ...withClient.map((lines) => ({ pins: bands.pins, funnel: bands.client, lines })),
-    ...[rows, fewest, 0].map((lines) => ({ pins: bands.pins, funnel: bands.funnel, lines })),
+    ...withArrows.map((lines) => wishOf(CLIENT_HEIGHT, lines, bands.arrows)),
+    ...withClient.map((lines) => wishOf(TALL_CLIENT, lines)),
+    ...withClient.map((lines) => wishOf(CLIENT_HEIGHT, lines)),
+    ...[rows, fewest, 0].map((lines) => ({ pins, funnel: bands.funnel, lines })),
   ];
 }
 
@@ -140,7 +154,15 @@ function usualHeights(room: Room, rows: number): Heights {
       { ...wish, gauges: ['full', 'thin'] },
     ],
   );
-  const { head, pins, funnel, gauges, left } = firstFitting([...wishes, least], room, rows);
+  const {
+    head,
+    pins,
+    funnel,
+    gauges,
+    left,
+    client = 0,
+    arrows = 0,
+  } = firstFitting([...wishes, least], room, rows);
   const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE)), rows, room);
   const rest = Math.max(0, left - KEY_LINE * keyLines.reduce((sum, lines) => sum + lines));
   const air = Math.min(1, rest / (rows + 2.5));
@@ -148,10 +170,11 @@ function usualHeights(room: Room, rows: number): Heights {
     head,
     keyLines,
     gauges,
-    pins: room.isSlotted || room.hasWorkload ? pins : 0,
+    pins: pins + (client > 0 ? air : 0),
     bar: room.isSlotted ? bands.bar + air / 2 : 0,
-    funnel: funnel + titleOf(room) + 3 * air,
-    hasClient: room.hasWorkload ? pins > 0 : funnel === bands.client,
+    funnel: funnel + titleOf(room) + (client > 0 ? 2 : 3) * air,
+    client,
+    arrows,
     gap: gapOf(room) + air,
     unused: rest - air * (rows + 2.5),
   };
@@ -179,7 +202,8 @@ function heavyHeights(room: Room, rows: number): Heights {
     pins: wish.pins + 4 * air,
     bar: room.isSlotted ? bands.bar : 0,
     funnel: wish.funnel + titleOf(room) + 3 * air,
-    hasClient: true,
+    client: CLIENT_HEIGHT,
+    arrows: 0,
     gap: gapOf(room) + air,
     unused: rest - air * (rows + 6),
   };

@@ -1,4 +1,4 @@
-// The places of Shards in pixels, from top to bottom: pins, bar, client, and a card for each node. Pure.
+// The places of Shards in pixels, from top to bottom: clients, pins, bar, and a card for each node. Pure.
 import { SWITCH_BOX, cornerBox, hasCorner } from '../diagram/corner';
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
@@ -10,7 +10,6 @@ import type { NodeView, StageInput } from '../diagram/stage';
 import type { Arranging } from '../diagram/view';
 import { columnsOf, gridOf } from './grid';
 import {
-  CLIENT_HEIGHT,
   CROWN,
   KEY_HEIGHT,
   KEY_LINE,
@@ -129,12 +128,7 @@ function plan(request: Arranging, stage: Box) {
   };
 }
 
-function down(
-  stage: Box,
-  heights: Heights,
-  { gauges, isAbove }: { gauges: number; isAbove: boolean },
-  em: number,
-) {
+function down(stage: Box, heights: Heights, gauges: number, em: number) {
   const { unused, pins, bar, funnel, head, gap, keyLines } = heights;
   const top = stage.top + unused * em * 0.35;
   const barBottom = top + (pins + bar) * em;
@@ -148,14 +142,13 @@ function down(
           (y, lines, at) => y + headHeight(head) + gauges * gaugeIn(at) + lines * KEY_LINE + gap,
           funnel,
         );
-  const client = isAbove ? top : barBottom + (0.9 + (funnel - bands.client) / 4) * em;
-  const pinsTop = isAbove ? top + (pins - KEY_HEIGHT - 0.4) * em : top;
+  const pinsTop = top + (pins - KEY_HEIGHT - heights.arrows - (pins - heights.client > 2.1 ? 0.8 : 0.4)) * em;
   return {
     top,
     gaugeIn,
     pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT * em },
     bar: { top: top + pins * em, bottom: barBottom },
-    client: { top: client, bottom: client + CLIENT_HEIGHT * em },
+    client: { top, bottom: top + heights.client * em },
     rows: (first: number, last: number) => ({
       top: rowTop(first),
       bottom: rowTop(last + 1) - gap * em,
@@ -183,7 +176,7 @@ function layoutOf(request: Arranging): ShardsLayout {
   const [em, stage] = [type.facts, stageBox(request)];
   const { columns, grid, x, gauges, heights, hidden } = plan(request, stage);
   const { head, keyLines } = heights;
-  const y = down(stage, heights, { gauges: gauges.length, isAbove: hasWorkload(input) }, em);
+  const y = down(stage, heights, gauges.length, em);
   const cards = grid.cells.map((cell): Card => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
@@ -217,7 +210,7 @@ function layoutOf(request: Arranging): ShardsLayout {
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
     pins: bar && heights.pins >= bands.pins ? { ...stage, ...y.pins } : null,
-    client: heights.hasClient ? { ...stage, ...y.client } : null,
+    client: heights.client > 0 ? { ...stage, ...y.client } : null,
     zones: grid.zones.map(({ first, last, ...zone }) => ({
       ...zone,
       box: {

@@ -97,14 +97,15 @@ function wordsBeside(
   });
 }
 
-/** The longest wordings for which all groups have room. Several groups go without the formula. */
+/** The longest wordings for which all groups have room. Several groups go without the formula, and so does a redirect, whose arrows cross the line. */
 function wordsOf(
   groups: readonly Group[],
   spans: readonly Span[],
   line: Box,
   request: ShardsRequest,
 ): TextShape[] {
-  for (let level = groups.length > 1 ? 2 : 0; level < 5; level++) {
+  const isRedirected = (request.exchange?.hops.length ?? 0) > 1;
+  for (let level = groups.length > 1 || isRedirected ? 2 : 0; level < 5; level++) {
     const texts = groups.map(({ names, wordings }) => wordings[names.length > 0 ? level : 0] ?? '');
     const words = wordsBeside(spans, texts, line, request);
     if (words.every((each) => each !== null)) return words;
@@ -178,7 +179,7 @@ export function pinShapes(
               input.texts.shards.bar,
               {
                 x: bar.left + 2,
-                y: Math.min(bar.top - type.facts, (layout.client?.bottom ?? Infinity) + type.facts * 0.2),
+                y: Math.min(bar.top - type.facts, (layout.client?.bottom ?? Infinity) + type.facts * 0.7),
               },
               type,
             ),

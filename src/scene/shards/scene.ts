@@ -86,7 +86,11 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
   const [gauges, piles] = [loads.flatMap((load) => load.gauges), loads.flatMap(({ queue }) => queue ?? [])];
   const queues = piles.map(({ queue }) => queue);
   const bar = layout.bar ? piecesOf(layout.bar, request) : [];
-  const [links, zones, client] = [linkShapes(input, layout), zoneShapes(request), clientShapes(request)];
+  const [links, zones, client] = [
+    linkShapes(input, layout),
+    zoneShapes(request),
+    clientShapes(request, pins.length > 0),
+  ];
   const squares = squareShapes(filled, request);
   const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
   return {
@@ -114,6 +118,7 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
       ...layout.cards.flatMap((card) => card.gauges.map(({ box }) => box)),
+      ...squares.flatMap(({ server }) => cardOf(server, layout)?.keys ?? []),
       ...notes.map((text) => textBox(text, request)),
     ],
   };

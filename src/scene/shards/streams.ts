@@ -1,4 +1,5 @@
 // Where requests run in Shards: from the client through their slot to their server. Pure.
+import { isTrafficName } from '../../engine/names';
 import { SLOTS, between } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { bandAlong, measured } from '../diagram/paths';
@@ -15,7 +16,7 @@ const TO_GRID = 0.6;
 
 export function streamTo(
   server: string,
-  { layout, queues, bar: pieces }: ShardsScene,
+  { layout, queues, bar: pieces, clients }: ShardsScene,
   { type }: Letters,
 ): StreamCourse | null {
   const { bar, client, grid, seats, isHeavy, gap } = layout;
@@ -34,7 +35,8 @@ export function streamTo(
   const queue = rest ? undefined : queues.find((each) => each.server === server && each.dots.length > 8)?.box;
   const width = rest ? em : Math.min(5 * em, (card.box.right - card.box.left) / 2);
   const { first = 0, last = SLOTS } = pieces.find(({ shard }) => shard === seats.get(server)?.shard) ?? {};
-  const middle = (grid.left + grid.right) / 2;
+  const source = clients.find(({ names }) => names.some(isTrafficName))?.box ?? grid;
+  const middle = (source.left + source.right) / 2;
   function toGrid(share: number, lane: number, slot = first + (lane + 0.5) * (last - first)): Point {
     const across = Math.max(-0.5, Math.min(0.5, bar ? (slot - first) / (last - first + 1) - 0.5 : lane));
     const end = {

@@ -1,8 +1,9 @@
 // Which messages are arrows. Pure. Boundary: names only; arrows.ts finds their places.
 import { MOST_WITH_MESSAGES } from '../../engine/config';
+import { isPublish } from '../clients/choose';
 import { cutTest, divisionOf } from '../diagram/cuts';
 import type { FlightRecord } from '../diagram/flights';
-import type { ArrowKind, StageInput, StageTexts } from '../diagram/stage';
+import type { ArrowKind, Exchange, StageInput, StageTexts } from '../diagram/stage';
 import { shownName } from '../diagram/marks';
 import { votesOf } from '../diagram/status';
 
@@ -52,6 +53,21 @@ function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput,
       own + sent.filter((each) => each.kind === kind && each.to === to).length
     );
   };
+}
+
+/** From the server that has got a person's PUBLISH to the others that have delivered it. */
+export function publishedIn(
+  { clientDetails = [], nodes, deployment }: StageInput,
+  exchange: Exchange | null,
+): Message[] {
+  const from = exchange?.hops.at(-1)?.to;
+  if (!from || !isPublish(exchange)) return [];
+  return nodes
+    .filter((node) =>
+      deployment === 'cluster' ? node.name !== from : node.role === 'replica' && node.master === from,
+    )
+    .filter(({ name }) => clientDetails.some(({ delivery }) => delivery?.from === name))
+    .map(({ name: to }) => ({ kind: 'publish', from, to, about: null }));
 }
 
 /** Those that come first choose their places first. */

@@ -13,7 +13,9 @@ export interface StreamShape {
   readonly server: string;
   readonly shard: number;
   readonly course: StreamCourse;
-  readonly dots: readonly Point[];
+  readonly dots: readonly (Point & { readonly isRead?: boolean })[];
+  /** What it carries, where reads and writes go to different servers. */
+  readonly label?: Point & { readonly text: string };
   readonly crosses: readonly Point[];
   /** No request gets through, so the stream ends at a bar. */
   readonly isStopped: boolean;
@@ -71,7 +73,7 @@ export function streamShapes(
       const share = (input.at - request.dueAt) / FLIGHT_US;
       const end = stopped || request.failedAt >= 0 ? course.stop : 1;
       return request.rank < course.mostRate && share < end
-        ? course.at(share, laneOf(request), request.slot)
+        ? { ...course.at(share, laneOf(request), request.slot), isRead: request.isRead }
         : [];
     });
     const crosses = crossesOf(requests, course, input.at);

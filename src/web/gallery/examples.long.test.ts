@@ -125,8 +125,12 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
     'The master dies, and c is lost': { roles: ['dead', 'master'], keys: ['a b'], writesLost: 1 },
   },
   resync: {
-    'Partial resync: only what was missed': { resyncs: ['partialResync'], keys: ['a', 'a'] },
-    'Full resync: a copy of everything': { resyncs: ['partialResync', 'fullResync'], keys: ['a', 'a'] },
+    'Partial resync: only what was missed': { resyncs: ['partialResync'], keys: ['a b c d', 'a b c d'] },
+    'The gap is longer than the backlog': { keys: ['a b c d e f g h i j', 'a b c d'] },
+    'Full resync: a copy of everything': {
+      resyncs: ['partialResync', 'fullResync'],
+      keys: ['a b c d e f g h i j', 'a b c d e f g h i j'],
+    },
   },
   sentinel: {
     'Three sentinels watch the master': { roles: ['master', 'n1', 'n1'], watched: ['n1', 'n1', 'n1'] },

@@ -2,7 +2,7 @@
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { Frame, FromWorker } from '../../worker/protocol';
-import { shownExchanges } from '../../worker/messages/wording';
+import { shownClients, shownExchanges } from '../../worker/messages/wording';
 import { reportOf } from './report';
 import { MAX_NOTES } from './state';
 import type { Live, State } from './state';
@@ -72,6 +72,7 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     reset: frame.reset,
     fresh: frame.notes,
     exchanges: shownExchanges(frame.exchanges, state.run?.setUp),
+    clientDetails: shownClients(frame.clientDetails),
     metrics: frame.metrics,
     data: frame.data ?? frames.current()?.data ?? null,
     flights: frame.flights,

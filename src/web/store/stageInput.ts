@@ -26,6 +26,7 @@ export function stageInputOf(
     // No process sees the data of the others, and that of a pasted deployment is not known.
     data: belief || verdict ? null : latest.data,
     requests: belief || verdict ? undefined : latest.requests,
+    clientDetails: belief || verdict ? undefined : latest.clientDetails,
     settings: { heartbeats: settings.heartbeats, theme: settings.theme, reducedMotion },
     ...belief?.(latest),
   };

@@ -1,5 +1,6 @@
 // What the page knows of the run, and what the person has chosen on the page. Types first; no logic.
 // Boundary: what changes with every frame (clock, offsets, messages) is in Latest and Live, not here.
+import type { ShownClient } from '../../worker/messages/wording';
 import type { Labels } from '../../i18n/labels';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { ConfigError } from '../../engine/config';
@@ -172,6 +173,7 @@ export interface Latest extends Live {
   readonly ring: readonly Segment[];
   readonly outlook: readonly Outlook[];
   readonly exchanges: readonly Exchange[];
+  readonly clientDetails?: readonly ShownClient[];
   /** New notes that the page shows. */
   readonly fresh: readonly Note[];
   /** See protocol.ts: METRIC_STRIDE numbers per process. */

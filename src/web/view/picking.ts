@@ -55,7 +55,7 @@ function standing(stage: HTMLElement, middle: readonly string[]): Standing[] {
   for (const name of middle)
     see(
       name,
-      stage.querySelector(`.hs-client circle, .hs-client[data-clients~="${name}"] rect`) ??
+      stage.querySelector(`.hs-client[data-clients~="${name}"] rect`) ??
         stage.querySelector('.hs-client rect'),
     );
   return [...seen.values()];

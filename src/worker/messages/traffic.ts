@@ -1,6 +1,8 @@
 // The messages and the request of a frame. While the run plays, they are samples that an eye can follow. When it stands still, they
 // follow from the run and the instant alone. Boundary: hears the run and changes nothing in it.
 import type { Flight, Note, Simulation, Survey } from '../../engine';
+import { recordDelivery, recordRequest, reportClients } from './clients';
+import type { ClientRecords } from './clients';
 import { createExchanges, offer, playingRequest, reportRequest } from './exchanges';
 import type { Exchanges } from './exchanges';
 import { createFlights, isPassing, printFlights, refill, showExactly, takeFlight, takeLost } from './flights';
@@ -20,6 +22,7 @@ export interface Traffic {
   readonly places: Places;
   readonly flights: Flights;
   requests: Requests;
+  clients: ClientRecords;
   exchanges: Exchanges;
   /** The run is on its way to another instant, so no samples are taken. */
   jumping: boolean;
@@ -32,6 +35,7 @@ export function createTraffic(names: Traffic['names']): Traffic {
     places,
     flights: createFlights(places),
     requests: createRequests(),
+    clients: new Map(),
     exchanges: createExchanges(),
     jumping: true,
   };
@@ -42,21 +46,30 @@ export function onFlight(traffic: Traffic, flight: Flight): void {
   if (Math.max(flight.from, flight.to) >= places.names.length) learnPlaces(places, traffic.names());
   if (flight.arrivesAt === null) takeLost(flights, flight);
   const request = followFlight(traffic.requests, flight, places);
+  if (request) recordRequest(traffic.clients, request);
+  else recordDelivery(traffic.clients, flight, traffic.requests.own, places);
   if (jumping) return;
   if (request) offer(traffic.exchanges, request);
   else if (!isPassing(flights, flight)) takeFlight(flights, flight);
 }
 
 export function onNote(traffic: Traffic, note: Note): void {
-  if (beginsDeployment(note)) [traffic.requests, traffic.exchanges] = [createRequests(), createExchanges()];
+  if (beginsDeployment(note)) {
+    traffic.requests = createRequests();
+    traffic.exchanges = createExchanges();
+    traffic.clients = new Map();
+  }
   const request = followNote(traffic.requests, note);
+  if (request) recordRequest(traffic.clients, request);
   if (request && !traffic.jumping) offer(traffic.exchanges, request);
 }
 
 /** For a checkpoint: returns how to come back to it. */
 export function saveTraffic(traffic: Traffic): () => void {
   const [requests, lost] = [copyRequests(traffic.requests), [...traffic.flights.lost]];
+  const clients = new Map(traffic.clients);
   return () => {
+    traffic.clients = new Map(clients);
     traffic.requests = copyRequests(requests);
     traffic.flights.lost = [...lost];
     learnPlaces(traffic.places, traffic.names());
@@ -83,7 +96,7 @@ export function printTraffic(
   traffic: Traffic,
   simulation: Pick<Simulation, 'now' | 'read' | 'config' | 'flights'>,
   { survey, exact }: { readonly survey: Survey; readonly exact: boolean },
-): Pick<Frame, 'flights' | 'exchanges'> {
+): Pick<Frame, 'flights' | 'exchanges' | 'clientDetails'> {
   const { now, config } = simulation;
   if (exact) {
     learnPlaces(traffic.places, traffic.names());
@@ -99,6 +112,7 @@ export function printTraffic(
           ?.index) ?? -1;
   return {
     flights: printFlights(traffic.flights, now, find),
+    clientDetails: reportClients(traffic.clients, traffic.requests.own, traffic.places, simulation),
     exchanges: request ? [{ ...reportRequest(request, config.deployment === 'cluster'), ...change }] : [],
   };
 }

@@ -8,6 +8,7 @@ import { hasScriptRun } from '../../runs/rediscli/scriptError';
 import { toText } from '../../runs/transcript/bytes';
 import { quoteText, withLetters } from '../../runs/transcript/words';
 import type { Followed, FollowedHop } from '../protocol';
+import type { ClientDetails } from './clients';
 
 export interface Exchange extends Pick<
   Followed,
@@ -76,6 +77,15 @@ const CONNECT_US = 1000;
 /** `setUp` has the instants of the actions that only bring about a pasted state. */
 export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly number[]): Exchange[] =>
   exchanges.filter((one) => !isSetUp(one, setUp)).map(inWords);
+
+export type ShownClient = ClientDetails<Exchange>;
+
+export const shownClients = (clients: readonly ClientDetails[] = []): ShownClient[] =>
+  clients.map(({ last, lookup, ...client }) => ({
+    ...client,
+    last: last && inWords(last),
+    lookup: lookup && inWords(lookup),
+  }));
 
 export const commandLine = (argv: readonly string[]): string =>
   shorten(headOfCommand(argv.slice(0, TEXT_LENGTH)).map(quoteText).join(' '));

@@ -125,6 +125,12 @@ function keepIfPostponed({ postponed }: Recorder, sent: Sent | null): void {
   postponed.set(nameOfAsked(sent.from, sent.to, sent.message.aside.exchange), sent);
 }
 
+const isPublished = ({ message: { kind } }: Sent): boolean =>
+  kind === 'push' || kind === 'publish' || kind === 'publishShard';
+
+const isPublishing = (sent: Sent): boolean =>
+  sent.message.kind === 'request' ? /^S?PUBLISH$/i.test(sent.message.argv[0] ?? '') : isPublished(sent);
+
 function link(recorder: Recorder, sent: Sent): void {
   const { message, from, to } = sent;
   const after = recorder.turn.via;
@@ -134,7 +140,9 @@ function link(recorder: Recorder, sent: Sent): void {
   if (message.kind === 'snapshot') recorder.snapshots.set(to, sent);
   if (message.kind === 'authAck' && after) after.answer = sent;
   if (message.kind === 'pong' && after?.message.kind === 'meet') [after.answer, sent.request] = [sent, after];
+  if (after && isPublished(sent) && isPublishing(after)) (after.relayed ??= []).push(sent);
   if (message.kind === 'request' && people.has(kindOf(from))) {
+    if (message.aside.cause !== 0) sent.lookup = recorder.searches.get(from);
     if (message.aside.cause !== 0 || /^(?:ASKING|MULTI)$/.test(message.argv[0] ?? '')) append(typed, sent);
   }
   if (message.kind === 'request' && kindOf(from) === 'operator')

@@ -81,6 +81,9 @@ function reply(
   const redirect =
     body.type === 'error' && /^(?:MOVED|ASK) /.test(body.text) && noteOf(sent.request, 'redirected', reading);
   if (redirect) return { type: 'redirect', how: redirect.how, node: redirect.to };
+  const items = sent.message.kind === 'push' && 'items' in body ? (body.items ?? []) : [];
+  const words = items.flatMap((item) => (item.type === 'bulk' ? (item.value ?? []) : []));
+  if (words[0]?.endsWith('message')) return { type: 'reply', text: commandLine(words) };
   const argv = sent.request?.message.kind === 'request' ? sent.request.message.argv : [];
   if (argv[0] === 'PSYNC' && body.type === 'simple')
     return {

@@ -43,7 +43,20 @@ function addExchange(search: Search, request: Sent): void {
 
 function addWrite(search: Search, request: Sent): void {
   addExchange(search, request);
+  if (request.lookup) addExchange(search, request.lookup);
   for (const copy of request.copies ?? []) add(search, copy);
+  for (const relayed of request.relayed ?? []) addWrite(search, relayed);
+}
+
+function labelOf({ typed }: Recording, process: number, until: number): string | undefined {
+  const names = typed.flatMap(({ from, message, answer }) => {
+    if (from !== process || message.kind !== 'request' || answer?.message.kind !== 'reply') return [];
+    const isAccepted = answer.at <= until && answer.message.reply.type === 'simple';
+    return isAccepted && /^CLIENT SETNAME$/i.test(message.argv.slice(0, 2).join(' '))
+      ? message.argv.slice(2)
+      : [];
+  });
+  return names.at(-1);
 }
 
 /** A sentinel's order is the SLAVEOF in its transaction. Of its INFO and hello, one direction says it all. */
@@ -169,6 +182,7 @@ export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWan
     processes: processes.map(({ name, kind }, index) => ({
       name,
       kind,
+      label: kind === 'client' ? labelOf(recording, index, until) : undefined,
       changes: (recording.changes[index] ?? []).filter(({ at }) => at <= until),
     })),
   };

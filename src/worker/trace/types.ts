@@ -25,6 +25,10 @@ export interface Sent extends Stamp {
   notes?: Note[];
   /** The messages that the sender made in the same turn, this one among them. */
   readonly batch: readonly Sent[];
+  /** Of a published message: where the receiver has passed it on. */
+  relayed?: Sent[];
+  /** Of a command: the question by which its client has found the master. */
+  lookup?: Sent | undefined;
   /** Of a reply: what it answers. */
   request?: Sent;
   /** Each time that this very message was sent: a broadcast, or the tries of one request. */
@@ -94,6 +98,8 @@ export interface TracedNote extends Stamp {
 export interface TracedProcess {
   readonly name: string;
   readonly kind: string;
+  /** From CLIENT SETNAME. */
+  readonly label?: string | undefined;
   readonly changes: readonly Change[];
 }
 

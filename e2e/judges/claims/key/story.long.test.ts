@@ -101,7 +101,8 @@ test('a key with a space is quoted in the story and in the middle', () => {
   expect(
     page
       .picture()
-      .scene.centre.lines.map(({ text }) => text)
+      .scene.clients.flatMap(({ lines }) => lines)
+      .map(({ text }) => text)
       .join(' '),
   ).toContain('GET "Mina Kim"');
 });

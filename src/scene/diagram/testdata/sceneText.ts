@@ -10,7 +10,7 @@ export function sceneText({
   links,
   rays,
   pills,
-  centre,
+  clients,
   mark,
   walls,
 }: RingScene): string[] {
@@ -35,6 +35,9 @@ export function sceneText({
         `wall ${kind} ${names.join(' ')}${signs[0] ? `, ${signs[0].kind}` : ''}${words ? ` "${words.text}"` : ''}`,
     ),
     ...(mark ? [`mark at ${degrees(mark.angle)}`] : []),
-    `client ${centre.lines.map(({ text }) => `"${text}"`).join(' ')}`,
+    `client ${clients
+      .flatMap(({ lines }) => lines)
+      .map(({ text }) => `"${text}"`)
+      .join(' ')}`,
   ];
 }

@@ -1,4 +1,5 @@
 // Words for tests of the picture: plain English, so that no change of a catalogue changes a test.
+import { clients } from '../../../i18n/en/clients';
 import { data } from '../../../i18n/en/data';
 import { flow } from '../../../i18n/en/flow';
 import { shards } from '../../../i18n/en/shards';
@@ -8,6 +9,7 @@ export const plainTexts: StageTexts = {
   stage: 'The cluster',
   data,
   flow,
+  clients,
   shards,
   serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,
   role: ({ master }, standing) => (standing === 'replica' ? `replica of ${master ?? '?'}` : standing),

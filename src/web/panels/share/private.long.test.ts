@@ -58,8 +58,9 @@ describe.each(samples)('$file', (sample) => {
       json: await notesOf(shared, 'json'),
       ledger: await ledgerOf(shared),
       compose: composeOf(run.config).compose,
-      picture: JSON.stringify([scene.nodes, scene.tags, scene.centre, scene.pills], (_, value: unknown) =>
-        typeof value === 'number' ? 0 : value,
+      picture: JSON.stringify(
+        [scene.nodes, scene.tags, scene.centre, scene.clients, scene.pills],
+        (_, value: unknown) => (typeof value === 'number' ? 0 : value),
       ),
     };
     for (const [form, text] of Object.entries(exports))

@@ -1,0 +1,111 @@
+// Clients in a paused picture: their cards, their arrows, and what they know.
+import { describe, expect, test } from 'vitest';
+import { sweep } from '../../../scripts/seeds';
+import type { ClientState } from '../../engine/client/state';
+import type { Scene } from '../../scene/diagram/shapes';
+import type { StageView } from '../../scene/diagram/view';
+import { flow } from '../../scene/flow';
+import { ring } from '../../scene/ring';
+import { shards } from '../../scene/shards';
+import { pausedIn } from './testdata/paused';
+
+const cardsIn = ({ clients }: Scene) =>
+  clients.map(({ lines }) => lines.map(({ text }) => text).join(' ')).toSorted();
+const tableIn = ({ clients }: Scene) => clients.flatMap(({ table }) => table.map(({ text }) => text));
+const raysIn = ({ rays }: Scene) => rays.map(({ kind, server }) => `${kind} ${server}`);
+
+const shop = ['cluster seed=7', 'client c1 CLIENT SETNAME shop', 'client c1 SET score 7', 'run for=1s'];
+const views: readonly StageView[] = [ring, shards, flow];
+
+describe.each(views)('in $name', (view) => {
+  test('a client keeps its name, the reply follows the command, and the arrow points to the server', () => {
+    const { scene } = pausedIn(view, shop);
+    expect(cardsIn(scene)).toEqual([expect.stringMatching(/^shop SET score.* → OK$/)]);
+    expect(raysIn(scene)).toEqual(['again n1']);
+    expect(tableIn(scene)).toEqual([]);
+  });
+
+  test('[V12] its slot table is stale after a failover, until a MOVED corrects it', () => {
+    const failedOver = [...shop, 'node n4 CLUSTER FAILOVER', 'run for=7s'];
+    expect(tableIn(pausedIn(view, failedOver).scene)).toEqual(['n1: old', 'n2', 'n3']);
+    const { scene } = pausedIn(view, [...failedOver, 'client c1 GET score', 'run for=1s']);
+    expect(tableIn(scene)).toEqual(['n1→n4', 'n2', 'n3']);
+    expect(raysIn(scene)).toEqual(['request n1', 'moved n1', 'again n4']);
+  });
+
+  test('both holders of a lock have their OK', () => {
+    const { scene } = pausedIn(view, [
+      'cluster cluster-node-timeout=500 seed=7',
+      'client c1 CLIENT SETNAME Ada',
+      'client c2 CLIENT SETNAME Grace',
+      'cut n1 | n4',
+      'client c1 SET lock:job Ada NX',
+      'kill n1',
+      'run for=4s',
+      'client c2 SET lock:job Grace NX',
+      'run for=1s',
+    ]);
+    expect(cardsIn(scene)).toEqual([
+      expect.stringMatching(/^Ada SET.*OK/),
+      expect.stringMatching(/^Grace SET.*OK/),
+    ]);
+  });
+
+  test('a client asks a sentinel before its first command, and not before its second', () => {
+    const first = ['sentinel replicas=1', 'client c1 SET a 1', 'run for=1s'];
+    const { scene } = pausedIn(view, first);
+    expect(raysIn(scene)).toEqual(['lookup s1', 'again n1']);
+    expect(scene.pills.map(({ lines }) => lines.join(' '))).toEqual(['who is master? → n1']);
+    expect(raysIn(pausedIn(view, [...first, 'client c1 GET a', 'run for=1s']).scene)).toEqual(['again n1']);
+  });
+
+  test('a published message reaches a subscriber of its channel on another server', () => {
+    const listening = ['cluster replicas=0', 'node n1 SUBSCRIBE news', 'node n3 SUBSCRIBE sport'];
+    const { scene, arrows } = pausedIn(view, [...listening, 'node n2 PUBLISH news hi', 'run for=1s']);
+    expect(cardsIn(scene).filter((card) => card.includes('gets "hi"'))).toHaveLength(1);
+    expect(raysIn(scene).toSorted()).toEqual(['again n2', 'delivery n1']);
+    expect(arrows).toMatchObject([{ kind: 'publish', from: 'n2', to: 'n1' }]);
+  });
+
+  test('reads and writes have their own dots and labels', () => {
+    const { streams } = pausedIn(view, ['replication replicas=1 rate=50 read-from=replica', 'run for=3s']);
+    expect(
+      streams.map(({ label, dots }) => [label?.text, ...new Set(dots.map(({ isRead }) => isRead))]),
+    ).toEqual([
+      ['writes', false],
+      ['reads', true],
+    ]);
+  });
+});
+
+test('the headline does not deny that a published message is passed on', () => {
+  const { said } = pausedIn(ring, ['cluster', 'client c1 PUBLISH news hi', 'run for=1s']);
+  expect(said.line).toMatch(/^It passes it on/);
+});
+
+const events = [
+  'kill n1',
+  'kill n2',
+  'node n6 CLUSTER FAILOVER',
+  'client c1 GET a',
+  'client c1 GET b',
+  'client c2 GET c',
+  'client c1 GET c',
+];
+
+test.each(sweep(40, 8))('[V12] a drawn slot table is that of its client: seed %i', (seed) => {
+  const lines = [1, 2, 3, 4].flatMap((step) => [
+    events[(seed + step * (1 + (seed % 6))) % events.length] ?? '',
+    `run for=${1 + ((seed * step * 977) % 2500)}ms`,
+  ]);
+  const world = `cluster cluster-node-timeout=500 seed=${seed}${seed % 4 === 0 ? ' slot-table=empty' : ''}`;
+  const { scene, done } = pausedIn(shards, [world, 'client c1 PING', ...lines], 'c1');
+  const { table, nodes } = done.simulation.state.processes.find(({ name }) => name === 'c1')
+    ?.state as ClientState;
+  const drawn = scene.clients.find(({ name }) => name === 'c1')?.table ?? [];
+  const owners = drawn.flatMap(({ first, last, server }) =>
+    Array.from({ length: last + 1 - first }, () => server),
+  );
+  expect(owners).toHaveLength(table.length);
+  expect(owners.findIndex((server, slot) => server !== (nodes[table[slot] ?? -1]?.name ?? null))).toBe(-1);
+});

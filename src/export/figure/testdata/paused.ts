@@ -1,0 +1,43 @@
+// A transcript as a paused page has it at its end, for tests of the picture.
+import { create } from '../../../engine';
+import type { Simulation } from '../../../engine';
+import { catalogue as en } from '../../../i18n/en';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
+import type { Layout } from '../../../scene/diagram/layout';
+import type { Scene } from '../../../scene/diagram/shapes';
+import { createStaging, updateStaging } from '../../../scene/diagram/staging';
+import { roughly } from '../../../scene/diagram/type';
+import type { StageView } from '../../../scene/diagram/view';
+import { inputFrom, saidAt } from '../moment';
+import { watch } from '../watch';
+import { carryOut } from '../work';
+
+export function ran(lines: readonly string[]) {
+  const script = parseTranscript(lines.join('\n'));
+  const made: Simulation[] = [];
+  const done = isMistake(script)
+    ? script
+    : runTranscript(script, {
+        create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
+      });
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  return { ...done, simulation: made[0] as Simulation };
+}
+
+export function pausedIn<L extends Layout, S extends Scene<L>>(
+  view: StageView<L, S>,
+  lines: readonly string[],
+  selection: string | null = null,
+) {
+  const done = ran(lines);
+  const watcher = watch(done.triple, null);
+  const staging = createStaging({ width: 1060, height: 670 }, roughly, view);
+  function* look() {
+    const moment = yield* watcher.momentAt(done.instants.at(-1) ?? 0);
+    const input = { ...inputFrom(moment, en), selection };
+    const data = yield* watcher.dataWith(view.wants?.(updateStaging(staging, input, 0).scene.layout) ?? {});
+    const { scene } = updateStaging(staging, { ...input, data }, 0);
+    return { ...staging, scene, done, said: saidAt(moment, en, false) };
+  }
+  return carryOut(look());
+}

@@ -1,0 +1,11 @@
+// The words on a client's card and on its streams. Boundary: types only.
+export interface ClientTexts {
+  /** The only client, if it has no name. */
+  readonly unnamed: string;
+  from(reply: string, server: string): string;
+  gets(message: string): string;
+  readonly table: string;
+  /** In a part of its slot table that names the wrong server. */
+  stale(server: string): string;
+  readonly streams: Readonly<Record<'reads' | 'writes' | 'both', string>>;
+}

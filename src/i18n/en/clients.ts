@@ -1,0 +1,11 @@
+// Clients in the picture, in English.
+import type { ClientTexts } from '../clients';
+
+export const clients: ClientTexts = {
+  unnamed: 'client',
+  from: (reply, server) => `${reply} from ${server}`,
+  gets: (message) => `gets ${message}`,
+  table: 'its slot table',
+  stale: (server) => `${server}: old`,
+  streams: { reads: 'reads', writes: 'writes', both: 'reads, writes' },
+};

@@ -1,0 +1,50 @@
+// The arrows of a client, and the one answer that is written at an arrow instead of on the card. Pure.
+import { answeredHop, isOutward, raysAlong, seeksMaster, wordingsOf } from '../diagram/exchange';
+import type { Point } from '../diagram/geometry';
+import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
+import type { Exchange, StageInput } from '../diagram/stage';
+import type { ClientContent } from './choose';
+import { masterIn } from './wordings';
+
+/** `lineTo` gives the line from the card to a server or sentinel, if that is on the stage. */
+export function raysOf(
+  { name, isSender, lookup, delivery }: ClientContent,
+  exchange: Exchange | null,
+  lineTo: (server: string) => readonly [Point, Point] | undefined,
+): RayShape[] {
+  const single = (kind: RayKind, server: string): RayShape[] => {
+    const line = lineTo(server);
+    if (!line) return [];
+    const [from, to] = isOutward(kind) ? line : [line[1], line[0]];
+    return [{ key: `${name} ${kind} ${server} ${exchange?.number}`, kind, server, from, to, past: false }];
+  };
+  return [
+    ...(lookup ? single('lookup', lookup.to) : []),
+    ...(isSender && exchange ? raysAlong(exchange, lineTo) : []),
+    ...(delivery ? single('delivery', delivery.from) : []),
+  ];
+}
+
+export interface Callout {
+  readonly ray: RayShape;
+  /** In lines, the longest first. */
+  readonly wordings: readonly (readonly string[])[];
+}
+
+/** A redirect, an error, a reply for which the card has no room, or else the question to a sentinel. */
+export function calloutOf(
+  { isSender, command, lookup }: ClientContent,
+  { lines }: ClientShape,
+  rays: readonly RayShape[],
+  input: StageInput,
+): Callout | null {
+  if (!isSender || !command || seeksMaster.test(command.text)) return null;
+  const hop = answeredHop(command);
+  const ray = rays.findLast(({ server }) => server === hop?.to);
+  if (hop && ray && (hop.how !== 'ok' || lines.every(({ kind }) => kind !== 'reply')))
+    return { ray, wordings: wordingsOf(hop, input) };
+  const question = rays.find(({ kind }) => kind === 'lookup');
+  if (!lookup || !question) return null;
+  const parts = [input.texts.seeks, `→ ${masterIn(lookup, input)}`];
+  return { ray: question, wordings: [[parts.join(' ')], parts] };
+}

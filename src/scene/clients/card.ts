@@ -1,0 +1,206 @@
+// A client's card in every view: its name, its command, the reply and its slot table. Where room is short, it says less. Pure.
+import { detailOf, seeksMaster } from '../diagram/exchange';
+import type { Point } from '../diagram/geometry';
+import { shownName } from '../diagram/marks';
+import type { ClientLine, ClientShape, TableCell, Tone } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import type { Letters } from '../diagram/type';
+import { valueText } from '../key/text';
+import type { ClientContent } from './choose';
+import { commandWordings, masterIn } from './wordings';
+
+export interface CardRequest extends Letters {
+  readonly input: StageInput;
+}
+
+/** The largest card, px. */
+export interface CardRoom {
+  readonly width: number;
+  readonly height: number;
+  /** Words share a line where they can. Otherwise they do only where they must. */
+  readonly isInline?: boolean;
+  /** The key's slot is written elsewhere. */
+  readonly omitsSlot?: boolean;
+}
+
+type Words = Pick<ClientLine, 'kind' | 'text' | 'tone'>;
+type Item = (Words | { readonly kind: 'table' }) & { readonly width: number };
+
+export interface ClientCard {
+  readonly content: ClientContent;
+  readonly rows: readonly (readonly Item[])[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** In sizes of the monospaced letters. */
+const spacing = { line: 1.3, table: 1.7, gap: 0.75, side: 0.8, above: 0.35, cell: 0.6 } as const;
+const faces = { name: 'strong', command: 'mono', reply: 'mono', detail: 'plain' } as const;
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
+const words = (kind: Words['kind'], tone: Tone, ...texts: readonly string[]): Words[] =>
+  texts.flatMap((text) => (text ? { kind, text, tone } : []));
+
+const cellWidth = ({ text }: TableCell, { type, measure }: Letters): number =>
+  measure(text, 'strong', type.mono) + type.mono * spacing.cell;
+const rowWidth = (row: readonly Item[], em: number): number =>
+  sum(row.map(({ width }) => width)) + (row.length - 1) * spacing.gap * em;
+const rowHeight = (row: readonly Item[], em: number): number =>
+  em * (row.some(({ kind }) => kind === 'table') ? spacing.table : spacing.line);
+
+/** What became of the command, the longest wording first. */
+function outcomesOf({ command, delivery, namesServer }: ClientContent, input: StageInput): Words[][] {
+  const { texts } = input;
+  if (delivery) {
+    const quoted = [20, 8].map((most) =>
+      valueText({ type: 'string', elements: [[delivery.message]], count: 1 }, most),
+    );
+    return [...quoted.map((text) => texts.clients.gets(text)), ...quoted].map((text) =>
+      words('reply', 'agreed', text),
+    );
+  }
+  if (!command) return [];
+  const { kind, text, tone } = detailOf(command, texts);
+  const isTold = kind !== 'slot' && kind !== 'program' && text !== '';
+  const details = isTold
+    ? [[text], text.split(/ (?=\S+$)/)].map((lines) => words('detail', tone, ...lines))
+    : [];
+  const hop = command.hops.at(-1);
+  if (hop?.how !== 'ok' || hop.answer.endsWith('…')) return details;
+  const answer = seeksMaster.test(command.text) ? masterIn(hop, input) : hop.answer;
+  const short = answer.replace('(integer) ', '');
+  const replies = [...(namesServer ? [texts.clients.from(short, shownName(hop.to))] : []), answer, short].map(
+    (each) => words('reply', 'agreed', `→ ${each}`),
+  );
+  return isTold
+    ? [...details.flatMap((detail) => replies.map((reply) => [...detail, ...reply])), ...details]
+    : replies;
+}
+
+/** All but the name and the table, the best first. The outcome matters more than the key, and the key more than its slot. */
+function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput): Generator<Words[]> {
+  const { command } = content;
+  const commands = (command ? commandWordings(command) : []).map((parts) =>
+    words('command', 'ink', ...parts),
+  );
+  const outcomes = outcomesOf(content, input);
+  const detail = command && detailOf(command, input.texts);
+  const slot = detail?.kind === 'slot' && !omitsSlot ? words('detail', 'quiet', detail.text) : [];
+  for (const ends of [outcomes, [[]]]) {
+    for (const each of commands)
+      for (const end of ends) {
+        if (slot.length > 0) yield [...each, ...slot, ...end];
+        yield [...each, ...end];
+      }
+    if (content.delivery) yield* ends;
+  }
+}
+
+function wrapped(items: readonly Item[], width: number, em: number): Item[][] {
+  const rows: Item[][] = [];
+  for (const item of items) {
+    const row = rows.at(-1);
+    if (row && rowWidth([...row, item], em) <= width) row.push(item);
+    else rows.push([item]);
+  }
+  return rows;
+}
+
+export function fitCard(content: ClientContent, room: CardRoom, request: CardRequest): ClientCard {
+  const { input, type, measure } = request;
+  const em = type.mono;
+  const inner = room.width - 4;
+  const itemsOf = (all: readonly Words[]): Item[] =>
+    all.map((each) => ({ ...each, width: measure(each.text, faces[each.kind], em) }));
+  const heightOf = (rows: ClientCard['rows']): number => sum(rows.map((row) => rowHeight(row, em)));
+  const fits = (rows: ClientCard['rows']): boolean =>
+    heightOf(rows) <= room.height - 2 && rows.every((row) => rowWidth(row, em) <= inner);
+  const cardOf = (rows: ClientCard['rows']): ClientCard => ({
+    content,
+    rows,
+    width: Math.min(
+      room.width,
+      Math.max(em, ...rows.map((row) => rowWidth(row, em))) + 2 * spacing.side * em,
+    ),
+    height: Math.min(room.height, Math.max(em * 2.3, heightOf(rows) + 2 * spacing.above * em)),
+  });
+  const names = content.labels.map((lines) => itemsOf(words('name', 'ink', ...lines)));
+  const name = names.find((items) => fits(items.map((item) => [item]))) ?? [];
+  const table: Item = { kind: 'table', width: sum(content.table.map((cell) => cellWidth(cell, request))) };
+  const titled = [...itemsOf(words('detail', 'quiet', input.texts.clients.table)), table];
+  for (const tails of content.table.length > 0 ? [[titled, [table]], [[]]] : [[[]]]) {
+    const omitsSlot = room.omitsSlot === true || content.namesServer || tails.length > 1;
+    for (const body of [...bodiesOf(content, omitsSlot, input), ...(content.command ? [] : [[]])])
+      for (const tail of tails) {
+        const head = [...name, ...itemsOf(body)];
+        const wrap = (items: readonly Item[]) => wrapped(items, inner - em / 2, em);
+        const stacked = room.isInline ? [] : [[...head, ...tail].map((item) => [item])];
+        const rows = [...stacked, [...wrap(head), ...wrap(tail)], wrap([...head, ...tail])].find(fits);
+        if (rows) return cardOf(rows);
+      }
+  }
+  return cardOf(name.map((item) => [item]));
+}
+
+/** Each cell has room for its text. The rest is shared by the number of slots. */
+function cellsAt(
+  table: readonly TableCell[],
+  { x, y }: Point,
+  width: number,
+  request: CardRequest,
+): ClientShape['table'] {
+  const spare = width - sum(table.map((cell) => cellWidth(cell, request)));
+  const slots = (table.at(-1)?.last ?? 0) + 1;
+  const half = request.type.mono * 0.7;
+  let right = x - width / 2;
+  return table.map((cell) => {
+    const left = right;
+    right += cellWidth(cell, request) + (spare * (cell.last + 1 - cell.first)) / slots;
+    return { ...cell, box: { left: left + 1, right: right - 1, top: y - half, bottom: y + half } };
+  });
+}
+
+export function placeCard(
+  { content, rows, width, height }: ClientCard,
+  middle: Point,
+  request: CardRequest,
+): ClientShape {
+  const { texts, selection, playing } = request.input;
+  const { name } = content;
+  const em = request.type.mono;
+  const lines: ClientLine[] = [];
+  const table: ClientShape['table'][number][] = [];
+  let top = middle.y - sum(rows.map((row) => rowHeight(row, em))) / 2;
+  for (const row of rows) {
+    const y = top + rowHeight(row, em) / 2;
+    const spare =
+      row.at(-1)?.kind === 'table' ? Math.max(0, width - 2 * spacing.side * em - rowWidth(row, em)) : 0;
+    let left = middle.x - (rowWidth(row, em) + spare) / 2;
+    for (const { width: own, ...item } of row) {
+      if (item.kind === 'table')
+        table.push(...cellsAt(content.table, { x: left + (own + spare) / 2, y }, own + spare, request));
+      else lines.push({ ...item, x: left + own / 2, y });
+      left += own + spacing.gap * em;
+    }
+    top += rowHeight(row, em);
+  }
+  const said = [
+    ...lines.map(({ text }) => text),
+    ...table.map(({ first, last, text }) => `${first}–${last} ${text}`),
+  ];
+  return {
+    name,
+    names: name === null ? [] : [name],
+    spoken: texts.client(name ?? ''),
+    described: playing ? (said[0] ?? '') : said.join(', '),
+    selected: name !== null && selection === name,
+    box: {
+      left: middle.x - width / 2,
+      right: middle.x + width / 2,
+      top: middle.y - height / 2,
+      bottom: middle.y + height / 2,
+    },
+    lines,
+    table,
+  };
+}

@@ -1,0 +1,58 @@
+// A client's own slot table beside the truth: which parts are stale, and which have just been corrected. Pure.
+import type { ShownClient } from '../../worker/messages/wording';
+import { shownName } from '../diagram/marks';
+import { shardOf } from '../diagram/servers';
+import type { TableCell } from '../diagram/shapes';
+import type { Exchange, StageInput } from '../diagram/stage';
+
+type Table = NonNullable<ShownClient['table']>;
+
+/** More parts cannot be named. */
+const MOST_CELLS = 7;
+
+/** A request that is sent again after a correction still belongs to it. */
+const RETRY_US = 200_000;
+
+const at = <R extends { readonly last: number }>(ranges: readonly R[], slot: number): R | undefined =>
+  ranges.find(({ last }) => slot <= last);
+
+/** While a redirect is shown step by step, the table is the one that the client had at that step. */
+function tablesAt({ ranges, old }: Table, exchange: Exchange | null) {
+  const hops = exchange?.hops ?? [];
+  const isCorrected = old && hops.some(({ askedAt }) => askedAt < old.until + RETRY_US);
+  if (!isCorrected) return { ranges, before: [] };
+  if (hops.some(({ askedAt }) => askedAt >= old.until)) return { ranges, before: old.ranges };
+  return { ranges: exchange?.done ? ranges : old.ranges, before: [] };
+}
+
+export function tableCells(
+  table: Table,
+  exchange: Exchange | null,
+  { ring, nodes, texts }: StageInput,
+): TableCell[] {
+  const { ranges, before } = tablesAt(table, exchange);
+  if (ranges.length === 0 || ring.length > 4 * MOST_CELLS) return [];
+  const ends = [...new Set([...ranges, ...before, ...ring].map(({ last }) => last))].toSorted(
+    (a, b) => a - b,
+  );
+  const cells: TableCell[] = [];
+  for (const last of ends) {
+    const server = at(ranges, last)?.server ?? null;
+    const owner = at(ring, last)?.owner ?? server;
+    const was = before.length > 0 ? (at(before, last)?.server ?? null) : server;
+    const state =
+      server === null ? 'unknown' : server !== owner ? 'stale' : was === server ? 'right' : 'corrected';
+    const name = shownName(server ?? '?');
+    const text =
+      state === 'stale'
+        ? texts.clients.stale(name)
+        : state === 'corrected'
+          ? `${shownName(was ?? '?')}→${name}`
+          : name;
+    const node = nodes.find((each) => each.name === server);
+    const previous = cells.at(-1);
+    const first = previous?.text === text ? (cells.pop()?.first ?? 0) : (previous?.last ?? -1) + 1;
+    cells.push({ first, last, server, state, text, shard: node ? shardOf(node) : -1 });
+  }
+  return cells.length > MOST_CELLS ? [] : cells;
+}

@@ -1,0 +1,90 @@
+// Draws the cards of clients as SVG, in every view. Boundary: draws shapes as they come.
+import { grown } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import type { ClientLine, ClientShape } from '../diagram/shapes';
+import { mend, rectOf, setAll, setAttribute, write } from './brush';
+import type { Brush } from './brush';
+import type { Layers } from './layers';
+
+type Cell = ClientShape['table'][number];
+
+function placeCell(
+  element: SVGGElement,
+  { first, last, server, shard, state, text, box }: Cell,
+  size: number,
+): void {
+  const [rect = null, label = null] = element.children;
+  setAll(element, {
+    class: `hs-table-cell ${hueClass(shard)}`,
+    'data-table': `${first}-${last} ${server ?? '?'}`,
+    'data-belief': state,
+  });
+  setAll(rect, rectOf(box, size * 0.3));
+  setAll(label, { 'font-size': size, x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 });
+  write(label, text);
+}
+
+export function drawClients(
+  layers: Layers,
+  clients: readonly ClientShape[],
+  { type: { mono } }: Brush,
+): void {
+  const corner = mono * 0.8;
+  const groups = layers.client
+    .selectAll<SVGGElement, ClientShape>('g.hs-client')
+    .data(clients)
+    .join((enter) =>
+      enter
+        .append('g')
+        .attr('class', 'hs-client')
+        .call((group) => group.append('rect')),
+    );
+  mend(
+    groups,
+    (client) => `${mono} ${JSON.stringify(client)}`,
+    (group, { name, names, box, lines, table }) => {
+      group.attr('data-client', name ?? '').attr('data-clients', names.join(' '));
+      setAll(group.select<SVGRectElement>('rect').node(), rectOf(box, corner));
+      group
+        .selectAll<SVGTextElement, ClientLine>('text.hs-client-line')
+        .data(lines)
+        .join('text')
+        .each(function place({ text, kind, tone, x, y }) {
+          const face = kind === 'command' || kind === 'reply' ? ' hs-mono' : '';
+          setAll(this, {
+            class: `hs-client-line hs-client-${kind} hs-tone-${tone}${face}`,
+            'font-size': mono,
+            x,
+            y,
+          });
+          write(this, text);
+        });
+      group
+        .selectAll<SVGGElement, Cell>('g')
+        .data(table)
+        .join((enter) => {
+          const cell = enter.append('g');
+          cell.append('rect');
+          cell.append('text');
+          return cell;
+        })
+        .each(function place(cell) {
+          placeCell(this, cell, mono);
+        });
+    },
+  );
+  layers['client-button']
+    .selectAll<SVGRectElement, ClientShape>('rect')
+    .data(clients.filter(({ name }) => name !== null))
+    .join((enter) =>
+      enter.append('rect').attr('class', 'hs-client-button').attr('role', 'button').attr('tabindex', -1),
+    )
+    .each(function place({ spoken, described, selected, box }) {
+      setAll(this, {
+        'aria-label': spoken,
+        'aria-pressed': `${selected}`,
+        ...rectOf(grown(box, 3), corner + 3),
+      });
+      setAttribute(this, 'aria-description', described);
+    });
+}

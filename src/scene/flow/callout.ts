@@ -1,0 +1,64 @@
+// Where Flow writes a redirect, an error, or the question to a sentinel. What has no room is left out. Pure.
+import type { Callout } from '../clients/arrows';
+import { stepBadge, toneOf } from '../diagram/exchange';
+import { pillBox } from '../diagram/gaps';
+import { between, touchesCircle } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import type { PillShape, RayShape } from '../diagram/shapes';
+import type { SceneRequest } from '../diagram/view';
+import type { FlowLayout } from './places';
+
+/** Below or above the clients, clear of the nodes and of the rays of a redirect. Failing that, in the line above all rows. */
+export function calloutPill(
+  { ray, wordings }: Callout,
+  rays: readonly RayShape[],
+  box: Box,
+  { type, measure, layout }: SceneRequest<FlowLayout>,
+): PillShape[] {
+  const { node, master, right, isWide } = layout.sizes;
+  const badges = rays.flatMap((each) => (each.step ? stepBadge(each, type) : []));
+  const shafts = rays.flatMap(({ from, to, step }) =>
+    step ? [0.1, 0.25, 0.4, 0.6, 0.75, 0.9].map((share) => ({ ...between(from, to, share), r: 1 })) : [],
+  );
+  const island =
+    layout.islands.length > 1 ? layout.islands.find((each) => each.box.bottom > box.top)?.box : undefined;
+  const isFree = (at: Box): boolean =>
+    at.right <= node - master - 2 &&
+    at.top >= (island?.top ?? 0) - type.line / 2 &&
+    at.bottom <= (island?.bottom ?? layout.height) &&
+    ![...badges, ...shafts].some((circle) => touchesCircle(at, circle));
+  const sides = (layout.seats.get(ray.server)?.y ?? Infinity) < box.top ? [-1, 1] : [1, -1]; // first that of the server that answers
+  const sized = wordings.map((lines) => ({
+    key: ray.key,
+    tone: toneOf[ray.kind],
+    lines,
+    width: Math.max(...lines.map((line) => measure(line, 'mono', type.mono))) + type.mono,
+    height: type.mono * (0.5 + 1.3 * lines.length),
+  }));
+  const [turn] = ray.rest ?? [];
+  if (turn)
+    return sized
+      .slice(0, 1)
+      .map((pill) => ({ ...pill, height: type.line + 1, ...between(ray.to, turn, 0.5) }));
+  const beside = sized.flatMap((pill) =>
+    sides.map((side) => ({
+      ...pill,
+      x: Math.max(box.left - 3 + pill.width / 2, (box.left + box.right) / 2),
+      y: (side > 0 ? box.bottom : box.top) + side * (5 + pill.height / 2),
+    })),
+  );
+  const onTop = sized
+    .filter(({ lines }) => lines.length === 1)
+    .map((pill) => ({
+      ...pill,
+      height: type.line + 1,
+      x: (isWide ? node : box.left) + pill.width / 2,
+      y: type.line / 2 + 1.5,
+    }));
+  const wordsIn = ({ lines }: PillShape): number => lines.join(' ').length;
+  const free = [
+    ...beside.filter((pill) => isFree(pillBox(pill))),
+    ...onTop.filter((pill) => pillBox(pill).right <= right),
+  ];
+  return (badges.length > 0 ? free.toSorted((a, b) => wordsIn(b) - wordsIn(a)) : free).slice(0, 1);
+}

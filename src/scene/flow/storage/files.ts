@@ -1,0 +1,73 @@
+// The contents of the two files: a snapshot has keys and an age, and the log has commands, of which the last may be unsynced. Pure.
+import type { AofView, StorageView } from '../../../engine/survey/view';
+import { commandLine } from '../../../worker/messages/wording';
+import type { Box } from '../../diagram/geometry';
+import type { Tone } from '../../diagram/shapes';
+import { shortened } from '../../diagram/type';
+import type { FlowRequest } from '../clients';
+import { entryText, keyChips, lineAt } from './parts';
+import type { Parts } from './parts';
+
+export function snapshotParts(rdb: NonNullable<StorageView['rdb']>, room: Box, request: FlowRequest): Parts {
+  const { input, type } = request;
+  const age = input.texts.flow.storage.age(Math.floor(rdb.age / 1e6));
+  const named = rdb.keys.map((entry) => ({ kind: 'saved' as const, text: entryText(entry) }));
+  const boxes = keyChips(
+    { kind: 'saved', named, count: rdb.count },
+    { ...room, top: room.top + type.line + 2 },
+    request,
+  );
+  const wordings = boxes.length > 0 ? [age] : [`${age}, ${input.texts.data.keys(rdb.count)}`, age];
+  return {
+    boxes,
+    texts: lineAt('rdb age', wordings, 'quiet', { ...room, y: room.top + type.line / 2 }, request),
+  };
+}
+
+const lastOf = <T>(all: readonly T[], count: number): readonly T[] =>
+  all.slice(Math.max(0, all.length - count));
+
+export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
+  const { input, type, measure } = request;
+  const { storage } = input.texts.flow;
+  const lines = Math.max(1, Math.floor((room.bottom - room.top) / type.line));
+  const safe = aof.commands - aof.unsynced;
+  const base = aof.baseKeys > 0 ? [storage.base(aof.baseKeys)] : [];
+  const unsafeTail = lastOf(
+    aof.unsafeTail,
+    lines - 1 - Math.min(safe + base.length, Math.floor((lines - 1) / 2)),
+  );
+  const free = lines - unsafeTail.length - (aof.unsynced > 0 ? 1 : 0);
+  const hasSummary = free > 0 && (base.length > 0 || safe > Math.min(free, aof.safeTail.length));
+  const safeTail = lastOf(aof.safeTail, free - Number(hasSummary));
+  const summary = [...base, ...(safe > safeTail.length ? [storage.earlier(safe - safeTail.length)] : [])];
+  const note = (tone: Tone, wordings: readonly string[]) => ({ tone, wordings, face: 'plain' as const });
+  const command = (tone: Tone) => (argv: readonly string[]) => ({
+    tone,
+    wordings: [shortened(commandLine(argv), room.right - room.left, 'mono', type.mono, measure)],
+    face: 'mono' as const,
+  });
+  const kept = [
+    ...(hasSummary ? [note('quiet', [summary.join(', '), '…'])] : []),
+    ...safeTail.map(command('ink')),
+  ];
+  const unsafe =
+    aof.unsynced > 0
+      ? [note('suspected', storage.unsynced(aof.unsynced)), ...unsafeTail.map(command('suspected'))]
+      : [];
+  const all =
+    kept.length + unsafe.length > 0 ? [...kept, ...unsafe] : [note('quiet', [input.texts.data.empty])];
+  const yOf = (line: number): number => room.top + line * type.line;
+  const box = {
+    left: room.left - 3,
+    right: room.right + 3,
+    top: yOf(kept.length),
+    bottom: yOf(all.length) + 1,
+  };
+  return {
+    boxes: unsafe.length > 0 ? [{ kind: 'unsynced', box }] : [],
+    texts: all.flatMap(({ tone, wordings, face }, at) =>
+      lineAt(`aof ${at}`, wordings, tone, { ...room, y: yOf(at + 0.5), face }, request),
+    ),
+  };
+}

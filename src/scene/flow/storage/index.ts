@@ -1,0 +1,194 @@
+// A single server in Flow: its memory with keys, and below it the disk with the snapshot and the log. Pure.
+import type { StorageView } from '../../../engine/survey/view';
+import { pilesIn, storesIn } from '../../diagram/data';
+import { rounded } from '../../diagram/geometry';
+import type { Box } from '../../diagram/geometry';
+import { keyTextWithin, wholeKeyText } from '../../key/text';
+import type { FlowRequest } from '../clients';
+import type { StrokeShape } from '../shapes';
+import { logParts, snapshotParts } from './files';
+import { entryText, keyChips, lineAt } from './parts';
+import type { Parts } from './parts';
+
+type File = 'rdb' | 'aof';
+
+export interface StorageShapes extends Parts {
+  readonly strokes: readonly StrokeShape[];
+  /** One phrase each for the memory and the files. */
+  readonly spoken: readonly string[];
+}
+
+/** The keys that a lost write had created. They are known only while all keys in memory have a name. */
+function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): string[] {
+  if (data?.tiles?.pace !== 'few' || data.lost.length === 0 || memory.count > memory.keys.length) return [];
+  const tiles = data.tiles.rows.flatMap((row) => row.tiles.filter(({ state }) => state === 'lost'));
+  return [...new Set(tiles.flatMap(({ keys }) => keys))].filter((key) =>
+    memory.keys.every((each) => each.key !== key),
+  );
+}
+
+/** Its title stands above it, with what is lost or not saved. */
+function memoryParts(view: StorageView, on: string, strip: Box, box: Box, request: FlowRequest): Parts {
+  const { input, layout, type, measure } = request;
+  const { data, texts } = input;
+  const half = Math.min(type.mono * 0.85, (strip.bottom - strip.top) / 2);
+  const top = (strip.top + strip.bottom) / 2 - half;
+  const room = {
+    left: strip.left,
+    right: box.right - 4,
+    top,
+    bottom: Math.max(top + 2 * half, box.bottom - 3),
+  };
+  const named = view.memory.keys.map((entry) => ({
+    kind: 'key' as const,
+    text: entryText(entry),
+    held: { key: wholeKeyText(entry.key), on },
+  }));
+  const lost = lostKeys(view, request).map((key) => ({
+    kind: 'lost' as const,
+    text: keyTextWithin(key, 14),
+  }));
+  const chips = keyChips({ kind: 'key', named, count: view.memory.count, lost }, room, request);
+  const pile = data && pilesIn(data, texts).find(({ kind }) => kind !== 'unreplicated');
+  const line = {
+    left: box.left + 4,
+    right: box.right - 4,
+    y: box.top - type.line / 2 - 1,
+    face: 'strong',
+  } as const;
+  const title = texts.flow.storage.memory.at(layout.sizes.isWide ? 0 : -1) ?? '';
+  const rest = {
+    ...line,
+    left: line.left + measure(title, 'strong', type.facts) + type.facts,
+    anchor: 'end',
+  } as const;
+  const state = pile
+    ? lineAt(
+        'memory state',
+        pile.wordings.map((lines) => lines.join(' ')),
+        pile.kind === 'lost' ? 'failed' : 'suspected',
+        rest,
+        request,
+      ).map((text) => ({ ...text, pile: pile.kind }))
+    : lineAt(
+        'memory state',
+        [storesIn(input)[0]?.pending ?? ''],
+        'suspected',
+        { ...rest, face: 'plain' },
+        request,
+      );
+  const empty =
+    chips.length + view.memory.count === 0
+      ? lineAt('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
+      : [];
+  return {
+    boxes: [{ kind: 'memory', box }, ...chips],
+    texts: [...lineAt('memory', [title], 'quiet', line, request), ...state, ...empty],
+  };
+}
+
+function fileParts(file: File, view: StorageView, box: Box, request: FlowRequest): Parts {
+  const { input, type } = request;
+  const { titles, noFile } = input.texts.flow.storage;
+  const pad = Math.min(type.facts * 0.7, (box.bottom - box.top) / 20);
+  const room = {
+    left: box.left + pad + 3,
+    right: box.right - pad - 3,
+    top: box.top + pad + type.line,
+    bottom: box.bottom - 2,
+  };
+  const contents =
+    file === 'rdb'
+      ? view.rdb && snapshotParts(view.rdb, room, request)
+      : view.aof && logParts(view.aof, room, request);
+  const title = lineAt(
+    file,
+    titles[file],
+    contents ? 'ink' : 'quiet',
+    { ...room, y: room.top - type.line / 2, face: 'strong' },
+    request,
+  );
+  const texts =
+    contents?.texts ??
+    lineAt(`no ${file}`, [noFile], 'quiet', { ...room, y: room.top + type.line / 2 }, request);
+  return {
+    boxes: [{ kind: contents ? file : 'absent', box }, ...(contents?.boxes ?? [])],
+    texts: [...title, ...texts],
+  };
+}
+
+/** Down to a file that is being written, and up from the one that a restart has loaded. */
+function arrowAt(file: File, view: StorageView, { left, right, top, bottom }: Box, request: FlowRequest) {
+  const { loaded, written } = request.input.texts.flow.storage;
+  const isLoaded = view.loadedFrom === file;
+  if (!isLoaded && !(file === 'rdb' ? view.hasSavePoints : view.isAppending))
+    return { texts: [], strokes: [] };
+  const x = left + request.type.facts;
+  const tone = isLoaded ? 'agreed' : 'quiet';
+  const path = isLoaded
+    ? `M${rounded(x)},${rounded(bottom)}V${rounded(top + 2)}m-5,6l5,-6l5,6`
+    : `M${rounded(x)},${rounded(top)}V${rounded(bottom - 2)}m-5,-6l5,6l5,-6`;
+  const place = {
+    left: x + 9,
+    right,
+    y: (top + bottom) / 2 - 2,
+    face: isLoaded ? 'strong' : 'plain',
+  } as const;
+  return {
+    texts: lineAt(`to ${file}`, isLoaded ? loaded : [written[file]], tone, place, request),
+    strokes: [{ kind: 'disk', path, tone } as const],
+  };
+}
+
+function spokenOf({ texts, boxes }: Parts): string {
+  const keys = boxes.flatMap(({ kind, text }) => (kind === 'lost' ? [] : (text ?? [])));
+  return [...texts.map(({ text }) => text), ...keys].join(', ');
+}
+
+export function storageShapes(request: FlowRequest): StorageShapes {
+  const { input, layout, type, measure } = request;
+  const { disk, sizes } = layout;
+  const view = input.data?.storage;
+  const island = layout.islands.find(({ rows }) => rows.length > 0);
+  const row = island?.rows[0];
+  if (!disk || !view || !island || !row?.strip) return { boxes: [], texts: [], strokes: [], spoken: [] };
+  const memory = {
+    left: sizes.node - sizes.master * 1.4,
+    right: disk.right,
+    top: island.box.top,
+    bottom: disk.top,
+  };
+  const height = disk.bottom - disk.top;
+  const pad = Math.min(type.facts * 0.7, height / 30);
+  const ground = { ...disk, top: disk.top + Math.max(type.line + 1, height / 6) };
+  const word = input.texts.data.disk;
+  const left = disk.left + measure(word, 'strong', type.facts) + 2 * pad + 1;
+  const middle = (left + disk.right) / 2;
+  const files = (['rdb', 'aof'] as const).map((file) => {
+    const span = file === 'rdb' ? { left, right: middle - pad } : { left: middle, right: disk.right - pad };
+    const box = { ...span, top: ground.top + pad, bottom: ground.bottom - pad };
+    const above = {
+      ...span,
+      left: Math.max(span.left, memory.left - type.facts / 2),
+      top: memory.bottom,
+      bottom: box.top,
+    };
+    return { ...fileParts(file, view, box, request), arrow: arrowAt(file, view, above, request) };
+  });
+  const parts = [memoryParts(view, row.names[0] ?? '', row.strip, memory, request), ...files];
+  const title = {
+    left: disk.left + pad,
+    right: left,
+    y: (ground.top + ground.bottom) / 2,
+    face: 'strong',
+  } as const;
+  return {
+    boxes: [{ kind: 'disk', box: ground }, ...parts.flatMap(({ boxes }) => boxes)],
+    texts: [
+      ...[...parts, ...files.map(({ arrow }) => arrow)].flatMap(({ texts }) => texts),
+      ...lineAt('disk', [word], 'ink', title, request),
+    ],
+    strokes: files.flatMap(({ arrow }) => arrow.strokes),
+    spoken: parts.map(spokenOf),
+  };
+}

@@ -1,0 +1,81 @@
+// What memory and files are drawn with: lines of text, and keys with their values. Pure.
+import type { KeySample } from '../../../engine/survey/view';
+import { quotable } from '../../../runs/rediscli/printable';
+import type { Box } from '../../diagram/geometry';
+import type { TextShape, Tone } from '../../diagram/shapes';
+import type { Face, Letters } from '../../diagram/type';
+import { cutTo, keyTextWithin } from '../../key/text';
+import type { FlowRequest } from '../clients';
+import type { StorageBox } from '../shapes';
+
+export interface Parts {
+  readonly boxes: readonly StorageBox[];
+  readonly texts: readonly TextShape[];
+}
+
+export interface LinePlace extends Pick<Box, 'left' | 'right'> {
+  readonly y: number;
+  readonly face?: Face;
+  readonly anchor?: 'start' | 'end';
+}
+
+/** The first wording that has room, or nothing. */
+export function lineAt(
+  key: string,
+  wordings: readonly string[],
+  tone: Tone,
+  place: LinePlace,
+  { type, measure }: Letters,
+): TextShape[] {
+  const { left, right, y, face = 'plain', anchor = 'start' } = place;
+  const size = face === 'mono' ? type.mono : type.facts;
+  const text = wordings.find((each) => measure(each, face, size) <= right - left);
+  const x = anchor === 'start' ? left : right;
+  return text
+    ? [{ key, text, tone, size, anchor, x, y, isStrong: face === 'strong', isMono: face === 'mono' }]
+    : [];
+}
+
+export const entryText = ({ key, value }: KeySample['keys'][number]): string =>
+  keyTextWithin(key, 14) + (value === null ? '' : ` ${cutTo(quotable(value), 10)}`);
+
+type Chip = Omit<StorageBox, 'box'> & { readonly text: string };
+
+/** As many as fit, in rows. */
+function inRows(chips: readonly Chip[], room: Box, { type, measure }: Letters): StorageBox[] {
+  const height = Math.min(type.mono * 1.7, room.bottom - room.top);
+  const gap = type.mono * 0.35;
+  const placed: StorageBox[] = [];
+  let { left, top } = room;
+  for (const chip of height < type.mono * 1.1 ? [] : chips) {
+    const width = measure(chip.text, 'mono', type.mono) + type.mono * 0.8;
+    if (left + width > room.right) {
+      left = room.left;
+      top += height + gap;
+    }
+    if (left + width > room.right || top + height > room.bottom + 0.5) break;
+    placed.push({ ...chip, box: { left, top, right: left + width, bottom: top + height } });
+    left += width + gap;
+  }
+  return placed;
+}
+
+/** Keys by name, and then the number of the others. `lost` follow if there is room. */
+export function keyChips(
+  {
+    kind,
+    named,
+    count,
+    lost = [],
+  }: Pick<Chip, 'kind'> & { named: readonly Chip[]; count: number; lost?: readonly Chip[] },
+  room: Box,
+  request: FlowRequest,
+): StorageBox[] {
+  for (let shown = named.length; shown >= 0; shown--) {
+    const text = shown > 0 ? `+${count - shown}` : request.input.texts.data.keys(count);
+    const chips = [...named.slice(0, shown), ...(count > shown ? [{ kind, text }] : [])];
+    const placed = inRows([...chips, ...lost], room, request);
+    if (placed.length >= chips.length) return placed;
+  }
+  return [];
+}

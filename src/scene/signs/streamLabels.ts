@@ -1,0 +1,58 @@
+// Names the streams "reads" and "writes" while replicas get reads. Pure.
+import { boxesOf, pillBox } from '../diagram/gaps';
+import { boxAround, overlaps } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import { requestsByServer } from '../diagram/requests';
+import type { Scene } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import type { Letters } from '../diagram/type';
+import { messagesIn } from './messages';
+import type { StreamShape } from './traffic';
+
+interface Labelling extends Letters {
+  readonly input: StageInput;
+  readonly scene: Scene;
+  occupied(): readonly Box[];
+}
+
+const MOST_STREAMS = 6;
+/** The places along a stream that are tried. */
+const shares = [0.6, 0.5, 0.7, 0.8, 0.4, 0.9, 0.3];
+
+export function withLabels(streams: StreamShape[], request: Labelling): StreamShape[] {
+  const { input, scene, type, measure } = request;
+  if (streams.length < 2 || streams.length > MOST_STREAMS) return streams;
+  const loads = streams.map((stream) => {
+    const node = input.nodes.find(({ name }) => name === stream.server);
+    const requests = requestsByServer(input).get(node?.index ?? -1) ?? [];
+    const reads = requests.filter(({ isRead }) => isRead).length;
+    const kind = reads === 0 ? 'writes' : reads === requests.length ? 'reads' : 'both';
+    return {
+      stream,
+      kind,
+      isReadReplica: node?.role === 'replica' && kind === 'reads' && reads > 2,
+    } as const;
+  });
+  if (!loads.some(({ isReadReplica }) => isReadReplica) || messagesIn(input, []).length > 0) return streams;
+  const taken = [
+    ...request.occupied(),
+    ...scene.pills.map(pillBox),
+    ...scene.chips.map(({ box }) => box),
+    ...scene.nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, request) : [])]),
+  ];
+  return loads.map(({ stream, kind }) => {
+    const text = input.texts.clients.streams[kind];
+    const half = measure(text, 'plain', type.facts) / 2 + 1;
+    for (const share of stream.isStopped ? [] : shares) {
+      const { x, y: level } = stream.course.at(share, 0);
+      const isLevel = Math.abs(stream.course.at(0, 0).y - level) < 1;
+      const y = isLevel ? level - type.line : level;
+      const box = { left: x - half, right: x + half, top: y - type.line / 2, bottom: y + type.line / 2 };
+      if (box.left < 0 || box.right > scene.layout.width || taken.some((other) => overlaps(box, other)))
+        continue;
+      taken.push(box);
+      return { ...stream, label: { text, x, y } };
+    }
+    return stream;
+  });
+}

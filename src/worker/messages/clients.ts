@@ -1,0 +1,120 @@
+// What each client has said and heard: its name, its last command, a sentinel's answer, a published message.
+// It reads only messages, and is saved with each checkpoint. Boundary: requests.ts follows a request over its hops.
+import { slotTableOf } from '../../engine';
+import type { Flight, ServerMessage, Simulation, SlotTableView } from '../../engine';
+import { isWorkloadName } from '../../engine/names';
+import type { Followed } from '../protocol';
+import { reportRequest } from './exchanges';
+import { withoutEarlyAnswer } from './requests';
+import type { Request } from './requests';
+import type { Places } from './watching';
+
+interface Delivery {
+  readonly from: string;
+  /** As bytes. */
+  readonly message: string;
+  readonly arrivesAt: number;
+  /** The note of the PUBLISH. */
+  readonly cause: number;
+}
+
+interface ClientRecord {
+  readonly label?: string;
+  readonly last?: Request;
+  /** Its last answered question to a sentinel, until a second command follows it. */
+  readonly lookup?: Request | undefined;
+  readonly delivery?: Delivery;
+}
+
+/** By process, the most recently active last. */
+export type ClientRecords = Map<string, ClientRecord>;
+
+export interface ClientDetails<Command = Followed> {
+  readonly name: string;
+  /** From CLIENT SETNAME, or empty. */
+  readonly label: string;
+  readonly last: Command | null;
+  /** The question by which it has found the master for that command. */
+  readonly lookup: Command | null;
+  /** What it has received from a person's last command. */
+  readonly delivery: Pick<Delivery, 'from' | 'message'> | null;
+  readonly table: SlotTableView | null;
+}
+
+const MOST_REPORTED = 8;
+const MOST_BYTES = 80;
+
+function update(records: ClientRecords, name: string, change: ClientRecord): void {
+  const before = records.get(name);
+  records.delete(name);
+  records.set(name, { ...before, ...change });
+}
+
+/** A request has changed. */
+export function recordRequest(records: ClientRecords, request: Request): void {
+  const { client, cause, number, argv, hops } = request;
+  if ((cause === 0 && number !== 0) || client === '') return;
+  const isAnswered = hops.at(-1)?.how === 'ok';
+  const command = argv.slice(0, 2).join(' ').toUpperCase();
+  if (cause === 0) {
+    if (isAnswered && command === 'SENTINEL GET-MASTER-ADDR-BY-NAME')
+      update(records, client, { lookup: request });
+  } else if (command === 'CLIENT SETNAME') {
+    if (isAnswered) update(records, client, { label: argv[2]?.slice(0, MOST_BYTES) ?? '' });
+  } else {
+    const { last, lookup } = records.get(client) ?? {};
+    const isUsed = last && lookup && last.cause !== cause && last.at > lookup.at;
+    update(records, client, { last: request, lookup: isUsed ? undefined : lookup });
+  }
+}
+
+/** `own` is a person's last command. */
+export function recordDelivery(
+  records: ClientRecords,
+  flight: Flight,
+  own: Request | null,
+  places: Places,
+): void {
+  const { from, to, arrivesAt } = flight;
+  const message = flight.message as ServerMessage;
+  if (message.kind !== 'push' || !own || arrivesAt === null || places.sentinels.has(to)) return;
+  const [command = '', channel, text = ''] = own.argv;
+  if (!/^S?PUBLISH$/i.test(command) || !('items' in message.reply)) return;
+  const words = (message.reply.items ?? []).map((item) => (item.type === 'bulk' ? item.value : null));
+  if (words.at(-2) !== channel || words.at(-1) !== text) return;
+  update(records, places.names[to] ?? '', {
+    delivery: {
+      from: places.names[from] ?? '',
+      message: text.slice(0, MOST_BYTES),
+      arrivesAt,
+      cause: own.cause,
+    },
+  });
+}
+
+export function reportClients(
+  records: ClientRecords,
+  own: Request | null,
+  { names }: Places,
+  simulation: Pick<Simulation, 'now' | 'read' | 'config'>,
+): ClientDetails[] {
+  const { now, config } = simulation;
+  const isSlotted = config.deployment === 'cluster';
+  const report = (request?: Request) =>
+    request ? reportRequest(withoutEarlyAnswer(request, now), isSlotted) : null;
+  const reported = new Set([
+    ...names.filter(isWorkloadName).slice(-1),
+    ...[...records.keys()].slice(-MOST_REPORTED),
+  ]);
+  return [...reported].map((name) => {
+    const { label = '', last, lookup, delivery } = records.get(name) ?? {};
+    return {
+      name,
+      label,
+      last: report(last),
+      lookup: last && lookup && lookup.at < last.at ? report(lookup) : null,
+      delivery: delivery && delivery.cause === own?.cause && delivery.arrivesAt <= now ? delivery : null,
+      table: isSlotted ? simulation.read(({ run }) => slotTableOf(run, name)) : null,
+    };
+  });
+}
