@@ -23,7 +23,7 @@ const onPage = [
   'runs/{timeline,transcript,share,rediscli}',
   'i18n',
   'scene/*',
-  'scene/{diagram,draw,ring,signs,story,offers,key}',
+  'scene/{clients,diagram,draw,ring,signs,story,offers,key}',
   'web/{app,embed,firstScreen,offline,player,store,ui,view}',
   'web/panels/{act,gestures,key,present,scene,sequence,share,story,time}',
 ];

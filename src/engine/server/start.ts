@@ -77,7 +77,7 @@ export function finishStart(
     if ('keys' in file) restoreHistory(server, file, asReplica, out);
     else restoreCounts(server, file);
     const from = source === 'aof' ? 'aof' : 'rdb';
-    persistence.loaded = { from, at: out.now };
+    persistence.loaded = { from, at: out.now, dirty: server.dirty };
     note(out, { type: 'loaded', from, keys: countKeys(server.dataset) });
   }
   if (server.parameters.appendonly) openAppendOnlyFile(server, out);

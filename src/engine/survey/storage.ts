@@ -6,7 +6,8 @@ import { databaseAt, findEntry, keyAt, keysIn } from '../server/keyspace/dataset
 import type { Dataset } from '../server/keyspace/dataset';
 import { diskAfterKill, diskAfterOutage, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
-import type { AofTail, AppendOnlyFile, Persistence } from '../server/persistence/shapes';
+import type { AofTail, AppendOnlyFile } from '../server/persistence/shapes';
+import type { ServerState } from '../server/state';
 import type { AofView, KeySample, StorageView } from './view';
 
 const MOST_KEYS = 8;
@@ -44,9 +45,12 @@ function aofView({ tail, baseKeys }: AppendOnlyFile, { tail: safe }: AppendOnlyF
   };
 }
 
-function loadedFrom({ loading, loaded }: Persistence, now: Instant): StorageView['loadedFrom'] {
+function loadedFrom(
+  { persistence: { loading, loaded }, dirty }: ServerState,
+  now: Instant,
+): StorageView['loadedFrom'] {
   if (loading) return loading.source === 'master' ? null : loading.source;
-  return loaded && now - loaded.at < LOADED_US ? loaded.from : null;
+  return loaded?.dirty === dirty && now - loaded.at < LOADED_US ? loaded.from : null;
 }
 
 /** Undefined unless the world is one server without slots. */
@@ -65,6 +69,6 @@ export function storageOf(run: RunState, followed: readonly string[]): StorageVi
     aof: written.aof && aof && aofView(written.aof, aof),
     hasSavePoints: !isDead && server.parameters.save !== '',
     isAppending: !isDead && persistence.aof.state !== 'off',
-    loadedFrom: isDead ? null : loadedFrom(persistence, now),
+    loadedFrom: isDead ? null : loadedFrom(server, now),
   };
 }

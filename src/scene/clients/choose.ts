@@ -104,8 +104,7 @@ export function chooseClients(input: StageInput, exchange: Exchange | null, most
       name: name || null,
       labels: labelsOf(name, own?.program || client?.label, isAlone, input).map((label) => [label]),
       isSender: exchange?.client === name,
-      command:
-        client?.label && /^CLIENT SETNAME /i.test(command?.text ?? '') && command?.done ? null : command,
+      command,
       namesServer: !isAlone,
       lookup: (current?.number === client?.last?.number && client?.lookup?.hops.at(-1)) || null,
       delivery: (isPublish(told) && runs(client?.delivery?.from) && client?.delivery) || null,

@@ -166,11 +166,12 @@ function findsNewMaster(
   return hops.some(({ how, answer }) => how === 'moved' && answer.endsWith(` ${address}`));
 }
 
-/** A request of the workload is a dot in its stream, unless the headline is about it. */
+/** A request of the workload is a dot in its stream, unless the headline is about it. A new name shows on the client's card. */
 export function spelledOut(
   exchange: Exchange | null,
   { subject, nodes, requests, hidesConditions }: StageInput,
 ): Exchange | null {
+  if (/^CLIENT SETNAME /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok') return null;
   if (!exchange || !requests || hidesConditions || !isWorkloadName(exchange.client)) return exchange;
   return subject?.message === 'request' || findsNewMaster(exchange.hops, { subject, nodes })
     ? exchange

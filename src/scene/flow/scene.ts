@@ -122,6 +122,6 @@ export function flowScene(request: FlowRequest): FlowScene {
   return {
     ...scene,
     watching: watchLines(request, scene.walls),
-    taken: titles.flatMap(({ texts }) => texts.map((text) => textBox(text, request))),
+    taken: [...titles, storage].flatMap(({ texts }) => texts.map((text) => textBox(text, request))),
   };
 }

@@ -40,7 +40,9 @@ export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<
   }
   if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };
   if (!argv) return { type: 'quotes' };
-  if (isBlocking || ownConnection.test(first)) return { type: 'needsTerminal', command: first.toUpperCase() };
+  const isName = /^client\s+setname\s/i.test(text);
+  if (isBlocking || (ownConnection.test(first) && !isName))
+    return { type: 'needsTerminal', command: first.toUpperCase() };
   return { type: 'command', argv, key: keys[0] ?? null };
 }
 

@@ -135,7 +135,7 @@ export function drawShards(layers: Layers, scene: ShardsScene, brush: Brush): vo
   layers.links.attr('data-large', brush.type.facts >= LARGE_FROM || null);
   drawLinks(layers.links, scene);
   drawWalls(layers.walls, scene, brush);
-  drawPins(layers.mark, scene, brush);
+  drawPins(layers.tags, scene, brush);
   drawRays(layers.rays, scene, brush);
   drawNodes(layers.nodes, scene, brush);
   drawSquares(layers.squares, scene, brush);

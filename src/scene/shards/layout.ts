@@ -42,6 +42,12 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
   };
 }
 
+/** Between a phone and a wide stage, the list of views shares the line of the clients. */
+const clientsFrom = (stage: Box, top: number, { input, size }: Arranging): number =>
+  input.hasField && size.width > 560 && top < SWITCH_BOX.bottom
+    ? stage.left + SWITCH_BOX.right / 3
+    : stage.left;
+
 function across(stage: Box, columns: number, hasZones: boolean, { input, type: { facts: em } }: Arranging) {
   const single = Math.max(widths.small, widths.single * widthShare(input));
   const whole = stage.right - stage.left;
@@ -210,7 +216,7 @@ function layoutOf(request: Arranging): ShardsLayout {
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
     pins: bar && heights.pins >= bands.pins ? { ...stage, ...y.pins } : null,
-    client: heights.client > 0 ? { ...stage, ...y.client } : null,
+    client: heights.client > 0 ? { ...stage, ...y.client, left: clientsFrom(stage, y.top, request) } : null,
     zones: grid.zones.map(({ first, last, ...zone }) => ({
       ...zone,
       box: {

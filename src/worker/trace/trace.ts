@@ -182,7 +182,7 @@ export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWan
     processes: processes.map(({ name, kind }, index) => ({
       name,
       kind,
-      label: kind === 'client' ? labelOf(recording, index, until) : undefined,
+      label: kind === 'client' || kind === 'terminal' ? labelOf(recording, index, until) : undefined,
       changes: (recording.changes[index] ?? []).filter(({ at }) => at <= until),
     })),
   };

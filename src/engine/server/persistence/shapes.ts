@@ -219,8 +219,8 @@ export interface Persistence {
   saveScheduled: boolean;
   rewriteScheduled: boolean;
   keysLoaded: number;
-  /** V13. The file that this life began with, and when it had been read. */
-  loaded: { readonly from: 'rdb' | 'aof'; readonly at: Instant } | null;
+  /** V13. The file that this life began with, when it had been read, and server.dirty then. */
+  loaded: { readonly from: 'rdb' | 'aof'; readonly at: Instant; readonly dirty: number } | null;
   keysExpired: number;
   /** D14. Until then the disk writes nothing to the platter. */
   stalledUntil: Instant;
