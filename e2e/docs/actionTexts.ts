@@ -87,7 +87,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     meaning: "Changes the speed of a server's processor.",
     example: ['cpu n1 command-time=20us elements-per-ms=1000'],
     fields: {
-      id: 'a server',
+      id: 'a server, or `*` for all, also those that are added later',
       commandTime: 'time that every command takes',
       elementsPerMs: 'elements that a slow command handles in a millisecond',
     },
@@ -132,6 +132,8 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
       reads: 'share of reads',
       distribution: 'how keys are chosen',
       readFrom: 'where its reads go; it then looks for new replicas each second',
+      connections: 'size of its pool for each server; 0 removes the pool',
+      valueSize: 'bytes to which written values are padded',
     },
   },
   command: {
@@ -139,7 +141,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
       'Sends a Redis command. `client` uses a client that follows redirects. In a cluster it sends a command without a key to any master, and WAIT to the node of its last write. `node` sends it straight to a server or sentinel. The answer is the note `reply`. In the CLUSTER commands of a transcript, `<n2>` means the node ID of n2. `node` keeps its connection, like an open redis-cli, so a command right after a power cut and a restart is lost. The page avoids that with `reuse=no`.',
     example: ['node n4 CLUSTER REPLICATE <n2>', 'node n1#2 PING wait=no', 'client c1 SET foo bar'],
     fields: {
-      id: 'a client, a server or a sentinel; `n1#2` is a second connection to n1',
+      id: 'a client, a server or a sentinel; `n1#2` is a second connection to n1; `node *` sends it to all running servers, and a SENTINEL command to all running sentinels',
       argv: 'the command and its arguments',
       wait: 'the command has no timeout, and a transcript continues without the reply',
       reuse: '`node` opens a new connection for the command',

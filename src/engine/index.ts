@@ -65,3 +65,4 @@ export { evictionsIn, requestsIn } from './survey/load/traffic';
 export type { PlacementReader } from './survey/placement';
 export { createTileReader } from './survey/tiles';
 export type { TileReader } from './survey/tiles';
+export { receiversOf } from './actions/receivers';

@@ -4,6 +4,7 @@
 export const isClientName = (name: string): boolean => /^c\d+$/.test(name);
 /** N20. The client that has the cuts of the workload. */
 export const BESIDE_WORKLOAD = 'c0';
+export const isTerminalName = (name: string): boolean => /^t\d+$/.test(name);
 export const isWorkloadName = (name: string): boolean => /^w\d+$/.test(name);
 /** C80. One process stands for all real programs, so cuts and links treat them alike. */
 export const CLIENTS = 'clients';
@@ -26,3 +27,8 @@ export const withoutConnection = (name: string): string => name.replace(/#\d+$/,
 
 /** n2 before n10. */
 export const inOrder = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
+
+/** N22. In a command or a change of speed, it stands for all servers. */
+export const ALL_SERVERS = '*';
+/** Such a command goes to all sentinels instead. */
+export const isForSentinels = ([name = '']: readonly string[]): boolean => name.toUpperCase() === 'SENTINEL';

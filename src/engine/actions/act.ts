@@ -2,6 +2,7 @@
 // Its note can be named as the cause of everything that follows. An action that makes no sense is refused and changes nothing.
 // Boundary: network, processors and disks are in conditions.ts, random faults in chaos.ts.
 import { badLineOf } from '../server';
+import { receiversOf } from './receivers';
 import { isServer } from '../checkers/world';
 import { changeChaos } from './chaos';
 import { actOnBus } from './bus';
@@ -25,10 +26,12 @@ import type { Action, ProcessVerb } from '../record';
 import { machineOf } from '../machine/state';
 import { hasServer } from '../world/build';
 import { addInLab, restartInLab } from './lab/byHand';
-import { BESIDE_WORKLOAD, isZoneName } from '../names';
+import { ALL_SERVERS, BESIDE_WORKLOAD, isZoneName } from '../names';
 import { hasAddress, restart, whyNotThere, whyNotVersion } from './restart';
 import type { Refusal } from './refusals';
-import { indexOf, noteAction, refuse } from './context';
+import { overLiveConnection } from './connection';
+import { workloadIn } from '../client/observe';
+import { changeConfig, indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 
 type Does = {
@@ -160,14 +163,22 @@ function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Re
 }
 
 function changeWorkload(context: Context, action: Extract<Action, { type: 'workload' }>): Refusal {
-  const { loop } = context;
+  const { loop, config } = context;
+  const { connections, valueSize } = action;
   const { type: _, ...change } = action;
   if (!hasServer(context.run)) return refuse('noServer', '');
-  const excess = checkVolume(change, context.config['value-size']);
+  const present = workloadIn(context.run)?.workload ?? { ...config, valueSize: config['value-size'] };
+  const volume = valueSize === undefined ? change : { rate: present.rate, keys: present.keys, ...change };
+  const excess = checkVolume(volume, valueSize ?? present.valueSize);
   if (excess) return { why: 'outOfRange', about: excess.field, allowed: excess.allowed };
   const index = context.workload();
   const cause = noteAction(context, 'w1', { type: 'workloadChanged', ...change });
-  loop.give(index, { type: 'action', action, cause });
+  changeConfig(context, {
+    ...(connections !== undefined && { connections }),
+    ...(valueSize !== undefined && { 'value-size': valueSize }),
+  });
+  const order = { ...action, poolTimeout: config['pool-timeout'] };
+  loop.give(index, { type: 'action', action: order, cause });
   return null;
 }
 
@@ -191,6 +202,7 @@ function repoint(context: Context, action: Extract<Action, { type: 'repoint' }>)
 function command(context: Context, action: Extract<Action, { type: 'command' }>): Refusal {
   const { id, argv } = action;
   if (argv.length === 0) return refuse('emptyCommand', id);
+  if (id === ALL_SERVERS) return commandToAll(context, action);
   const index = context.clientFor(id);
   if (index === null) return hasServer(context.run) ? refuse('unknown', id) : refuse('noServer', '');
   const { paths, processes } = context.run;
@@ -199,5 +211,18 @@ function command(context: Context, action: Extract<Action, { type: 'command' }>)
   const { alias, name } = processAtIndex(context.run, index);
   const cause = noteAction(context, alias ?? name, { type: 'command', argv: redacted(argv) });
   context.loop.give(index, { type: 'action', action, cause });
+  return null;
+}
+
+/** N22. It is noted once, and each reply names that note as its cause. */
+function commandToAll(context: Context, action: Extract<Action, { type: 'command' }>): Refusal {
+  const receivers = receiversOf(context.run, action.argv);
+  if (receivers.length === 0) return refuse('noServer', '');
+  const cause = noteAction(context, ALL_SERVERS, { type: 'command', argv: redacted(action.argv) });
+  for (const id of receivers) {
+    const index = context.clientFor(id);
+    const own = overLiveConnection(context.run, { ...action, id });
+    if (index !== null) context.loop.give(index, { type: 'action', action: own, cause });
+  }
   return null;
 }

@@ -1,11 +1,11 @@
 // Actions that change the conditions of a run: cuts, links, processors, disks. Source: SPEC N1 to N3, N11, N12, C60, D14.
 // Boundary: an action that makes no sense is refused and changes nothing.
 import { isServer } from '../checkers/world';
-import { indexOf, noteAction, refuse } from './context';
+import { changeConfig, indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 import { resumeHeld } from '../kernel/network';
 import { cutPath, healPath, pathBetween, setPath } from '../kernel/paths';
-import { CLIENTS } from '../names';
+import { ALL_SERVERS, CLIENTS } from '../names';
 import type { Refusal, ActionRefusal } from './refusals';
 import type { Action, Duration, Instant } from '../record';
 import { clientsIn } from './clients';
@@ -115,13 +115,16 @@ function link(context: Context, action: Extract<Action, { type: 'link' }>): Refu
 function cpu(context: Context, action: Extract<Action, { type: 'cpu' }>): Refusal {
   const { id, ...change } = action;
   const { run } = context;
-  const process = run.processes[indexOf(run, id)];
+  const meant = run.processes.filter(({ name, kind }) => (id === ALL_SERVERS ? isServer(kind) : name === id));
+  const [process] = meant;
   if (!process) return refuse('unknown', id);
   if (!isServer(process.kind)) return refuse('notNode', id);
   const { server } = process.state as ServerProcess;
   const commandTime = (change.commandTime ?? server.serviceTime.command) as Duration;
   const elementsPerMs = change.elementsPerMs ?? server.serviceTime.elementsPerMs;
-  server.serviceTime = { immutable: true, command: commandTime, elementsPerMs };
+  for (const { state } of meant)
+    (state as ServerProcess).server.serviceTime = { immutable: true, command: commandTime, elementsPerMs };
+  if (id === ALL_SERVERS) changeConfig(context, { 'command-time': commandTime });
   noteAction(context, id, { type: 'cpuChanged', commandTime, elementsPerMs });
   return null;
 }

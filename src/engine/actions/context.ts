@@ -1,5 +1,5 @@
 // What an action needs from the run around it, and how an action is noted. Boundary: the actions themselves are in act.ts.
-import type { Config } from '../config';
+import type { ChangedConfig, Config } from '../config';
 import type { KernelNote } from '../kernel/notes';
 import type { Loop } from '../kernel/loop';
 import type { NoteNumber } from '../kernel/process';
@@ -40,3 +40,11 @@ export const refuse = (why: RefusalReason, about: string): ActionRefusal => ({ w
 
 export const indexOf = (run: RunState, name: string): number =>
   run.processes.findIndex((process) => process.name === name);
+
+/** N23. */
+export function changeConfig({ run, config }: Context, change: ChangedConfig): void {
+  const before = Object.entries(config).filter(([field]) => field in change);
+  if (before.length === 0) return;
+  const atStart = { ...Object.fromEntries(before), ...config.atStart };
+  run.changed = { immutable: true, config: { ...config, ...change, atStart } };
+}

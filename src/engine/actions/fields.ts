@@ -1,6 +1,16 @@
 // The table of all actions: the values that each takes, with units and ranges, and its note. It is the source of the type Action,
 // the lines and JSON of transcripts, the checks, the refusals and the ranges of forms. Boundary: act.ts carries actions out.
-import { MINUTE, commandTime, count, distributions, elementsPerMs, readSources, share, time } from './ranges';
+import {
+  MAX_CONNECTIONS,
+  MINUTE,
+  commandTime,
+  count,
+  distributions,
+  elementsPerMs,
+  readSources,
+  share,
+  time,
+} from './ranges';
 import type { Quantity } from './ranges';
 import { versions } from '../versions';
 
@@ -86,9 +96,13 @@ export const actionTable = {
     note: 'linkChanged',
     harmless: true,
   },
-  /** Changes the speed of a server's processor. */
+  /** Changes the speed of a server's processor. With *, that of all servers, also of those that are added later. */
   cpu: {
-    takes: { ...server, commandTime: may(commandTime), elementsPerMs: may(elementsPerMs) },
+    takes: {
+      id: { kind: 'process', of: 'n*' },
+      commandTime: may(commandTime),
+      elementsPerMs: may(elementsPerMs),
+    },
     some: true,
     note: 'cpuChanged',
     harmless: true,
@@ -118,6 +132,8 @@ export const actionTable = {
       reads: may(share),
       distribution: may({ kind: 'word', words: distributions }),
       readFrom: may({ kind: 'word', words: readSources }),
+      connections: may(count(0, MAX_CONNECTIONS)),
+      valueSize: may(count(0, 32_000)),
     },
     some: true,
     note: 'workloadChanged',
@@ -127,10 +143,11 @@ export const actionTable = {
   repoint: { takes: server, note: 'repointed', harmless: true },
   /**
    * `id` is a client (c1: follows redirects), a node (n1: follows none) or another connection to it (n1#2).
+   * With *, it goes to all running servers; a SENTINEL command goes to all running sentinels.
    * With wait=no there is no timeout, however late the reply comes. With reuse=no, `node` opens a new connection.
    */
   command: {
-    takes: { id: { kind: 'process', of: 'nsc' }, argv, wait: may(no), reuse: may(no) },
+    takes: { id: { kind: 'process', of: 'nsc*' }, argv, wait: may(no), reuse: may(no) },
     note: 'command',
     harmless: true,
   },

@@ -27,7 +27,7 @@ export interface Monitor {
   readonly timeout: number;
   /** The requirepass of the world's start. */
   readonly password: string;
-  readonly hasPool: boolean;
+  hasPool: boolean;
   writes: Outages;
   reads: Outages;
   /** Why writes fail, and a slot at which they do. The next check begins there. */

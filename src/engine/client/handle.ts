@@ -41,6 +41,7 @@ import {
   replacedMaster,
 } from './sentinels';
 import { TRANSACTION, nodeAt } from './sessions';
+import type { Duration } from '../kernel/time';
 import type { ReadFrom } from '../actions/ranges';
 import { MOVED_PAUSE, TROUBLE_PAUSE, onSlots, refreshTable } from './slotTable';
 import { SESSIONS, exchangeOf, forgetExchange } from './state';
@@ -86,7 +87,13 @@ type Asked =
       readonly wait?: false;
       readonly reuse?: false;
     }
-  | { readonly type: 'workload'; readonly rate?: number; readonly readFrom?: ReadFrom };
+  | {
+      readonly type: 'workload';
+      readonly rate?: number;
+      readonly readFrom?: ReadFrom;
+      readonly connections?: number;
+      readonly poolTimeout: Duration;
+    };
 
 function onAction(
   client: ClientState,
@@ -106,7 +113,16 @@ function onAction(
     changeWorkload(client.workload, asked, out);
     client.readFrom = asked.readFrom ?? client.readFrom;
     if (asked.readFrom) refreshTopology(client, out);
+    if (asked.connections !== undefined) replacePool(client, asked.connections, asked.poolTimeout, out);
   }
+}
+
+/** C90. Requests that have been sent get their replies on the old connections. Those that wait start again. */
+function replacePool(client: ClientState, size: number, timeout: Duration, out: Outbox): void {
+  const queued = [...(client.pool?.queues.values() ?? [])].flat();
+  client.pool = size > 0 ? { size, timeout, queues: new Map() } : null;
+  for (const exchange of queued.flatMap((each) => dequeued(client, each, out) ?? []))
+    askByTable(client, exchange, out);
 }
 
 /** C78. The two servers change places. Requests that wait at the old master go to the new one. */

@@ -81,7 +81,7 @@ export interface Workload {
   reads: number;
   distribution: Distribution;
   /** Shorter values are padded to so many bytes. */
-  readonly valueSize: number;
+  valueSize: number;
   /** Only for a Zipf distribution, else empty. */
   octaves: readonly number[];
   /** Requests are due at `since` + k/rate. `due` counts those that have been due. */
@@ -161,7 +161,7 @@ export interface ClientState {
   /** In a cluster: the replicas of each master, as indexes in `nodes`. */
   replicas: Map<number, readonly number[]>;
   readonly workload: Workload | null;
-  readonly pool: Pool | null;
+  pool: Pool | null;
   /** V9. The workload's latest requests and failures: see trace.ts. */
   readonly trace: number[];
   /** V9. The last master that the sentinels have named, or -1. */

@@ -24,11 +24,12 @@ export function startWorkload(workload: Workload, out: Outbox): void {
 
 export function changeWorkload(
   workload: Workload,
-  change: Partial<Pick<Workload, 'rate' | 'keys' | 'reads' | 'distribution'>>,
+  change: Partial<Pick<Workload, 'rate' | 'keys' | 'reads' | 'distribution' | 'valueSize'>>,
   out: Outbox,
 ): void {
   workload.rate = change.rate ?? workload.rate;
   workload.keys = change.keys ?? workload.keys;
+  workload.valueSize = change.valueSize ?? workload.valueSize;
   workload.reads = change.reads ?? workload.reads;
   workload.distribution = change.distribution ?? workload.distribution;
   startWorkload(workload, out);

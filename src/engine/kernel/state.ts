@@ -96,6 +96,8 @@ export interface RunState {
   readonly claims: Map<number, number>;
   /** C78. The server that a person has pointed the clients at, or null. */
   endpoint: Endpoint | null;
+  /** N23. The configuration, once an action has changed it. The kernel does not read it. */
+  changed: { readonly immutable: true; readonly config: unknown } | null;
   /** N13. Chaos: actions that the run does by itself, or null. */
   chaos: Chaos | null;
   readonly chance: Stream;
@@ -125,6 +127,7 @@ export const createRunState = (seed: number, usual: Path): RunState => ({
   outside: -1,
   claims: new Map(),
   endpoint: null,
+  changed: null,
   chaos: null,
   chance: createStream(seed, 0xfffe, 'chaos'),
   observed: null,

@@ -52,4 +52,5 @@ export const createMachine = (config: Config): Machine => ({
 export const machineOf = (run: RunState): Machine | null => run.machine as Machine | null;
 
 /** L4. What holds at this instant of a run that began with `config`. */
-export const configNow = (run: RunState, config: Config): Config => machineOf(run)?.followed.config ?? config;
+export const configNow = (run: RunState, config: Config): Config =>
+  machineOf(run)?.followed.config ?? (run.changed?.config as Config | undefined) ?? config;

@@ -81,6 +81,6 @@ function diskOf({ name, status, server }: SeenServer, now: Instant): DiskView {
     name,
     file: file ? kind : null,
     keys: file ? countKeys(file.dataset) : 0,
-    pending: status === 'dead' || loading ? 0 : kind === 'aof' ? unsynced : server.dirty,
+    pending: status === 'dead' || loading ? 0 : kind === 'aof' && file ? unsynced : server.dirty,
   };
 }

@@ -184,6 +184,8 @@ export function createObservers(
       if (!isRefused && (action.type === 'cut' || action.type === 'heal'))
         followCuts(held.run, first, action);
       if (!isRefused && action.type === 'add') followAdd(scalingsOf(held.run), held.run);
+      if (!isRefused && action.type === 'workload' && action.connections !== undefined)
+        monitorOf(held.run).hasPool = action.connections > 0;
       lookAtAll(!isRefused);
     },
   };

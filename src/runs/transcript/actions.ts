@@ -13,7 +13,7 @@ import { takesTheRest, writingOf } from './values';
 /** Verbs that are not the type of their action, and the kind of process that they take. */
 const verbs: Readonly<Record<string, { readonly type: string; readonly of?: string }>> = {
   client: { type: 'command', of: 'c' },
-  node: { type: 'command', of: 'ns#' },
+  node: { type: 'command', of: 'ns#*' },
   operator: { type: 'operate' },
   terminal: { type: 'type' },
 };

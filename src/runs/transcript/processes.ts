@@ -14,7 +14,7 @@ export const isMasterOf = (name: string): boolean => name.startsWith(MASTER_OF);
 const PARTIES: readonly string[] = ['clients', 'outside'];
 
 /**
- * `kinds` are the first letters that the name may have. o allows the operator, # another connection to the process (n1#2).
+ * `kinds` are the first letters that the name may have. o allows the operator, * all servers, # another connection to the process (n1#2).
  * `listed` are the names of servers that the world lists.
  */
 export function processName(
@@ -28,6 +28,7 @@ export function processName(
   const example = isServer && listed[0] ? listed[0] : letters.replace(/\w/g, ' or $&1').slice(' or '.length);
   if (!token) throw new Wrong(end, `expected a process such as ${example}`);
   const { text } = token;
+  if (text === EVERYBODY && kinds.includes(EVERYBODY)) return text;
   if (isServer && text === MASTER_OF) throw new Wrong(token.column, `expected a key after ${MASTER_OF}`);
   if (isServer && isMasterOf(text)) return text;
   const isParty = (PARTIES.includes(text) && kinds.includes('w')) || (text === 'op' && kinds.includes('o'));

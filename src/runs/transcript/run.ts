@@ -1,6 +1,6 @@
 // Carries out a transcript on a simulation, and prints it again with its results.
 // Source: the transcript format. Boundary: time passes only where a line says so, or while a command waits for its reply.
-import { create, seededShare } from '../../engine';
+import { create, seededShare, receiversOf } from '../../engine';
 import { refusalText } from '../../engine/actions/refusals';
 import type { Config, Simulation } from '../../engine';
 import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction } from '../../engine/record';
@@ -59,6 +59,8 @@ export interface Missed {
 interface Waiting {
   readonly command: NoteNumber;
   answered: boolean;
+  /** How many replies are still to come. */
+  replies: number;
   /** Why the client gave up without an answer. */
   gaveUp: string | null;
 }
@@ -193,7 +195,7 @@ function hear(running: Running, note: Note): void {
   const { waiting } = running;
   if (waiting && note.type === 'killed' && note.process === 'op') waiting.answered = true;
   if (!waiting || command !== waiting.command) return;
-  if (note.type === 'reply' || note.type === 'operatorDone') waiting.answered = true;
+  if (note.type === 'reply' || note.type === 'operatorDone') waiting.answered = --waiting.replies <= 0;
   else if (note.type === 'gaveUp') waiting.gaveUp = note.why;
 }
 
@@ -299,6 +301,8 @@ function ask(running: Running, line: Line, action: Action): Mistake | null {
   const waiting: Waiting = {
     command: running.lastCommand ?? (0 as NoteNumber),
     answered: running.lastDone !== null && running.lastDone === running.lastCommand,
+    replies:
+      action.type === 'command' && action.id === '*' ? receiversOf(simulation.state, action.argv).length : 1,
     gaveUp: null,
   };
   running.waiting = waiting;

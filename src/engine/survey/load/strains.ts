@@ -106,7 +106,7 @@ function followMassEviction(watched: Watched, sample: NonNullable<Strain['massEv
 }
 
 /** The overloads of several servers begin together, if they nearly do. */
-function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunState): void {
+function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunState, isDown: boolean): void {
   const { now } = run;
   const all = [...servers].flatMap(([index, watched]) => {
     const process = run.processes[index];
@@ -128,7 +128,7 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
         begin(watched, 'overload', now, hotKeyOf(run, process));
     } else if (process.status !== 'up') end(watched, open, now, false);
     else if (now - watched.queuedAt >= (isRecent && open.from <= changedAt ? RELIEF : LASTING))
-      end(watched, open, now, true);
+      end(watched, open, now, !isDown); // an outage drains the queues, too
     else if (waiting < QUEUE.long || hotKeyOf(run, process) === open.hotKey) watched.sameKeyAt = now;
     else if (now - watched.sameKeyAt >= SECOND) {
       end(watched, open, now, false);
@@ -138,7 +138,7 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
 }
 
 /** With each sample of the load. */
-export function followStrains(log: Strains, run: RunState, { episodes }: Monitor): void {
+export function followStrains(log: Strains, run: RunState, { episodes, blocker }: Monitor): void {
   const { now } = run;
   const hasPool = Boolean(workloadIn(run)?.pool);
   const wasCalm = openStrains(log).length === 0;
@@ -160,7 +160,7 @@ export function followStrains(log: Strains, run: RunState, { episodes }: Monitor
     followEviction(watched, process, now);
   });
   log.lookups = sampleLookups(log.lookups, run);
-  if (hasPool) followOverloads(log, run);
+  if (hasPool || !wasCalm) followOverloads(log, run, blocker !== null && blocker.cause !== 'outOfMemory');
   if (wasCalm !== (openStrains(log).length === 0)) log.settlesAt = 0;
 }
 

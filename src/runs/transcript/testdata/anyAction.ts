@@ -30,7 +30,7 @@ const typed = fc.string({ unit: fc.integer({ min: 32, max: 255 }).map((code) => 
 const named = (letters: string) =>
   fc
     .tuple(fc.constantFrom(...letters.replace('o', '').split('')), fc.integer({ min: 1, max: 99 }))
-    .map(([kind, n]) => `${kind}${n}`);
+    .map(([kind, n]) => (kind === '*' ? kind : `${kind}${n}`));
 
 function valueOf(field: Field): fc.Arbitrary<unknown> {
   switch (field.kind) {
