@@ -74,6 +74,7 @@ const viewParts = [
   'type:engine/survey/views/serviceView',
   'type:engine/survey/views/clientView',
   'type:engine/survey/views/timerView',
+  'type:engine/survey/views/storageView',
   'type:engine/survey/views/messageView',
 ];
 
@@ -109,7 +110,9 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/survey/views/placementView': [],
   'engine/survey/views/loadView': ['type:engine/actions/ranges'],
   'engine/survey/views/serviceView': [],
+  'engine/survey/views/storageView': [],
   'engine/survey/views/dataView': [
+    'type:engine/survey/views/storageView',
     'type:engine/survey/views/placementView',
     'type:engine/survey/views/loadView',
   ],
@@ -192,3 +195,41 @@ function folderOf(path: string): string {
 }
 
 export const table = { folders, packages, folderOf };
+
+/** In scene/, the folders of one layer import each other, and the layers before it. */
+const sceneLayers = [
+  ['key/text'],
+  ['diagram', 'signs', 'clients'],
+  ['story', 'key', 'offers'],
+  ['menus'],
+  ['draw'],
+];
+const belowViews = ['other', ...sceneLayers.flat()];
+const sceneFolders: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(
+    sceneLayers.flatMap((layer, at) =>
+      layer.map((name) => [name, ['other', 'type:draw', ...sceneLayers.slice(0, at + 1).flat()]]),
+    ),
+  ),
+  ring: belowViews,
+  shards: belowViews,
+  flow: belowViews,
+  sequence: belowViews,
+  plain: [...belowViews, 'flow'],
+  'draw/still': [...belowViews, 'ring'],
+};
+
+function sceneFolderOf(path: string): string {
+  const [, file = '', folder = 'other'] = /^src\/scene\/((\w+)\/.+)\.ts$/.exec(path) ?? [];
+  return file in sceneFolders ? file : folder;
+}
+
+/** The order within scene/. What is in none of its folders is `other`, and is left to `table`. */
+export const sceneTable = {
+  folders: { ...sceneFolders, other: Object.keys(sceneFolders) },
+  packages: {
+    ...Object.fromEntries(Object.keys(packages).map((name) => [name, ['other']])),
+    d3: ['other', ...Object.keys(sceneFolders)],
+  },
+  folderOf: sceneFolderOf,
+};
