@@ -1,6 +1,6 @@
 // The messages between page and worker. Each carries its run's number. The page asks for time by ticks, one per animation frame
 // and never a second one before the first is answered, so frames never pile up when a page is slow or hidden.
-import type { ClientDetails } from './messages/clients';
+import type { SlotTableView } from '../engine';
 import type { Authored } from '../runs/share/authored';
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { Action, Instant, Note, NoteContent, TimedAction } from '../engine/record';
@@ -341,4 +341,16 @@ export interface Strip {
   readonly open: boolean;
   /** Of a served run, only those of people. */
   readonly actions: readonly TimedAction[];
+}
+
+export interface ClientDetails<Command = Followed> {
+  readonly name: string;
+  /** From CLIENT SETNAME, or empty. */
+  readonly label: string;
+  readonly last: Command | null;
+  /** The question by which it has found the master for that command. */
+  readonly lookup: Command | null;
+  /** What it has received from a person's last command. */
+  readonly delivery: { readonly from: string; readonly message: string } | null;
+  readonly table: SlotTableView | null;
 }

@@ -100,8 +100,8 @@ test.each(sweep(40, 8))('[V12] a drawn slot table is that of its client: seed %i
   ]);
   const world = `cluster cluster-node-timeout=500 seed=${seed}${seed % 4 === 0 ? ' slot-table=empty' : ''}`;
   const { scene, done } = pausedIn(shards, [world, 'client c1 PING', ...lines], 'c1');
-  const { table, nodes } = done.simulation.state.processes.find(({ name }) => name === 'c1')
-    ?.state as ClientState;
+  const client = done.simulation.state.processes.find(({ name }) => name === 'c1')?.state;
+  const { table, nodes } = client as ClientState;
   const drawn = scene.clients.find(({ name }) => name === 'c1')?.table ?? [];
   const owners = drawn.flatMap(({ first, last, server }) =>
     Array.from({ length: last + 1 - first }, () => server),

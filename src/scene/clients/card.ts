@@ -70,7 +70,7 @@ function outcomesOf({ command, delivery, namesServer }: ClientContent, input: St
   const answer = seeksMaster.test(command.text) ? masterIn(hop, input) : hop.answer;
   const short = answer.replace('(integer) ', '');
   const replies = [...(namesServer ? [texts.clients.from(short, shownName(hop.to))] : []), answer, short].map(
-    (each) => words('reply', 'agreed', `→ ${each}`),
+    (each) => words('reply', each.startsWith('(nil)') ? 'ink' : 'agreed', `→ ${each}`),
   );
   return isTold
     ? [...details.flatMap((detail) => replies.map((reply) => [...detail, ...reply])), ...details]
@@ -86,7 +86,9 @@ function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput
   const outcomes = outcomesOf(content, input);
   const detail = command && detailOf(command, input.texts);
   const slot = detail?.kind === 'slot' && !omitsSlot ? words('detail', 'quiet', detail.text) : [];
-  for (const ends of [outcomes, [[]]]) {
+  // A real program's key says more than its plain reply.
+  const isRoutine = detail?.kind === 'program';
+  for (const ends of isRoutine ? [[...outcomes, []]] : [outcomes, [[]]]) {
     for (const each of commands)
       for (const end of ends) {
         if (slot.length > 0) yield [...each, ...slot, ...end];

@@ -73,6 +73,10 @@ export function drawClients(
         });
     },
   );
+  drawButtons(layers, clients, corner);
+}
+
+function drawButtons(layers: Layers, clients: readonly ClientShape[], corner: number): void {
   layers['client-button']
     .selectAll<SVGRectElement, ClientShape>('rect')
     .data(clients.filter(({ name }) => name !== null))

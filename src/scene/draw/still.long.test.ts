@@ -23,7 +23,8 @@ test('the ring and the client stand in the middle', () => {
   const places = [...svg.matchAll(/<g transform="translate\(([\d.]+), ?([\d.]+)\)"/g)];
   const { x, y } = scene.layout.geometry;
   const middle = places.filter(([, left, top]) => Math.hypot(Number(left) - x, Number(top) - y) < 0.1);
-  expect(middle.length).toBeGreaterThanOrEqual(2);
+  expect(middle.length).toBeGreaterThan(0);
+  expect(scene.clients.map(({ box }) => (box.left + box.right) / 2)).toEqual([expect.closeTo(x)]);
 });
 
 test.for([

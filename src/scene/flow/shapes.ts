@@ -64,7 +64,17 @@ export interface WatchLine extends Tie {
 
 /** A single server's memory, its disk, a file, the unsynced end of one, or a key. */
 export interface StorageBox {
-  readonly kind: 'memory' | 'disk' | 'rdb' | 'aof' | 'absent' | 'unsynced' | 'key' | 'saved' | 'lost';
+  readonly kind:
+    | 'memory'
+    | 'used'
+    | 'disk'
+    | 'rdb'
+    | 'aof'
+    | 'absent'
+    | 'unsynced'
+    | 'key'
+    | 'saved'
+    | 'lost';
   readonly box: Box;
   readonly text?: string;
   /** Of a key in memory. */

@@ -10,7 +10,10 @@ import { keyText } from './text';
 /** Null while requests fail, after the next fault or command, and if the followed key's own news tells it all. */
 export function lostKeysHeadline({ own, key }: KeyView, known: Known, words: Catalogue): Told | null {
   if (!own || own.lost.every((lost) => lost.key === key) || !headlineKindOf(known).phase) return null;
-  const since = known.notes.findLast((note) => isLoss(note) || note.type === 'command')?.n ?? 0;
+  // A command during the outage does not count: the outcome had not been told yet.
+  const repair = known.notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;
+  const since =
+    known.notes.findLast((note) => isLoss(note) || (note.type === 'command' && note.n > repair))?.n ?? 0;
   if (own.lost.every(({ n }) => n < since)) return null;
   const namesOf = (isOlder: boolean): string[] =>
     own.lost.flatMap((lost) => (lost.isOlder === isOlder ? keyText(lost.key) : []));

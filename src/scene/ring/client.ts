@@ -32,7 +32,7 @@ function stackedCards(exchange: Exchange | null, drawn: Drawn, input: StageInput
   const cards = contents.map((content) => {
     const needs =
       contents.length > 1 || content.table.length > 0
-        ? ringInner * 1.15
+        ? ringInner * 1.25
         : Math.min(em * 5.6, ringInner * 1.8);
     return fitCard(content, { width: Math.max(client * 2, needs), height }, request);
   });
@@ -53,13 +53,16 @@ export function clientShapes(
 ): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark'> {
   const cards = input.whatIf ? [] : stackedCards(exchange, given, input);
   const clients = cards.map(({ shape }) => shape);
+  const boxes = clients.map(({ box }) => box);
   if (!exchange) return { clients, rays: [], pills: [], mark: null };
   const drawn = {
     ...given,
-    taken: [...(given.taken ?? []), ...clients.map(({ box }) => grown(box, clearance))],
+    taken: [...(given.taken ?? []), ...boxes.map((box) => grown(box, clearance))],
   };
   const parts = (quiet ? [] : cards).map(({ content, shape }) => {
-    const own = raysFrom(shape.box, content, exchange, drawn, input).map((ray) => withFreeStep(ray, drawn));
+    const own = raysFrom((to) => startOf(shape.box, boxes, to), content, exchange, drawn, input).map((ray) =>
+      withFreeStep(ray, drawn),
+    );
     return { own, callout: calloutOf(content, shape, own, input) };
   });
   const all = parts.flatMap(({ own }) => own);
@@ -98,8 +101,17 @@ function exitOf({ left, right, top, bottom }: Box, to: Point): Point {
   return between(middle, to, Math.min(across, (bottom - middle.y) / Math.abs(to.y - middle.y)));
 }
 
+/** An arrow that would pass behind another card leaves its own at the side. */
+function startOf(own: Box, all: readonly Box[], to: Point): Point {
+  const exit = exitOf(grown(own, 5), to);
+  const isHidden = all.some((other) => other !== own && touchesCircle(other, { ...exit, r: GAP }));
+  if (!isHidden) return exit;
+  const isRight = to.x > (own.left + own.right) / 2;
+  return { x: isRight ? own.right + 5 : own.left - 5, y: (own.top + own.bottom) / 2 };
+}
+
 function raysFrom(
-  box: Box,
+  startTowards: (to: Point) => Point,
   content: ClientContent,
   exchange: Exchange,
   { layout }: Drawn,
@@ -111,7 +123,7 @@ function raysFrom(
   return raysOf(content, exchange, (server) => {
     const seat = seats.get(server);
     if (!seat) return undefined;
-    const start = exitOf(grown(box, 5), seat);
+    const start = startTowards(seat);
     return [start, towards(seat, start, seat.r + 5)];
   }).map((ray, at, all) =>
     swallowedAt && at === all.length - 1 && isOutward(ray.kind)

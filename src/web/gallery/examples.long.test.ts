@@ -125,11 +125,11 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
     'The master dies, and c is lost': { roles: ['dead', 'master'], keys: ['a b'], writesLost: 1 },
   },
   resync: {
-    'Partial resync: only what was missed': { resyncs: ['partialResync'], keys: ['a b c d', 'a b c d'] },
-    'The gap is longer than the backlog': { keys: ['a b c d e f g h i j', 'a b c d'] },
+    'Partial resync: only what was missed': { resyncs: ['partialResync'], keys: ['a b c d e', 'a b c d e'] },
+    'The gap is longer than the backlog': { keys: ['a b c d e f g h i j k l m n o p q', 'a b c d e f g'] },
     'Full resync: a copy of everything': {
       resyncs: ['partialResync', 'fullResync'],
-      keys: ['a b c d e f g h i j', 'a b c d e f g h i j'],
+      keys: ['a b c d e f g h i j k l m n o p q r s', 'a b c d e f g h i j k l m n o p q r s'],
     },
   },
   sentinel: {

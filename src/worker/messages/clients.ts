@@ -1,9 +1,9 @@
 // What each client has said and heard: its name, its last command, a sentinel's answer, a published message.
 // It reads only messages, and is saved with each checkpoint. Boundary: requests.ts follows a request over its hops.
 import { slotTableOf } from '../../engine';
-import type { Flight, ServerMessage, Simulation, SlotTableView } from '../../engine';
+import type { Flight, ServerMessage, Simulation } from '../../engine';
 import { isWorkloadName } from '../../engine/names';
-import type { Followed } from '../protocol';
+import type { ClientDetails } from '../protocol';
 import { reportRequest } from './exchanges';
 import { withoutEarlyAnswer } from './requests';
 import type { Request } from './requests';
@@ -28,18 +28,6 @@ interface ClientRecord {
 
 /** By process, the most recently active last. */
 export type ClientRecords = Map<string, ClientRecord>;
-
-export interface ClientDetails<Command = Followed> {
-  readonly name: string;
-  /** From CLIENT SETNAME, or empty. */
-  readonly label: string;
-  readonly last: Command | null;
-  /** The question by which it has found the master for that command. */
-  readonly lookup: Command | null;
-  /** What it has received from a person's last command. */
-  readonly delivery: Pick<Delivery, 'from' | 'message'> | null;
-  readonly table: SlotTableView | null;
-}
 
 const MOST_REPORTED = 8;
 const MOST_BYTES = 80;

@@ -7,8 +7,7 @@ import { printable, withEllipsis } from '../../runs/rediscli/printable';
 import { hasScriptRun } from '../../runs/rediscli/scriptError';
 import { toText } from '../../runs/transcript/bytes';
 import { quoteText, withLetters } from '../../runs/transcript/words';
-import type { Followed, FollowedHop } from '../protocol';
-import type { ClientDetails } from './clients';
+import type { ClientDetails, Followed, FollowedHop } from '../protocol';
 
 export interface Exchange extends Pick<
   Followed,

@@ -3,6 +3,7 @@ import { filePath } from '../../diagram/geometry';
 import { hueClass } from '../../diagram/hues';
 import { rectOf, setAll, setAttribute, write } from '../../draw/brush';
 import type { Brush, Layer } from '../../draw/brush';
+import { wholeKeyText } from '../../key/text';
 import type { FlowScene, StorageBox } from '../shapes';
 
 export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type }: Brush): void {
@@ -23,11 +24,11 @@ export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type 
       const y = (box.top + box.bottom) / 2;
       const strike = `M${box.left.toFixed(1)},${y.toFixed(1)}H${box.right.toFixed(1)}`;
       setAll(this, { class: `hs-storage ${hueClass(nodes[0]?.shard ?? 0)}`, 'data-storage': kind });
-      setAttribute(this, 'data-key', held?.key ?? null);
+      setAttribute(this, 'data-key', held ? wholeKeyText(held.key) : null);
       setAttribute(this, 'data-on', held?.on ?? null);
       setAll(
         this.querySelector('rect'),
-        rectOf(box, type.mono * (kind === 'memory' || kind === 'disk' ? 0.8 : 0.3)),
+        rectOf(box, type.mono * (['memory', 'used', 'disk'].includes(kind) ? 0.8 : 0.3)),
       );
       setAll(this.querySelector('path'), { d: kind === 'rdb' ? filePath(box, type.mono * 1.1) : strike });
       setAll(this.querySelector('text'), { x: (box.left + box.right) / 2, y, 'font-size': type.mono });

@@ -1,9 +1,11 @@
 // A single server in Flow: its memory with keys, and below it the disk with the snapshot and the log. Pure.
+import { memoryOf } from '../../diagram/metrics';
+import { isServer } from '../../diagram/servers';
 import type { StorageView } from '../../../engine/survey/view';
 import { pilesIn, storesIn } from '../../diagram/data';
 import { rounded } from '../../diagram/geometry';
 import type { Box } from '../../diagram/geometry';
-import { keyTextWithin, wholeKeyText } from '../../key/text';
+import { keyTextWithin } from '../../key/text';
 import type { FlowRequest } from '../clients';
 import type { StrokeShape } from '../shapes';
 import { logParts, snapshotParts } from './files';
@@ -27,6 +29,13 @@ function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): st
   );
 }
 
+/** With a limit, the box fills from the left. */
+function usedPart(on: string, box: Box, { input: { nodes, metrics } }: FlowRequest): Parts['boxes'] {
+  const server = nodes.filter(isServer).find(({ name, process }) => name === on && process !== 'dead');
+  const share = server && memoryOf(server, metrics);
+  return share ? [{ kind: 'used', box: { ...box, right: box.left + share * (box.right - box.left) } }] : [];
+}
+
 /** Its title stands above it, with what is lost or not saved. */
 function memoryParts(view: StorageView, on: string, strip: Box, box: Box, request: FlowRequest): Parts {
   const { input, layout, type, measure } = request;
@@ -42,7 +51,7 @@ function memoryParts(view: StorageView, on: string, strip: Box, box: Box, reques
   const named = view.memory.keys.map((entry) => ({
     kind: 'key' as const,
     text: entryText(entry),
-    held: { key: wholeKeyText(entry.key), on },
+    held: { key: entry.key, on },
   }));
   const lost = lostKeys(view, request).map((key) => ({
     kind: 'lost' as const,
@@ -82,7 +91,7 @@ function memoryParts(view: StorageView, on: string, strip: Box, box: Box, reques
       ? lineAt('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
       : [];
   return {
-    boxes: [{ kind: 'memory', box }, ...chips],
+    boxes: [{ kind: 'memory', box }, ...usedPart(on, box, request), ...chips],
     texts: [...lineAt('memory', [title], 'quiet', line, request), ...state, ...empty],
   };
 }
