@@ -173,3 +173,26 @@ export async function openTool(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: new RegExp(`^${name}`) }).click();
   await expect(page.getByRole('heading', { level: 2, name, exact: true })).toBeVisible();
 }
+
+/** Unfolds one of the rare forms in the Details of the whole world. */
+export async function openForm(page: Page, name: string): Promise<void> {
+  await page.getByRole('tab', { name: 'Details' }).click();
+  await page.locator('.fold').getByRole('button', { name, exact: true }).click();
+}
+
+/** By the menu of the "+". */
+export async function addEmptyServer(page: Page, by: 'click' | 'tap' | 'Enter' = 'click'): Promise<void> {
+  for (const name of ['Add a server', 'Start an empty server']) {
+    const button = page.getByRole('button', { name });
+    await (by === 'Enter' ? button.press(by) : button[by]());
+  }
+}
+
+/** The menu of the time bar offers to compare the run with each of its other branches. */
+export async function expectBranches(page: Page, count: number): Promise<void> {
+  await page.locator('.time-end > .plain').click();
+  await expect(page.locator('.time-menu').getByRole('button', { name: /^Compare with/ })).toHaveCount(
+    count - 1,
+  );
+  await page.keyboard.press('Escape');
+}

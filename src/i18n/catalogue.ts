@@ -4,6 +4,7 @@ import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';
 import type { NodeView, ServerView } from '../engine/survey/view';
 import type { SlotlessTexts } from './slotless';
+import type { MenuTexts } from './menus';
 import type { GestureTexts } from './gestures';
 import type { InitialKeysTexts } from './initialKeys';
 import type { LabTexts } from './lab';
@@ -104,6 +105,7 @@ export interface Catalogue {
   readonly trouble: TroubleTexts;
   /** What can be done now. */
   readonly offers: OfferTexts;
+  readonly menus: MenuTexts;
   readonly gestures: GestureTexts;
   readonly stage: StageTexts;
   readonly chapters: ChapterTexts;

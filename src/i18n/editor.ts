@@ -18,7 +18,10 @@ export type Verb =
   | Exclude<keyof typeof actionTable, Unwritten>
   | ('client' | 'node' | 'operator' | 'terminal' | 'run' | 'mark' | 'at' | 'server');
 
-export type Setting = Exclude<keyof Config, 'deployment' | 'lab' | 'masterName' | 'parameters' | 'servers'>;
+export type Setting = Exclude<
+  keyof Config,
+  'atStart' | 'deployment' | 'lab' | 'masterName' | 'parameters' | 'servers'
+>;
 
 export interface SyntaxTexts {
   readonly worlds: Readonly<Record<Config['deployment'], string>>;

@@ -60,8 +60,6 @@ export interface Labels {
       | 'class'
       | 'handIn'
       | 'terminal'
-      | 'network'
-      | 'slots'
       | 'writes'
       | 'figures'
       | 'compare',
@@ -75,9 +73,7 @@ export interface Labels {
     readonly singleFile: string;
     readonly singleFileHelp: string;
   };
-  readonly tools: Readonly<
-    Record<'terminal' | 'network' | 'slots' | 'writes' | 'figures' | 'compare', string>
-  >;
+  readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
   /** Names of the presets. */
   readonly presets: Readonly<Record<PresetName, string>>;
   readonly stage: {
@@ -91,6 +87,7 @@ export interface Labels {
     readonly shortcuts: string;
   };
   readonly tabs: {
+    readonly settings: string;
     readonly name: string;
     readonly story: string;
     readonly lesson: string;

@@ -3,24 +3,16 @@ import type { ChaosAction } from '../engine/record';
 
 export interface NetworkTexts {
   readonly cut: {
-    readonly lead: string;
-    readonly tools: Readonly<Record<'lasso' | 'wall', string>>;
-    readonly toolHelp: Readonly<Record<'lasso' | 'wall', string>>;
-    readonly zone: (name: string) => string;
-    readonly clear: string;
     readonly way: string;
     /** The directions of a cut, seen from the chosen processes. */
     readonly ways: Readonly<Record<'both' | 'to' | 'from', string>>;
     readonly cut: string;
     readonly heal: string;
-    readonly healAll: string;
     readonly byName: string;
     readonly sideA: string;
     readonly sideB: string;
     readonly others: string;
     readonly chosen: string;
-    /** The side to which a choice on the stage is added. */
-    readonly fills: string;
     readonly cannot: string;
   };
   readonly link: {
@@ -35,13 +27,6 @@ export interface NetworkTexts {
     readonly usual: string;
     readonly same: string;
   };
-  readonly machine: {
-    readonly title: string;
-    readonly who: string;
-  };
-  readonly members: { readonly title: string };
-  /** Heading of the part about nodes and machines. */
-  readonly nodes: string;
   readonly traffic: {
     readonly title: string;
     readonly rate: string;

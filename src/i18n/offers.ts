@@ -2,7 +2,27 @@
 // Boundary: types only. scene/offers/offers.ts says which offers there are, and when.
 import type { Version } from '../engine/versions';
 
+/** Only the menus of things other than servers have these. */
+export type MenuOfferKind =
+  | 'slowLink'
+  | 'lossyLink'
+  | 'cutLink'
+  | 'cutClient'
+  | 'cutShard'
+  | 'killShard'
+  | 'unplugAll'
+  | 'chaos'
+  | 'hotKey'
+  | 'readFrom'
+  | 'valueSize'
+  | 'snapshot'
+  | 'moveSlots'
+  | 'newReplica'
+  | 'newMaster'
+  | 'newClient';
+
 export type OfferKind =
+  | MenuOfferKind
   // A process and its machine.
   | 'kill'
   | 'restart'

@@ -51,9 +51,7 @@ export interface SlotlessLabels {
   readonly morePresets: string;
   readonly fewerPresets: string;
   /** What each tool is for. */
-  readonly tools: Readonly<
-    Record<'terminal' | 'network' | 'slots' | 'writes' | 'figures' | 'compare', string>
-  >;
+  readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
   readonly purposes: Readonly<Record<PresetName, string>>;
   readonly own: string;
   readonly fields: Readonly<Record<FormField, string>>;

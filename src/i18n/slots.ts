@@ -1,4 +1,4 @@
-// The shape of a language's texts for the Slots tool. Boundary: types only.
+// The shape of a language's texts for the form that moves slots. Boundary: types only.
 export interface SlotTexts {
   /** An owner that does not run. */
   readonly dead: (owner: string) => string;

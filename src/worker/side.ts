@@ -1,5 +1,6 @@
 // One run as the clock holds it: its player and what is drawn of it. It runs alone or is one of two that are compared.
 // Boundary: virtual time only; the clock says how fast it flows.
+import { configAtStart } from '../engine/config';
 import { answer, overLiveConnection } from '../engine';
 import type { Answer, Question } from '../engine';
 import type { Refusal } from '../engine/actions/refusals';
@@ -209,7 +210,7 @@ export function recordOf(
 ): { readonly hash: string; readonly triple: RunSoFar } {
   const { player } = side;
   const { simulation } = player;
-  const twin = create(simulation.config, simulation.seed, { listener: {} });
+  const twin = create(configAtStart(simulation.config), simulation.seed, { listener: {} });
   twin.restore(simulation.checkpoint());
   twin.runUntil(simulation.now);
   for (const { at, action } of player.actions.slice(player.applied)) {

@@ -127,7 +127,7 @@ test('the step about reading from a replica ends on the old value', async ({ pag
   await page.getByRole('radio').first().check();
   await page.getByRole('button', { name: 'Slow down the link' }).click();
   await expect(page.getByText('n2 still returns')).toBeVisible();
-  await expect(page.locator('.hs-pill')).toHaveText('"old"');
+  await expect(page.locator('.hs-client-reply')).toHaveText('→ "old"');
 });
 
 test('a task that begins where the step before it ended shows its goal as it stands', async ({ page }) => {

@@ -168,7 +168,7 @@ test('a student tries something else and comes back to the very same task', asyn
   await button(page, 'Playground').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
-  await page.getByLabel('Speed').selectOption('100');
+  await page.getByLabel('Speed').selectOption('10');
   await expect.poll(() => secondsOn(page)).toBeGreaterThan(20); // where the step would have ended, nothing stops
   await node(page, 'n2').click();
   await page.getByRole('main').getByRole('button', { name: 'Kill n2' }).click();

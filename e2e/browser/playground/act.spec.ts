@@ -35,7 +35,7 @@ async function expectBeside(page: Page, id: string): Promise<void> {
 async function openDetails(page: Page, id: string): Promise<void> {
   await node(page, id).click();
   await button(page, 'More').click();
-  await expect(offer(page, 'kill')).toBeVisible();
+  await expect(offer(page, 'unplug')).toBeAttached();
   const closed = page.locator('.offers:not([open]) > summary');
   while ((await closed.count()) > 0) await closed.first().click();
 }
@@ -74,6 +74,7 @@ test('a click opens the menu beside its node, another one closes it, and no text
     'Make n4 the master',
     'Freeze n4',
     'Cut n4 off',
+    'Remove n4 from the cluster',
     'Choose a master for n4 …',
     'More',
   ]);
@@ -191,7 +192,8 @@ test('an interrupted reshard leaves a slot open, and the page mends it', async (
   await openDetails(page, 'n3');
   await offer(page, 'processor').getByRole('combobox').selectOption('1 ms');
   await expect(offer(page, 'processor')).toContainText('Run n3 at 1 ms a command');
-  await offer(page, 'empty').getByRole('button').click();
+  await node(page, 'n3').click();
+  await entries(page).filter({ hasText: /slots/ }).click();
   await expect(said(page)).toContainText('Moving 2731 slots');
   await button(page, 'Interrupt Ctrl-C').click();
   await expect(said(page)).toContainText('— ended with an error');

@@ -136,12 +136,10 @@ test('a tool stands in the place of the story, and the ring keeps its size', asy
   const ring = page.locator('.hs-layer-segments');
   const before = await ring.boundingBox();
   await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('button', { name: 'Network' }).click();
-  await expect(page.getByRole('region', { name: 'Network' })).toBeVisible();
+  await page.getByRole('button', { name: /^Writes/ }).click();
+  await expect(page.getByRole('region', { name: 'Writes' })).toBeVisible();
   await expect(page.getByRole('tab')).toHaveCount(0);
   expect(await ring.boundingBox()).toEqual(before);
-  await expect(page.getByRole('heading', { name: 'Choose by name' })).toBeVisible();
-  await page.keyboard.press('Escape'); // lets go of the tool's own choice
   await page.keyboard.press('Escape');
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
 });

@@ -16,11 +16,15 @@ async function kill(page: Page, id: string): Promise<void> {
   await expect(node(page, id)).toHaveAttribute('data-process', 'dead');
 }
 
-/** Looks into a node and presses what the details offer. */
+/** Presses what a node's menu offers, or else its details. */
 async function act(page: Page, id: string, name: string): Promise<void> {
-  await page.getByRole('tab', { name: 'Details' }).click();
-  if ((await node(page, id).getAttribute('aria-pressed')) !== 'true') await node(page, id).click();
-  await expect(page.locator('[data-offer="kill"]')).toBeVisible();
+  const menu = page.locator('.node-menu');
+  await node(page, id).click();
+  await expect(menu).toContainText('More');
+  const entry = menu.getByRole('button', { name, exact: true });
+  if (await entry.isVisible()) return entry.click();
+  await menu.getByRole('button', { name: 'More' }).click();
+  await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
   const closed = page.locator('.offers:not([open]) > summary');
   while ((await closed.count()) > 0) await closed.first().click();
   await page.locator('.offers').getByRole('button', { name, exact: true }).click();
@@ -147,7 +151,7 @@ test('cluster: a server more, it joins, and slots move to it', async ({ page }) 
   test.slow(); // thousands of slots
   await openPage(page, '?scenario=three-masters&seed=7&speed=5');
   await page.getByRole('tab', { name: 'Details' }).click();
-  await button(page, 'Start another server').click();
+  await button(page, 'Start an empty server').click();
   await node(page, 'n7').click();
   await button(page, 'Add n7 to the cluster').click();
   await page.locator('body').press('Escape');
@@ -214,7 +218,7 @@ test('nothing keeps people out of chooser, form and commands in any theme', asyn
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 's1').click();
   await button(page, 'More').click();
-  await expect(page.locator('[data-offer="replace"]')).toBeVisible();
+  await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
   expect(await violations(page)).toEqual([]);
   await page.locator('header > .world-door').click();
   await expect(page.getByRole('dialog')).toBeVisible();

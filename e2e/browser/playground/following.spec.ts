@@ -1,5 +1,5 @@
 // The story follows its end, whatever kind of chapter stands there.
-import { expect, fastClock, openPage, nightlyUnless, test } from '../fixtures';
+import { addEmptyServer, expect, fastClock, openPage, nightlyUnless, test } from '../fixtures';
 
 test.use(fastClock);
 
@@ -16,7 +16,7 @@ for (const [width, height] of [
     const field = page.getByRole('textbox', { name: 'Try a key or a command' });
     await field.fill('SET name Ada');
     await field.press('Enter');
-    await page.getByRole('button', { name: 'Add a server' }).click();
+    await addEmptyServer(page);
     const acts = page.locator('.next-acts > button');
     const done = page.getByRole('region', { name: 'Progress' }).locator('strong', { hasText: 'Done' });
     await acts.getByText('Add n7 to the cluster').click();

@@ -1,6 +1,6 @@
 // Growing and shrinking on the stage, by mouse, keyboard and touch.
 import type { Locator, Page } from '@playwright/test';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { addEmptyServer, expect, node, openPage, seriousViolations, test } from '../fixtures';
 
 type Place = readonly [x: number, y: number];
 
@@ -80,7 +80,7 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
   await showCommands(page);
   await expect(progress(page)).toContainText('redis-cli --cluster reshard 127.0.0.1:7001');
 
-  await page.getByRole('button', { name: 'Add a server' }).press('Enter');
+  await addEmptyServer(page, 'Enter');
   await node(page, 'n7').press('Enter');
   await page.getByRole('button', { name: 'Choose a master for n7' }).press('Enter');
   for (const key of ['End', 'Enter']) await page.keyboard.press(key);
@@ -100,7 +100,7 @@ test("keyboard: after the move of a key's slot, the next suggestion is one Tab a
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('SET name Ada');
   await field.press('Enter');
-  await page.getByRole('button', { name: 'Add a server' }).press('Enter');
+  await addEmptyServer(page, 'Enter');
   await page.getByRole('button', { name: 'Add n7 to the cluster' }).press('Enter');
   await page.getByRole('button', { name: 'Move slot 5798 (name) to n7' }).press('Enter');
   await expect(page.getByRole('group', { name: 'Next steps' })).toBeFocused();
@@ -113,7 +113,7 @@ test("keyboard: after the move of a key's slot, the next suggestion is one Tab a
 
 test('a menu keeps its entries while the pointer is on it', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
-  await page.getByRole('button', { name: 'Add a server' }).click();
+  await addEmptyServer(page);
   await page.getByRole('button', { name: 'Add n7 to the cluster' }).click();
   await node(page, 'n7').click();
   const entries = page.locator('.node-menu button');

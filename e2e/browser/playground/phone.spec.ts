@@ -203,7 +203,7 @@ test('the low drawer cuts no button of a served run, and a tool gets room', asyn
   await page.locator('.panels').evaluate((drawer) => drawer.scrollTo(0, drawer.scrollHeight));
   await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
   await expect.poll(() => cutButtons(page)).toEqual([]);
-  for (const tool of ['Writes', 'Network']) {
+  for (const tool of ['Writes', 'Compare']) {
     await openTool(page, tool);
     await expect(page.locator('#panel button').first(), tool).toBeInViewport({ ratio: 1 });
     await page.locator('.tool-head').getByRole('button', { name: 'Close' }).click();

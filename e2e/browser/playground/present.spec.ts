@@ -1,6 +1,6 @@
 // The page as a slide, by keyboard alone, as a clicker in a lecture room sends it.
 import type { Page } from '@playwright/test';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { addEmptyServer, expect, node, openPage, seriousViolations, test } from '../fixtures';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -107,7 +107,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   for (const action of ['Kill n1', 'Make n2 the master', 'Point the clients at n2', 'Make n3 a replica'])
     await clickThrough(page, action);
   await expect(node(page, 'n2')).toHaveAttribute('data-role', 'master');
-  await page.getByRole('button', { name: 'Add a server' }).click();
+  await addEmptyServer(page);
   await expect(node(page, 'n4')).toBeVisible();
 });
 

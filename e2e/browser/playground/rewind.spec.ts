@@ -1,6 +1,6 @@
 // Time both ways: drag back, act in the past, find the old future again, compare the two, undo, and go back to a run that was left.
 import type { Locator, Page } from '@playwright/test';
-import { expect, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
+import { expectBranches, expect, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
 
 const timeline = (page: Page): Locator => page.getByRole('slider', { name: 'Timeline' });
 const button = (page: Page, name: string | RegExp): Locator =>
@@ -54,7 +54,7 @@ async function otherVersion(page: Page): Promise<void> {
   await expect.poll(() => now(page)).toBeCloseTo(3, 0);
   await node(page, 'n2').click();
   await button(page, 'Kill n2').first().click();
-  await expect(button(page, '2 branches')).toBeVisible();
+  await expectBranches(page, 2);
 }
 
 test('the track is dragged back, and what was done otherwise leaves the old future to the bit @quick', async ({
@@ -67,7 +67,7 @@ test('the track is dragged back, and what was done otherwise leaves the old futu
   const before = await toldAtRest(page);
   await otherVersion(page);
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
-  await button(page, '2 branches').click();
+  await page.locator('.time-end > .plain').click();
   await expect(button(page, /^Kill n2 at 0:0[23]\.\d, shown now$/)).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
   await button(page, 'Switch to “The first run”').click();
@@ -88,7 +88,7 @@ test('two versions stand side by side in step, with their first difference and w
 }) => {
   await failedOver(page);
   await otherVersion(page);
-  await button(page, '2 branches').click();
+  await page.locator('.time-end > .plain').click();
   await button(page, 'Compare with “The first run”').click();
   const other = page.locator('.other-pane');
   await expect(other.locator('[data-node="n2"]')).toHaveAttribute('data-process', 'up');
@@ -105,7 +105,7 @@ test('two versions stand side by side in step, with their first difference and w
 test('two compared branches are still told apart after a reload', async ({ page }) => {
   await failedOver(page);
   await otherVersion(page);
-  await button(page, '2 branches').click();
+  await page.locator('.time-end > .plain').click();
   await button(page, 'Compare with “The first run”').click();
   await expect(page).toHaveURL(/#/);
   await page.reload();
@@ -118,7 +118,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await page.keyboard.press('Control+z');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   await expect(clock(page)).toHaveText('0:02.0');
-  await page.getByRole('button', { name: '2 branches' }).click();
+  await page.locator('.time-end > .plain').click();
   await expect(page.getByRole('button', { name: 'Redo Kill n1' })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+Shift+Z');
@@ -133,6 +133,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await page.keyboard.press('0');
   await expect(clock(page)).toHaveText('0:00.0');
   await button(page, 'More').click();
+  await page.getByRole('combobox', { name: 'Step by step' }).selectOption('cron');
   await button(page, 'Next tenth of a second').click();
   await page.keyboard.press('Escape');
   await expect(clock(page)).toHaveText('0:00.1');
@@ -155,26 +156,25 @@ test('seeing it again, starting over and another seed throw nothing away', async
   };
   await page.keyboard.press('w');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
-  await choose(/^Restart/);
+  await choose(/^Start again From/);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
-  await expect(button(page, '2 branches')).toBeVisible();
+  await expectBranches(page, 2);
   await choose(/^Another seed/);
-  await expect(button(page, '2 branches')).toHaveCount(0);
+  await expectBranches(page, 1);
   await button(page, 'Back to your run').click();
-  await expect(button(page, '2 branches')).toBeVisible();
+  await expectBranches(page, 2);
 });
 
-test('a reload offers the run again with all its versions, and storage that is forbidden hurts nobody', async ({
+test('a reload returns to the run with all its versions, and storage that is forbidden hurts nobody', async ({
   page,
 }) => {
   await failedOver(page);
   await otherVersion(page);
   const before = await toldAtRest(page);
   await page.reload();
-  await expect(page.getByText('Three masters, three replicas, 2 actions')).toBeVisible();
+  await expect(node(page, 'n2')).toHaveAttribute('data-process', 'dead');
   expect(await seriousViolations(page)).toEqual([]);
-  await button(page, 'Back to your run').click();
-  await expect(button(page, '2 branches')).toBeVisible();
+  await expectBranches(page, 2);
   await node(page, 'n2').click();
   await expect.poll(() => told(page)).toEqual(before);
   await page.addInitScript(() => {

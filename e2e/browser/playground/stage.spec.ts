@@ -23,10 +23,13 @@ test('time: Space pauses and plays, a step goes on to the next note and stops th
   await openPage(page, '?scenario=three-masters&seed=7');
   await page.keyboard.press(' ');
   await expect(button(page, 'Play')).toBeVisible();
-  const stopped = await clock(page).textContent();
   await node(page, 'n1').click();
   await button(page, 'Kill n1').click();
-  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead'); // the last frame of playing has arrived
+  const stopped = await clock(page).textContent();
+  await node(page, 'n5').click();
+  await button(page, 'Kill n5').click();
+  await expect(node(page, 'n5')).toHaveAttribute('data-process', 'dead');
   expect(await clock(page).textContent(), 'nothing moves on while it is paused').toBe(stopped);
   const exact = page.locator('.time-menu legend span'); // the next note is a few microseconds away
   const before = await exact.textContent();
@@ -134,7 +137,7 @@ test('the client and the stretches of the ring can be pressed too, by mouse and 
 test('the menu has the legend, and what is simulated, with every difference from Redis', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
   await button(page, 'Menu').click();
-  await expect(page.getByRole('link', { name: 'Glossary' })).toHaveAttribute('href', 'glossary/');
+  await expect(page.getByRole('link', { name: 'Search' })).toHaveAttribute('href', 'learn/#search');
   await button(page, 'Legend').click();
   const legend = page.getByRole('dialog');
   await expect(legend).toContainText('Tiles in Flow');

@@ -31,7 +31,7 @@ test('a promotion is followed back to the kill, by keyboard, and every step show
 
 test('a replica says in its details why it does not take over', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&lang=ko');
-  await page.getByRole('tab').nth(1).click();
+  await page.getByRole('tab').last().click();
   await page.locator('[data-table-node="n4"] button').click();
   await page.locator('.why-replica .why-door').click();
   await expect(page.locator('.why-conditions')).toContainText('미충족');

@@ -86,7 +86,7 @@ test('a comparison and a slide are in the address while they are on the page', a
   }).toPass();
 });
 
-test('an action leaves the address of the run, and a reload offers both', async ({ page }) => {
+test('an action leaves the address of the run, and a reload returns to the action', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=5&autoplay=no&t=2s');
   const link = await shareLink(page);
   await page.goto(link);
@@ -94,9 +94,7 @@ test('an action leaves the address of the run, and a reload offers both', async 
   await button(page, 'Kill n1').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await page.reload();
-  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   expect(page.url()).toBe(link);
-  await button(page, 'Back to your run').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
 });
 
@@ -105,4 +103,15 @@ test('the way to the story for the keyboard leaves the address as it is', async 
   await page.getByRole('link', { name: 'Skip to the story' }).press('Enter');
   await expect(page.locator('#panel')).toBeFocused();
   await expect(page).toHaveURL(/\?scenario=smallest$/);
+});
+
+test('a link shows the stage as the same server sees it', async ({ page }) => {
+  await openPage(page, '?autoplay=no&t=1s');
+  await node(page, 'n2').click();
+  await button(page.locator('.node-menu'), 'More').click();
+  await page.getByRole('button', { name: 'See as n2' }).click();
+  const link = await shareLink(page);
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(page.locator('.stage-frame')).toHaveAttribute('data-eyes', 'true');
 });

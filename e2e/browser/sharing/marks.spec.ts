@@ -68,7 +68,6 @@ test("a person's action ends them, and the kept run has the earlier ones", async
   await expect(flags(page)).toHaveCount(2);
   await expect(headline(page)).not.toHaveText('B still says OK');
   await page.reload();
-  await page.getByRole('button', { name: 'Back to your run' }).click();
   await expect(flags(page)).toHaveCount(2);
   const { run } = await sharedLink(page);
   expect([namesOf(run), run.end]).toEqual([['A', 'start', 'apart', 'changed'], undefined]);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
-import { expect, node, openPage, test } from '../fixtures';
+import { expectBranches, expect, node, openPage, test } from '../fixtures';
 
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
 
@@ -50,10 +50,10 @@ test('a reload gives each tab its own run back, and a new tab is offered the lat
   const other = await context.newPage();
   await work(other, 6, 'n2');
   await page.reload();
-  await expectBack(page, 'n1');
+  await expect.poll(() => deadNodes(page)).toBe('n1');
   await expect.poll(() => latestRun(page)).toContain('kill n1');
   await other.reload();
-  await expectBack(other, 'n2');
+  await expect.poll(() => deadNodes(other)).toBe('n2');
   await expect.poll(() => latestRun(other)).toContain('kill n2');
   const third = await context.newPage();
   await openPage(third, '?scenario=smallest');
@@ -69,8 +69,8 @@ test('a duplicated tab begins with a copy, and neither overwrites the other', as
   await kill(copy, 'n5');
   await copy.reload();
   await page.reload();
-  await expectBack(page, 'n1');
-  await expectBack(copy, 'n1, n5');
+  await expect.poll(() => deadNodes(page)).toBe('n1');
+  await expect.poll(() => deadNodes(copy)).toBe('n1, n5');
 });
 
 test('a run that the first release kept opens whole', async ({ page }) => {
@@ -79,7 +79,7 @@ test('a run that the first release kept opens whole', async ({ page }) => {
   await openPage(page);
   await expect(page.getByText('A partition, 3 actions, at 0:13.8')).toBeVisible();
   await expectBack(page, 'n2, n6');
-  await expect(page.getByRole('button', { name: '2 branches' })).toBeVisible();
+  await expectBranches(page, 2);
 });
 
 test('where other pages of the site have filled the storage, a reload still finds the run', async ({
@@ -95,7 +95,7 @@ test('where other pages of the site have filled the storage, a reload still find
   });
   await work(page, 5, 'n1');
   await page.reload();
-  await expectBack(page, 'n1');
+  await expect.poll(() => deadNodes(page)).toBe('n1');
 });
 
 test("the offer is one line in a phone's closed drawer", async ({ page }) => {
@@ -112,7 +112,6 @@ test('a run that was compared with another world comes back with it', async ({ p
   await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);
   await expect.poll(() => latestRun(page)).toContain('kill n1');
   await page.reload();
-  await back(page).click();
   await expect(page.locator('[data-node="n1"][data-process="dead"]')).toHaveCount(2);
   await expect(page.locator('.other-pane .world-name')).toContainText('Valkey 9.1');
 });

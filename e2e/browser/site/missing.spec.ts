@@ -115,8 +115,6 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     const open = await withoutFiles(page);
     const tools = [
       ['Terminal', page.locator('.terminal-entry input')],
-      ['Network', page.locator('.panel h3').first()],
-      ['Slots', page.locator('.slots-reshard')],
       ['Writes', button(page, 'Save as CSV')],
       ['Compare', button(page, 'No replicas')],
     ] as const;

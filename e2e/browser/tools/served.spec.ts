@@ -32,7 +32,7 @@ test('a program is watched through a failover, looked back at, and shared', asyn
   await watch(page, served.address);
   await client.set('{user:7}0', 'safe');
   await expect(page.locator('.programs li').first()).toContainText(/^shop \d connections?/);
-  await expect(page.locator('.hs-client')).toContainText(/set.*shop/);
+  await expect(page.locator('.hs-client')).toContainText(/shop.*set/);
   await expect(counter(page, 'errors')).toHaveText('0');
 
   await served.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
@@ -369,14 +369,13 @@ test('a click on a busy arrow opens the link, and the page stays live', async ({
   client.disconnect();
 });
 
-test('the box of the clients chooses the program for a cut', async ({ page, serve }) => {
+test('the box of the clients offers to cut the program off', async ({ page, serve }) => {
   const served = await serve('--deployment', 'replication');
   const client = new Redis(served.ports[0] ?? 0);
   await client.set('user:7', 'Ada');
   await watch(page, served.address);
-  await openTool(page, 'Network');
-  await expect(page.locator('.hs-picking')).toBeAttached();
-  await page.locator('.hs-client rect').first().click({ force: true }); // through the layer above it
-  await expect(page.locator('.network-chosen strong')).toHaveText('clients');
+  await page.locator('.hs-client-button').first().click();
+  await button(page, 'Cut off from all servers').click();
+  await expect(page.locator('[data-chapter="cut"]')).toBeVisible();
   client.disconnect();
 });

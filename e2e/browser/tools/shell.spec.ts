@@ -45,7 +45,7 @@ test('[T13] [T14] a tutorial runs as pasted, with its editor and its server @qui
   await expect(page.getByRole('log')).toContainText('tcp_port:7000');
 });
 
-test('on a phone, the run is offered after a reload while the terminal is open', async ({ page }) => {
+test('on a phone, a reload returns to the lab with its terminal', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await page.goto('?scenario=lab');
   await expect(page.getByText('No server runs yet').first()).toBeVisible();
@@ -54,10 +54,7 @@ test('on a phone, the run is offered after a reload while the terminal is open',
   await expect(page.getByRole('log')).toContainText('kept2');
   await expect.poll(() => page.evaluate(() => JSON.stringify(sessionStorage))).toContain('echo kept');
   await page.reload();
-  const back = page.getByRole('button', { name: 'Back to your run' });
   await expect(line(page)).toBeInViewport({ ratio: 1 });
-  await expect(back).toBeInViewport({ ratio: 1 });
-  await back.click();
   await expect(page.getByRole('log')).toContainText('kept2');
 });
 

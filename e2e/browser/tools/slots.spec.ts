@@ -1,14 +1,14 @@
-// The Slots tool: slots moved from one master to another.
+// The form in Details: slots moved from one master to another.
 import type { Page } from '@playwright/test';
-import { expect, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import { openForm, expect, node, openPage, seriousViolations, test } from '../fixtures';
 
 const told = { timeout: 60_000 };
-const pane = (page: Page) => page.getByRole('region', { name: 'Slots' });
+const pane = (page: Page) => page.locator('.column.slots');
 const row = (page: Page, owner: string) => pane(page).locator(`[data-owner="${owner}"]`);
 
 async function openSlots(page: Page, address: string): Promise<void> {
   await openPage(page, address);
-  await openTool(page, 'Slots');
+  await openForm(page, 'Move slots');
   await expect(row(page, 'n1')).toContainText('0–5460');
 }
 

@@ -16,7 +16,7 @@ async function runOf(page: Page): Promise<string> {
 test('opening a tool changes nothing in the run', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
   const before = await runOf(page);
-  for (const name of ['Terminal', 'Network', 'Slots', 'Writes', 'Compare']) {
+  for (const name of ['Terminal', 'Writes', 'Compare']) {
     await openTool(page, name);
     await expect(page.locator('.panel')).not.toBeEmpty();
     expect(await runOf(page), name).toBe(before);

@@ -101,7 +101,7 @@ test("on a phone, the offer stays in the closed drawer, and the header's version
   await page.setViewportSize(phone);
   await openPage(page, '?scenario=three-masters&version=valkey-9.1');
   await killN1(page);
-  await page.reload();
+  await openPage(page, '?version=valkey-9.1'); // a new visit
   await expect(page.getByRole('button', { name: 'Kill n1' }).first()).toBeInViewport({ ratio: 0.9 });
   await expect(back(page)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.kept').getByText('Valkey 9.1')).toBeInViewport({ ratio: 1 });

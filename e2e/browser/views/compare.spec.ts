@@ -1,6 +1,16 @@
 // Two worlds side by side: the same fault in both, in step, and what it costs in each.
 import type { Locator, Page } from '@playwright/test';
-import { expect, fastClock, jumpTo, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import {
+  openForm,
+  expect,
+  fastClock,
+  jumpTo,
+  node,
+  openPage,
+  openTool,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 test.use(fastClock);
 
@@ -97,7 +107,7 @@ test('each world upgrades a server to its own version', async ({ page }) => {
 for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'valkey&compare=7.0'])
   test(`an atomic move takes the slots in both worlds: ${versions}`, async ({ page }) => {
     await openPage(page, `?version=${versions}&t=1s&speed=10`);
-    await openTool(page, 'Slots');
+    await openForm(page, 'Move slots');
     await page.getByRole('checkbox', { name: /Move atomically/ }).check();
     await page.getByRole('button', { name: 'Move', exact: true }).click();
     for (const n1 of [node(page, 'n1').first(), other(page).locator('[data-node="n1"]')])

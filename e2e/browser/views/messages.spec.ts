@@ -21,7 +21,7 @@ async function expectRedirect(page: Page, kind: 'moved' | 'ask', text: RegExp): 
     (await pill(page).textContent())?.slice(-2) ?? '',
   ];
   expect(wrong).not.toBe(right);
-  await expect(ray(page, 'answer')).toHaveAttribute('data-server', right, told);
+  await expect(ray(page, 'again')).toHaveAttribute('data-server', right, told);
   await expect(pill(page)).toHaveCount(1);
 }
 
@@ -69,7 +69,7 @@ test('while a slot moves, a client follows ASK once, and ASK looks different fro
   page,
 }) => {
   await openPage(page, await openSlotAt());
-  const slots = page.getByRole('region', { name: 'Slots' });
+  const slots = page.locator('.column.slots');
   await expect(slots.getByRole('form', { name: 'Move slots' })).toBeVisible(); // the stored run names the tool
   await expect(slots).toContainText('Slot 15495 is open for a move from n3 to n1');
   const line = ray(page, 'ask').locator('line').first();

@@ -1,6 +1,6 @@
 // The Shards view on the page: keys on their servers, pins while one types, drags on the bar, and where it is the default.
 import type { Locator, Page } from '@playwright/test';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { addEmptyServer, expect, node, openPage, seriousViolations, test } from '../fixtures';
 
 const valuesOf = (all: Locator, name: string) =>
   expect.poll(
@@ -61,7 +61,7 @@ test('a replica and a piece of the bar are dragged onto a server', async ({ page
   await openPage(page, '?view=shards&speed=10');
   const bodyOf = (name: string) => middleOf(node(page, name).locator('circle').first());
   await drag(page, await bodyOf('n4'), await bodyOf('n2'), 'Make n4 a replica of n2');
-  await page.getByRole('button', { name: 'Add a server' }).click();
+  await addEmptyServer(page);
   await page.getByRole('button', { name: 'Add n7 to the cluster' }).click();
   await expect(page.locator('.next-acts')).toContainText('Give n7 a share');
   const [x, y] = await middleOf(page.locator('.boundary').first());

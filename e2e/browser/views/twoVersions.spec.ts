@@ -66,7 +66,7 @@ test("a phone's closed drawer shows the other versions, and then the result", as
   await openPage(page, compared);
   await expect(sentence(page)).toBeInViewport({ ratio: 1 });
   await button(page, 'Close').click();
-  await openTool(page, 'Network');
+  await openTool(page, 'Writes');
   await expect(page.locator('.both')).toBeHidden();
 });
 

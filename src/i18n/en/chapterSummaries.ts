@@ -27,7 +27,7 @@ import { at, count, length, list, number } from './format';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
-import { isClientName } from '../../engine/names';
+import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
 import { resyncChapters } from './resync';
 
@@ -343,7 +343,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      `${by === 'chaos' ? 'Chaos' : by === 'you' ? 'You' : isClientName(who) ? 'A client' : 'An operator'} sent ${command}${isClientName(who) ? '' : ` to ${who}`}`,
+      `${by === 'chaos' ? 'Chaos' : by === 'you' ? 'You' : isClientName(who) ? 'A client' : 'An operator'} sent ${command}${isClientName(who) || isTerminalName(who) ? '' : ` to ${who}`}`,
     line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),

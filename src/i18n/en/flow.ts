@@ -7,7 +7,7 @@ export const flow: FlowTexts = {
   sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
   scale: 'writes, oldest first',
-  initial: ['earlier keys', 'old keys', '…'],
+  initial: ['older writes', 'earlier', '…'],
   backlog: 'backlog',
   catchUp: {
     behind: (writes) => [`${count(writes, 'write', 'writes')} behind`, `${number(writes)} behind`],
@@ -35,7 +35,7 @@ export const flow: FlowTexts = {
     base: (keys) => `base: ${count(keys, 'key', 'keys')}`,
     earlier: (commands) => `${number(commands)} earlier`,
     unsynced: (commands) => [
-      `${number(commands)} not fsynced: lost in a power cut`,
+      `${number(commands)} not fsynced: at risk in a power cut`,
       `${number(commands)} not fsynced yet`,
       'not fsynced',
     ],

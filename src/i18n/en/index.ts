@@ -7,6 +7,7 @@ import { labels } from './labels';
 import { slotsOf, stage, state, stateOf } from './stage';
 import { slotless } from './slotless';
 import { notes } from './notes';
+import { menus } from './menus';
 import { gestures } from './gestures';
 import { offers } from './offers';
 import { situations } from './situations';
@@ -57,6 +58,7 @@ export const catalogue: Catalogue = {
   trouble,
   offers,
   gestures,
+  menus,
   stage,
   chapters,
   classTexts,

@@ -191,7 +191,7 @@ export const key: KeyTexts = {
     }),
     expired: ({ key: name, value }) => ({
       title: `${yours(name)} has expired`,
-      line: `The time to live of ${value} ran out.`,
+      line: `Its time to live ran out. Its value was ${value}.`,
     }),
     evicted: ({ key: name, value, node }) => ({
       title: `${yours(name)} was evicted`,

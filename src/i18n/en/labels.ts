@@ -56,8 +56,6 @@ export const labels: Labels = {
     class: 'The table of your class',
     handIn: 'The link for your teacher',
     terminal: 'The Terminal tool',
-    network: 'The Network tool',
-    slots: 'The Slots tool',
     writes: 'The Writes tool',
     figures: 'The “Over time” tool',
     compare: 'The Compare tool',
@@ -75,8 +73,6 @@ export const labels: Labels = {
   },
   tools: {
     terminal: 'Terminal',
-    network: 'Network',
-    slots: 'Slots',
     writes: 'Writes',
     figures: 'Over time',
     compare: 'Compare',
@@ -122,7 +118,7 @@ export const labels: Labels = {
     reducedMotion: 'Reduce motion',
     shortcuts: 'Single-key shortcuts',
   },
-  tabs: { name: 'Panels', story: 'Story', lesson: 'Lesson', details: 'Details' },
+  tabs: { name: 'Panels', story: 'Story', lesson: 'Lesson', settings: 'Settings', details: 'Details' },
   story: {
     whoTookPart: 'Select to see who took part',
     why: 'Why?',

@@ -1,28 +1,17 @@
-// The network tool, in English.
+// The forms for cuts, links, workload and chaos, in English.
 import type { NetworkTexts } from '../network';
-import { zoneName } from '../stage';
 
 export const network: NetworkTexts = {
   cut: {
-    lead: 'Draw around nodes to cut them off.',
-    tools: { lasso: 'Draw around', wall: 'Draw a line' },
-    toolHelp: {
-      lasso: 'A click adds or removes one node. Clients are in the middle.',
-      wall: 'Drag a line across the picture. The smaller side is chosen.',
-    },
-    zone: (name) => `Zone ${zoneName(name)}`,
-    clear: 'Choose none',
     way: 'What gets lost',
     ways: { both: 'Everything, both ways', to: 'Only what they send', from: 'Only what they receive' },
     cut: 'Cut off',
     heal: 'Heal',
-    healAll: 'Heal everything',
-    byName: 'Choose by name',
+    byName: 'Cut the network',
     sideA: 'Cut off',
     sideB: 'From',
     others: 'all others',
     chosen: 'only those chosen below',
-    fills: 'Add what you draw to',
     cannot: 'Each side needs a process, and no process can be on both sides.',
   },
   link: {
@@ -37,12 +26,6 @@ export const network: NetworkTexts = {
     usual: 'Reset',
     same: 'Choose two different processes.',
   },
-  machine: {
-    title: 'One node',
-    who: 'Process',
-  },
-  members: { title: 'All nodes' },
-  nodes: 'Nodes and machines',
   traffic: {
     title: 'Workload',
     rate: 'Requests a second',

@@ -1,7 +1,7 @@
 // Every note in plain English: what is said of the process in which it happened.
 
 import { delays } from './delays';
-import { withoutConnection } from '../../engine/names';
+import { withoutConnection, isForSentinels } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
 import {
@@ -84,7 +84,9 @@ export const notes: NoteTexts = {
         ? say`healed the network`
         : say`healed the network between ${list(from)} and ${list(to)}`,
   cpuChanged: ({ process, commandTime, elementsPerMs }) =>
-    say`set the processor of ${process} to ${length(commandTime)} a command and ${count(elementsPerMs, 'element', 'elements')} a millisecond`,
+    process === '*'
+      ? say`set all servers to ${length(commandTime)} a command`
+      : say`set the processor of ${process} to ${length(commandTime)} a command and ${count(elementsPerMs, 'element', 'elements')} a millisecond`,
   linkChanged: ({ from, to, latency, jitter, loss, duplicate = 0 }) =>
     say`set the link ${from} – ${to} to ${length(latency)} latency, ${length(jitter)} jitter, ${number(loss * 100)} % loss${duplicate > 0 ? `, ${number(duplicate * 100)} % sent twice` : ''}`,
   tampered: ({ how, kind, from, to, delay = 0 }) =>
@@ -99,11 +101,21 @@ export const notes: NoteTexts = {
     rate === 0
       ? say`stopped chaos`
       : say`started chaos: ${count(rate, 'fault', 'faults')} a minute (${list(may)})`,
-  workloadChanged: ({ rate, keys, reads, distribution, readFrom }) => {
+  workloadChanged: ({ rate, keys, reads, distribution, readFrom, connections, valueSize }) => {
     const changed = [
       rate === undefined ? '' : `${count(rate, 'request', 'requests')}/s`,
       keys === undefined ? '' : count(keys, 'key', 'keys'),
       reads === undefined ? '' : `${number(reads * 100)} % reads`,
+      connections === undefined
+        ? ''
+        : connections > 0
+          ? `a pool of ${count(connections, 'connection', 'connections')}`
+          : 'no pool',
+      valueSize === undefined
+        ? ''
+        : valueSize > 0
+          ? `values of ${count(valueSize, 'byte', 'bytes')}`
+          : 'short values',
       distribution ? `${distribution} distribution` : '',
       readFrom
         ? `reads from ${{ master: 'masters', replica: 'replicas', any: 'all servers' }[readFrom]}`
@@ -112,6 +124,8 @@ export const notes: NoteTexts = {
     return say`set the workload to ${changed.filter((part) => part !== '').join(', ')}`;
   },
   command: ({ argv, process }) => {
+    if (process === '*')
+      return say`sent ${commandText(argv)} to all ${isForSentinels(argv) ? 'sentinels' : 'servers'}`;
     const move = slotMove(process, argv);
     if (move)
       return say`asked to move ${move.isOne ? 'slot' : 'slots'} ${move.slots} from ${move.from} to ${move.to}`;

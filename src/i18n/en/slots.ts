@@ -1,4 +1,4 @@
-// English: what is said in the Slots tool.
+// English: what is said in the form that moves slots.
 import type { SlotTexts } from '../slots';
 
 export const slots: SlotTexts = {

@@ -45,7 +45,7 @@ export const time: TimeTexts = {
   redo: 'Redo',
   more: 'More',
   moreOfTime: 'More about time',
-  restart: 'Restart',
+  restart: 'Start again',
   restartHelp: 'From the beginning; this run is kept',
   otherChances: 'Another seed',
   otherChancesHelp: 'The same world with another seed',

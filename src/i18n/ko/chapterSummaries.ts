@@ -18,7 +18,7 @@ import { follows } from './followsChapter';
 import { keysLost } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine } from './slotClaim';
-import { isClientName } from '../../engine/names';
+import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
 import { resyncChapters } from './resync';
 
@@ -348,7 +348,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   asked: {
     title: ({ who, command, by }) =>
-      `${by === 'chaos' ? '카오스가 ' : by === 'you' ? '' : isClientName(who) ? '클라이언트가 ' : '운영자가 '}${isClientName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
+      `${by === 'chaos' ? '카오스가 ' : by === 'you' ? '' : isClientName(who) ? '클라이언트가 ' : '운영자가 '}${isClientName(who) || isTerminalName(who) ? '' : `${who}에 `}보낸 명령: ${command}`,
     line: ({ who, isLocal, slot, reply, gaveUp, otherClient, answeredBy, late }) =>
       sentences(
         otherClient !== undefined && otherClientLine(otherClient),

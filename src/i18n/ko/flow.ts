@@ -7,7 +7,7 @@ export const flow: FlowTexts = {
   sameClients: ['같은', '클라이언트'],
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
   scale: '쓰기(오래된 순)',
-  initial: ['기존 키', '키', '…'],
+  initial: ['이전 쓰기', '이전', '…'],
   backlog: '백로그',
   catchUp: {
     behind: (writes) => [`쓰기 ${number(writes)}개 뒤처짐`, `${number(writes)}개 뒤처짐`],

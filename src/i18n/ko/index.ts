@@ -7,6 +7,7 @@ import { initialKeys } from './initialKeys';
 import { lab } from './lab';
 import { labels } from './labels';
 import { notes } from './notes';
+import { menus } from './menus';
 import { gestures } from './gestures';
 import { offers } from './offers';
 import { situations } from './situations';
@@ -51,6 +52,7 @@ export const catalogue: Catalogue = {
   trouble,
   offers,
   gestures,
+  menus,
   stage,
   chapters,
   classTexts,

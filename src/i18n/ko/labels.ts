@@ -57,8 +57,6 @@ export const labels: Labels = {
     class: '제출 현황 표',
     handIn: '제출용 링크',
     terminal: '터미널 도구',
-    network: '네트워크 도구',
-    slots: '슬롯 도구',
     writes: '쓰기 내역 도구',
     figures: '시간별 지표 도구',
     compare: '비교 도구',
@@ -76,8 +74,6 @@ export const labels: Labels = {
   },
   tools: {
     terminal: '터미널',
-    network: '네트워크',
-    slots: '슬롯',
     writes: '쓰기 내역',
     figures: '시간별 지표',
     compare: '비교',
@@ -123,7 +119,7 @@ export const labels: Labels = {
     reducedMotion: '움직임 줄이기',
     shortcuts: '한 글자 단축키',
   },
-  tabs: { name: '패널', story: '이벤트', lesson: '레슨', details: '상세 정보' },
+  tabs: { name: '패널', story: '이벤트', lesson: '레슨', settings: '설정', details: '상세 정보' },
   story: {
     whoTookPart: '선택하면 관련 노드를 강조합니다',
     why: '이유',

@@ -1,28 +1,17 @@
-// The network tool, in Korean.
+// The forms for cuts, links, workload and chaos, in Korean.
 import type { NetworkTexts } from '../network';
-import { zoneName } from '../stage';
 
 export const network: NetworkTexts = {
   cut: {
-    lead: '차단할 노드 둘레에 선을 그려 보세요.',
-    tools: { lasso: '올가미', wall: '선 긋기' },
-    toolHelp: {
-      lasso: '노드를 클릭하면 하나씩 추가하거나 뺍니다. 클라이언트는 가운데에 있습니다.',
-      wall: '화면을 가로질러 선을 그으세요. 노드가 적은 쪽이 선택됩니다.',
-    },
-    zone: (name) => `존 ${zoneName(name)}`,
-    clear: '선택 해제',
     way: '차단할 방향',
     ways: { both: '양방향', to: '보내는 메시지만', from: '받는 메시지만' },
     cut: '차단',
     heal: '차단 해제',
-    healAll: '모두 해제',
-    byName: '이름으로 선택',
+    byName: '네트워크 차단',
     sideA: '차단할 프로세스',
     sideB: '상대',
     others: '나머지 전체',
     chosen: '아래에서 선택한 프로세스만',
-    fills: '화면에서 선택할 쪽',
     cannot: '양쪽에 프로세스가 하나 이상 있어야 하고, 같은 프로세스가 양쪽에 있을 수 없습니다.',
   },
   link: {
@@ -37,12 +26,6 @@ export const network: NetworkTexts = {
     usual: '기본값으로',
     same: '서로 다른 프로세스를 선택하세요.',
   },
-  machine: {
-    title: '노드별 제어',
-    who: '프로세스',
-  },
-  members: { title: '전체 노드' },
-  nodes: '노드와 장비',
   traffic: {
     title: '부하',
     rate: '초당 요청',

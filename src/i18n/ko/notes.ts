@@ -1,6 +1,6 @@
 // Every note in plain Korean: what is said of the process in which it happened.
 import { delays } from './delays';
-import { withoutConnection } from '../../engine/names';
+import { withoutConnection, isForSentinels } from '../../engine/names';
 import type { NoteOf, NoteTexts } from '../catalogue';
 import { slotsText, wasNever } from '../format';
 import {
@@ -86,7 +86,9 @@ export const notes: NoteTexts = {
         ? say`네트워크 차단을 모두 해제했습니다`
         : say`${josa(list(from), '과/와')} ${list(to)} 사이의 차단을 해제했습니다`,
   cpuChanged: ({ process, commandTime, elementsPerMs }) =>
-    say`${process}의 CPU 성능을 바꿨습니다(명령당 ${length(commandTime)}, 1ms에 요소 ${number(elementsPerMs)}개)`,
+    process === '*'
+      ? say`모든 서버의 처리 시간을 바꿨습니다(명령당 ${length(commandTime)})`
+      : say`${process}의 CPU 성능을 바꿨습니다(명령당 ${length(commandTime)}, 1ms에 요소 ${number(elementsPerMs)}개)`,
   linkChanged: ({ from, to, latency, jitter, loss, duplicate = 0 }) =>
     say`${from}–${to} 연결을 지연 ${length(latency)}, 지터 ${length(jitter)}, 손실 ${number(loss * 100)}%${duplicate > 0 ? `, 중복 ${number(duplicate * 100)}%` : ''}로 바꿨습니다`,
   tampered: ({ how, kind, from, to, delay = 0 }) =>
@@ -101,17 +103,25 @@ export const notes: NoteTexts = {
     rate === 0
       ? say`카오스를 중지했습니다`
       : say`카오스를 시작했습니다(분당 장애 ${number(rate)}건: ${list(may)})`,
-  workloadChanged: ({ rate, keys, reads, distribution, readFrom }) => {
+  workloadChanged: ({ rate, keys, reads, distribution, readFrom, connections, valueSize }) => {
     const changed = [
       rate === undefined ? '' : rate === 0 ? '요청 없음' : `초당 요청 ${number(rate)}개`,
       keys === undefined ? '' : `키 ${number(keys)}개`,
       reads === undefined ? '' : `읽기 ${number(reads * 100)}%`,
+      connections === undefined
+        ? ''
+        : connections > 0
+          ? `커넥션 풀 ${number(connections)}개`
+          : '커넥션 풀 없음',
+      valueSize === undefined ? '' : valueSize > 0 ? `값 크기 ${number(valueSize)}바이트` : '짧은 값',
       distribution ? `${distribution} 분포` : '',
       readFrom ? `${{ master: '마스터', replica: '레플리카', any: '모든 서버' }[readFrom]}에서 읽기` : '',
     ];
     return say`부하를 바꿨습니다(${changed.filter((part) => part !== '').join(', ')})`;
   },
   command: ({ argv, process }) => {
+    if (process === '*')
+      return say`모든 ${isForSentinels(argv) ? '센티널' : '서버'}에 명령을 보냈습니다: ${commandText(argv)}`;
     const move = slotMove(process, argv);
     if (move) return say`슬롯 ${move.slots} 이동을 요청했습니다(${move.from} → ${move.to})`;
     const master = newMaster(process, argv);

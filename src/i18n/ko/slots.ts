@@ -1,4 +1,4 @@
-// Korean: what is said in the Slots tool.
+// Korean: what is said in the form that moves slots.
 import type { SlotTexts } from '../slots';
 
 export const slots: SlotTexts = {

@@ -65,6 +65,7 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
     },
   };
   const selection = view.selection ?? '';
+  const { as = '', ...shown } = view;
   return {
     rules,
     seed,
@@ -76,7 +77,11 @@ function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
     timeline: timeline
       .filter(({ action }) => action.type !== 'bus')
       .map((timed) => ({ at: timed.at, action: hideAction(timed.action, hiding) })),
-    view: { ...view, selection: names.has(selection) ? aliases.name(selection) : null },
+    view: {
+      ...shown,
+      selection: names.has(selection) ? aliases.name(selection) : null,
+      ...(names.has(as) && { as: aliases.name(as) }),
+    },
   };
 }
 

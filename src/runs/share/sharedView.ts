@@ -8,6 +8,8 @@ export interface SharedView {
   readonly speed: number;
   readonly director: boolean;
   readonly selection: string | null;
+  /** The process whose beliefs the stage shows. */
+  readonly as?: string;
   /** The open panels, by name. */
   readonly panels: readonly string[];
   /** Instants (µs) of the actions that only bring about a pasted state. Nobody did them. */
@@ -20,7 +22,7 @@ const MOST_PANELS = 20;
 
 export function readView(input: unknown): SharedView {
   const fields = (typeof input === 'object' && input !== null ? input : {}) as Record<string, unknown>;
-  const { playing, speed, director, selection, panels, setUp, follow } = fields;
+  const { playing, speed, director, selection, as, panels, setUp, follow } = fields;
   const isSpeed = typeof speed === 'number' && speed >= MIN_SPEED && speed <= MAX_SPEED;
   return {
     playing: playing === true,
@@ -32,6 +34,7 @@ export function readView(input: unknown): SharedView {
         ? selection
         : null,
     panels: Array.isArray(panels) ? panels.filter(isPanel).slice(0, MOST_PANELS) : [],
+    ...(typeof as === 'string' && { as }),
     ...(Array.isArray(setUp) && { setUp: setUp.filter(isInstant) }),
     ...(typeof follow === 'string' && { follow }),
   };

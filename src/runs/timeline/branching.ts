@@ -4,7 +4,7 @@ import type { Refusal } from '../../engine/actions/refusals';
 import type { Action, TimedAction } from '../../engine/record';
 import { currentOf, fork, grow, isOwnFrom, redo, rename, restart, rootOf, switchTo, undo } from './branches';
 import type { Branches } from './branches';
-import { continuesDrag } from './drags';
+import { continuesDrag, continuesPress } from './drags';
 import { logUpTo } from './notes';
 import type { NoteLog } from './notes';
 import { act, goTo, isInPast, placeFor } from './player';
@@ -54,7 +54,9 @@ export function undoOn(player: Player, branching: Branching, outlasts?: Outlasts
   const { all, given } = branching.branches;
   const isGiven = (index: number): boolean => index < given && all[0]?.actions[index] === actions[index];
   let { applied } = player;
-  while (continuesDrag(actions[applied - 2], actions[applied - 1]) && !isGiven(applied - 2)) applied--;
+  const isOne = (at: number) =>
+    [continuesDrag, continuesPress].some((test) => test(actions[at - 1], actions[at]));
+  while (isOne(applied - 1) && !isGiven(applied - 2)) applied--;
   const last = actions[applied - 1];
   if (!last) return null;
   const { at, action } = last;

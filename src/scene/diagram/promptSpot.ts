@@ -47,11 +47,23 @@ function onCard(places: Places, card: Box, name: string, size: Size): Spot {
   return [...own, ...foot].find(isFree) ?? spot(places, name, size);
 }
 
+/** A press on a link must not hit the button. It steps aside if there is room. */
+function offArrows(at: Spot, size: Size, layout: Layout & Pick<Places, 'shown'>): Spot {
+  const { arrows = [], seats, labels, shown = [], width } = layout;
+  const isFree = (box: Box): boolean =>
+    box.left > 0 &&
+    box.right < width &&
+    ![...arrows, ...seats.values()].some((circle) => touchesCircle(grown(box, step), circle)) &&
+    ![...labels.values(), ...shown].some((other) => overlaps(box, other.box));
+  const places = arrows.length > 0 ? [0, 16, -16, 32, -32].map((by) => ({ ...at, left: at.left + by })) : [];
+  return places.find((place) => isFree(boxAt(place, size))) ?? at;
+}
+
 /** Null if the ring has room only at another node. The node's menu has the same action. */
 export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
   const card = layout.cards?.find((each) => each.name === name);
   if (card) return onCard(layout, card.box, name, size);
-  const beside = spot(layout, name, size);
+  const beside = offArrows(spot(layout, name, size), size, layout);
   const { geometry, seats, labels, shown = [] } = layout;
   const seat = seats.get(name);
   if (!seat) return beside;
@@ -105,10 +117,15 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   );
 }
 
-/** A place from the first screen, which is a scaled picture, moved just enough to leave the labels in sight. */
-export function offLabels({ labels, shown = [] }: Places, { left, top }: Spot, size: Size): Spot | undefined {
+/** A place from the first screen, which is a scaled picture, moved just enough to leave nodes and labels in sight. */
+export function offLabels(
+  { seats, labels, shown = [] }: Places,
+  { left, top }: Spot,
+  size: Size,
+): Spot | undefined {
   const words = [...labels.values(), ...shown];
   return [0, 1, -1, 2, -2, 3, 4, 5]
     .map((steps) => ({ left, top: top + steps * step }))
+    .filter((at) => ![...seats.values()].some((seat) => touchesCircle(boxAt(at, size), seat)))
     .find((at) => !words.some(({ box }) => overlaps(box, boxAt(at, size))));
 }

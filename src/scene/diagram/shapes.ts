@@ -258,6 +258,8 @@ export interface TextShape extends Point {
   readonly size: number;
   readonly isStrong: boolean;
   readonly isMono?: boolean;
+  /** It is the title of this zone. */
+  readonly zone?: string;
   /** It counts such writes. */
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
 }

@@ -8,6 +8,7 @@ import type { Box, Point } from './geometry';
 import type { Layout } from './layout';
 import type { Scene } from './shapes';
 import type { Exchange, StageInput } from './stage';
+import type { HitTarget } from './targets';
 import type { Letters } from './type';
 
 export interface Arranging extends Letters {
@@ -64,6 +65,8 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   streamTo(server: string, scene: S, letters: Letters): StreamCourse | null;
   /** Its texts and shapes besides nodes, labels, chips and replies, which the words of arrows leave in sight. */
   occupied(scene: S, letters: Letters): readonly Box[];
+  /** Its keys, disks and zones. The chips of the followed key are the same in every view. */
+  targets?(scene: S, letters: Letters): readonly HitTarget[];
   /** Its own part that moves with the time of the run. `scene` returns null while there is none. */
   readonly moving?: {
     scene(request: SceneRequest<L>, before: S): S | null;

@@ -1,4 +1,5 @@
 // Flow, the view that answers "who has this write?": a row for each server, with its latest writes as tiles.
+import { zoneTargets } from '../diagram/targets';
 import { isSentinel, isServer } from '../diagram/servers';
 import type { StageView } from '../diagram/view';
 import { boxesIn } from './clashes';
@@ -20,6 +21,11 @@ export const flow: StageView<FlowLayout, FlowScene> = {
   scene: flowScene,
   draw: drawFlow,
   streamTo,
+  targets: ({ texts, storage, nodes }, letters) => [
+    ...zoneTargets(texts, letters),
+    ...storage.flatMap(({ kind, box }) => (kind === 'disk' ? { kind, name: nodes[0]?.name ?? '', box } : [])),
+    ...storage.flatMap(({ held, box }) => (held ? ({ kind: 'key', name: held.key, box } as const) : [])),
+  ],
   occupied: boxesIn,
   bareHeight({ nodes, data, isParted }) {
     const rows = Math.min(MOST_SERVERS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);

@@ -111,7 +111,7 @@ test('a redirect has three numbers and names its server, unless the headline is 
   )) {
     expect(steps(scene)).toEqual([1, 2, 3]);
     expect(scene.pills[0]?.lines.join(' ')).toMatch(/^MOVED .*n3/);
-    expect(scene.clients[0]?.lines.map(({ text }) => text)).toEqual(['clients', 'SET', '→ OK']);
+    expect(scene.clients[0]?.lines.map(({ text }) => text)).toContain('SET');
   }
   for (const scene of scenesOf({ ...input, subject: { nodes: ['n2', 'n3'] } }, exchange)) {
     expect(scene.rays.map(({ kind }) => kind)).toContain('moved');

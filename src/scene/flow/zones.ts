@@ -37,7 +37,17 @@ export function zoneShapes({ input, layout, type, measure }: FlowRequest): Words
     const path = outline(box, [x - 5, x + widthOf(text) + 5], Math.round(type.facts * 0.7));
     return {
       texts: [
-        { key: `zone ${at}`, text, tone, isStrong: true, size: type.facts, anchor: 'start', x, y: box.top },
+        {
+          ...(kind === 'zone' && { zone: name }),
+          key: `zone ${at}`,
+          text,
+          tone,
+          isStrong: true,
+          size: type.facts,
+          anchor: 'start',
+          x,
+          y: box.top,
+        },
       ],
       strokes: [{ kind: 'frame', path, tone }],
     };

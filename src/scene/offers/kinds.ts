@@ -81,6 +81,22 @@ export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
   stallDisk: { group: 'machine', isFault: true },
   moveBack: { group: 'machine', isGrave: true },
   reboot: { group: 'machine', isGrave: true },
+  slowLink: { group: 'machine', isFault: true },
+  lossyLink: { group: 'machine', isFault: true },
+  cutLink: { group: 'machine', isFault: true },
+  cutClient: { group: 'machine', isFault: true },
+  cutShard: { group: 'machine', isFault: true },
+  killShard: { group: 'machine', isFault: true, isGrave: true },
+  unplugAll: { group: 'machine', isFault: true, isGrave: true },
+  chaos: { group: 'machine', isFault: true },
+  hotKey: { group: 'machine', isInert: true },
+  readFrom: { group: 'machine', isInert: true },
+  valueSize: { group: 'machine', isInert: true },
+  snapshot: { group: 'machine', isInert: true },
+  moveSlots: { group: 'members' },
+  newReplica: { group: 'members', isInert: true },
+  newMaster: { group: 'members' },
+  newClient: { group: 'machine', isInert: true },
 };
 
 const order = Object.keys(offerKinds);

@@ -55,7 +55,7 @@ export function largerOffers(nodes: readonly ServerView[], context: OfferContext
 }
 
 /** A server that was started, and has no part yet; or else the one that `add` starts. */
-function recruit({ servers, deployment }: OfferContext): { name: string; start: Offer['actions'] } {
+export function recruit({ servers, deployment }: OfferContext): { name: string; start: Offer['actions'] } {
   const idle = servers.findLast(
     (node) =>
       isUp(node) &&

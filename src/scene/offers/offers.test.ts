@@ -97,11 +97,11 @@ describe('in a cluster', () => {
       'Kill n1',
     ]);
   });
-  test('a replica whose master is gone is made the master first, or is given another one', () => {
+  test('a replica whose master is gone is made the master first, and is not sent away with the last copy', () => {
     expect(menu('n4', context('cluster', cluster({ n1: dead }))).slice(0, 3)).toEqual([
       'Make n4 the master',
-      'Make n4 a replica of n2',
       'Kill n4',
+      'Freeze n4',
     ]);
   });
   test('a new server is added first, as a master or as a replica', () => {
@@ -113,7 +113,7 @@ describe('in a cluster', () => {
   });
   test('slots are spread only where that moves some', () => {
     expect(said(offersForAll(context('cluster', cluster())))).toEqual([
-      'Start another server',
+      'Start an empty server',
       'Check the slots and repair them',
     ]);
     const more = [...cluster(), node('n7')];
@@ -156,7 +156,7 @@ test('zones are killed, cut off and brought back as a whole', () => {
     'Reconnect zone 1',
     'Kill zone 2',
     'Reconnect zone 2',
-    'Start another server',
+    'Start an empty server',
   ]);
 });
 

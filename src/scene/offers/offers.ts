@@ -24,7 +24,10 @@ import { versionOffers } from './versionOffers';
 /** If its master is gone, what a replica can do about that comes first. */
 function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number {
   const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, context);
-  return ({ kind }) => (isAlone && (kind === 'promote' || kind === 'follow') ? -1 : rankOf(kind));
+  return ({ kind }) =>
+    isAlone && (kind === 'promote' || (kind === 'follow' && context.deployment !== 'cluster'))
+      ? -1
+      : rankOf(kind);
 }
 
 /** Offers to end and start a process. They are made without looking at any other node. */

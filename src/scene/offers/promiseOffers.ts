@@ -66,7 +66,7 @@ export function promiseOffers(node: ServerView, context: OfferContext): readonly
     ),
     ...(context.config?.lab ? [] : persistenceOffers(node)), // there the next start reads a person's own file and flags
     ...sizes
-      .filter((amount) => amount !== node.maxmemory)
+      .filter((amount) => amount !== node.maxmemory && (amount === 0 || amount > node.memory))
       .map((amount) =>
         offer(
           'memory',

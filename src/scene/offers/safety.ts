@@ -316,10 +316,11 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   finishMove: about(({ relations }) => relations.stranded?.hasTwins !== true),
   meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
   // `addReplica` only starts an empty server.
-  ...safe('add', 'addReplica', 'wait', 'keepNothing', 'keepRdb', 'keepAof'),
-  ...safe('readReplicas', 'split', 'moreTraffic', 'moreData'),
+  ...safe('add', 'addReplica', 'wait', 'keepNothing', 'keepRdb', 'keepAof', 'snapshot', 'newClient'),
+  ...safe('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
   // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
   ...safe('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
+  ...safe('moveSlots', 'newReplica', 'newMaster'),
   faster: about((node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null)),
   larger: isSafeToAllowWrites,
   remove: isSpared,
@@ -371,6 +372,7 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
     const master = serverNamed(context, whom);
     if (!master) return false;
     if (isReplica(node) && node.linkUp && isCovered(node, context)) return true;
+    if (context.deployment === 'cluster' && isReplica(node) && node.shard !== master.shard) return false;
     return mayLeave(node) && keepsAll({ winners: [master], losers: [node] });
   }),
   replace: about((node, context) =>

@@ -1,4 +1,5 @@
 // The ring, the view that answers "who agrees on what?": the slots as a circle, clients inside it, and the servers around it.
+import { isZoneName } from '../../engine/names';
 import type { Layout } from '../diagram/layout';
 import type { StageView } from '../diagram/view';
 import { drawExchange, drawScene } from './drawScene';
@@ -23,6 +24,14 @@ export const ring: StageView<RingLayout, RingScene> = {
     ...clients.map(({ box }) => box),
     ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
     ...ringNumbers(geometry, type.mono).map((number) => boxAround({ ...number, r: number.r * 1.2 })),
+  ],
+  targets: ({ zones, data, nodes }) => [
+    ...zones.flatMap(({ zone: name, title }) =>
+      title && isZoneName(name) ? ({ kind: 'zone', name, box: title.box } as const) : [],
+    ),
+    ...(data?.stores ?? []).flatMap(({ kind, box }) =>
+      kind === 'disk' ? { kind, name: nodes[0]?.name ?? '', box } : [],
+    ),
   ],
   request: { scene: withRequest, draw: drawExchange },
   backdrop: {

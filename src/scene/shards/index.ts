@@ -1,4 +1,5 @@
 // Shards, the view that answers "where is this key?": the slots as a bar, and under it a column of servers for each shard.
+import { zoneTargets } from '../diagram/targets';
 import type { StageView } from '../diagram/view';
 import { drawShards } from './draw';
 import { drawEvicted } from './drawLoad';
@@ -22,6 +23,10 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
   scene: shardsScene,
   draw: drawShards,
   streamTo,
+  targets: ({ texts, cards }, letters) => [
+    ...zoneTargets(texts, letters),
+    ...cards.flatMap(({ keys }) => keys.map(({ key: name, box }) => ({ kind: 'key', name, box }) as const)),
+  ],
   occupied: ({ cards, texts, clients, pins, bar }, letters) => [
     ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar].flatMap(({ box }) => box ?? []),
     ...texts.map((text) => textBox(text, letters)),

@@ -52,6 +52,7 @@ export function zoneShapes({
       },
       texts: lines.map((text, at) => ({
         ...note(`zone ${name} ${at}`, text, { x, y: top + at * type.line }, type),
+        ...(zone.kind === 'zone' && at === 0 && { zone: name }),
         isStrong: true,
         tone: isLost ? 'failed' : 'ink',
       })),

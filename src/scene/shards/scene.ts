@@ -86,11 +86,9 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
   const [gauges, piles] = [loads.flatMap((load) => load.gauges), loads.flatMap(({ queue }) => queue ?? [])];
   const queues = piles.map(({ queue }) => queue);
   const bar = layout.bar ? piecesOf(layout.bar, request) : [];
-  const [links, zones, client] = [
-    linkShapes(input, layout),
-    zoneShapes(request),
-    clientShapes(request, pins.length > 0),
-  ];
+  const links = linkShapes(input, layout);
+  const zones = zoneShapes(request);
+  const client = clientShapes(request, pins.length > 0);
   const squares = squareShapes(filled, request);
   const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
   return {

@@ -196,7 +196,7 @@ export function arrowShapes(
   messages: readonly Message[],
   { occupied, before, ...request }: Request,
 ): ArrowShape[] {
-  const { nodes, chips, pills, walls, layout, clients = [] } = request.scene;
+  const { nodes, chips, pills, walls, layout, clients } = request.scene;
   const labels = [
     ...nodes.flatMap(({ label }) => (label ? (label.kept ?? boxesOf(label, request)) : [])),
     ...nodes.flatMap(ballotBoxes),

@@ -20,6 +20,7 @@ export function remedyIn(note: Note, notes: readonly Note[], config?: RunInfo['c
     const futile = lacksOnlyRoom ? 'noRoom' : isOverloaded && isWriteBound ? 'noWrites' : null;
     return (note.readFrom ?? 'master') === 'master' ? null : { remedy: 'replicas', amount: 0, futile };
   }
+  if (note.process === '*') return null;
   if (note.type === 'cpuChanged') {
     const last = notes.findLast(
       ({ n, type, process }) => n < note.n && type === note.type && process === note.process,

@@ -1,6 +1,7 @@
 // The edge between scene and panel. Dragging it or pressing arrow keys changes the panel's width.
 import { useRef } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
+import { hasActed } from '../panels/time/acted';
 import { controls, panelOf, useStore } from '../store';
 import { useWords } from '../ui/words';
 
@@ -27,6 +28,11 @@ export function usePanelWidth(): number {
 export function Edge() {
   const { labels } = useWords();
   const width = usePanelWidth();
+  // Like the time bar's menu, it is of no use yet.
+  const isFirstScreen = useStore(
+    (state) =>
+      state.playing && !hasActed(state) && panelOf(state.settings) === 'story' && !state.settings.panelWidth,
+  );
   const edge = useRef<HTMLDivElement>(null);
   const pulled = useRef<number | null>(null);
   const choose = (chosen: number) => controls.set({ panelWidth: within(chosen) });
@@ -45,6 +51,7 @@ export function Edge() {
     if (pulled.current !== null && pulled.current !== width) choose(pulled.current);
     pulled.current = null;
   };
+  if (isFirstScreen) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- a separator that can be moved is a widget
     <div

@@ -5,7 +5,7 @@ import { Missing } from '../ui/Missing';
 import { useOpenDrawer } from '../ui/openDrawer';
 import { part } from '../ui/part';
 
-export type InPlace = Exclude<Panel, 'story' | 'details' | 'learn' | 'lesson'>;
+export type InPlace = Exclude<Panel, 'story' | 'settings' | 'details' | 'learn' | 'lesson'>;
 
 const named = (piece: Piece, load: () => Promise<ComponentType>) => part(load, <Missing piece={piece} />);
 
@@ -13,8 +13,6 @@ const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
   terminal: named('terminal', () =>
     import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool),
   ),
-  network: named('network', () => import('../panels/network/NetworkTool').then((parts) => parts.NetworkTool)),
-  slots: named('slots', () => import('../panels/slots/SlotsTool').then((parts) => parts.SlotsTool)),
   writes: named('writes', () => import('../panels/writes/WritesTool').then((parts) => parts.WritesTool)),
   figures: named('figures', () => import('../panels/charts/ChartsTool').then((parts) => parts.ChartsTool)),
   compare: named('compare', () => import('../panels/compare/CompareTool').then((parts) => parts.CompareTool)),
@@ -22,7 +20,7 @@ const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
 };
 
 export function OpenTool({ tool }: { readonly tool: InPlace }) {
-  useOpenDrawer(['slots', 'writes', 'figures'].includes(tool)); // the other tools need the ring
+  useOpenDrawer(['writes', 'figures'].includes(tool)); // the other tools need the ring
   const Part = tools[tool];
   return <Part />;
 }

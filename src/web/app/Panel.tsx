@@ -1,7 +1,8 @@
-// The one panel beside the scene: the story, the details of the selection, or a tool.
+// The one panel beside the scene: the story, the settings, the details of the selection, or a tool.
+import { useMenu } from '../store/menu';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
-import { controls, front, panelOf, useStore } from '../store';
+import { controls, front, homeOf, panelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
 import { readPicked } from '../../scene/diagram/picked';
 import { Counters } from '../panels/story/Counters';
@@ -14,10 +15,12 @@ import { RunStoresContext } from '../ui/runStores';
 import { Edge } from './Edge';
 import { KeptRun } from '../panels/time/KeptRun';
 import { OpenTool, Task } from './OpenTool';
+import { Guide, useIsPanelSmall } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
 import { useWords } from '../ui/words';
 
 const Details = part(() => import('../panels/details').then((parts) => parts.Details));
+const Settings = part(() => import('../panels/menus/Settings').then((parts) => parts.Settings));
 const YoursTabs = part(
   () => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTabs),
   null,
@@ -32,17 +35,23 @@ interface TabsProps {
   readonly home: 'story' | 'lesson';
 }
 
+/** A lesson's task has its own means, and the lab's servers have the person's own files. */
+const useHasSettings = (): boolean =>
+  useStore(({ opened, run, verdict }) => homeOf(opened?.world) === 'story' && !run?.config.lab && !verdict);
+
 function Tabs({ shown, home }: TabsProps) {
   const { labels } = useWords();
+  const names = useHasSettings() ? ([home, 'settings', 'details'] as const) : ([home, 'details'] as const);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
-    const next = shown === 'details' ? home : 'details';
+    const at = names.findIndex((name) => name === shown) + (event.key === 'ArrowLeft' ? -1 : 1);
+    const next = names.at(at % names.length) ?? home;
     controls.show(next);
     document.getElementById(`tab-${next}`)?.focus();
   };
   return (
     <div className="tabs" role="tablist" aria-label={labels.tabs.name}>
-      {([home, 'details'] as const).map((name) => (
+      {names.map((name) => (
         <button
           key={name}
           type="button"
@@ -82,7 +91,28 @@ function ToolHead({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsP
 /** A lesson and the list of lessons are pages of their own. */
 export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
   const chosen = useStore(({ settings }) => panelOf(settings));
-  return chosen === 'learn' || chosen === 'lesson' ? 'story' : chosen;
+  const hasSettings = useHasSettings();
+  return chosen === 'learn' || chosen === 'lesson' || (chosen === 'settings' && !hasSettings)
+    ? 'story'
+    : chosen;
+}
+
+/** A selected message or link is shown nowhere else, unless it has a menu. */
+function useDetailsOfPicked(): void {
+  const picked = useStore(({ selection }) => readPicked(selection) && selection);
+  useEffect(() => {
+    if (picked !== null && useMenu.getState()?.target.kind !== 'link') controls.show('details');
+  }, [picked]);
+}
+
+function FixedGuide({ hasStep }: { readonly hasStep: boolean }) {
+  return (
+    <RunStoresContext value={useChosenRun()}>
+      <ErrorBoundary>
+        <Guide hasStep={hasStep} />
+      </ErrorBoundary>
+    </RunStoresContext>
+  );
 }
 
 export function Panel() {
@@ -92,17 +122,16 @@ export function Panel() {
   const comparing = useStore((state) => state.comparing);
   const open = useDrawer();
   const stores = useChosenRun();
-  const picked = useStore(({ selection }) => readPicked(selection) && selection);
-  useEffect(() => {
-    if (picked !== null) controls.show('details'); // a selection from the stage is shown nowhere else
-  }, [picked]);
+  const isGuided = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict);
+  const isInStory = (useIsPanelSmall() || !isGuided) && shown === 'story';
+  useDetailsOfPicked();
   const aside = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     if (shown === 'story') return; // it chooses its own place
     // On a phone the whole drawer scrolls.
     for (const part of [aside.current, aside.current?.querySelector('.panel')]) part?.scrollTo(0, 0);
   }, [shown]);
-  const isTool = shown !== 'story' && shown !== 'details';
+  const isTool = shown !== 'story' && shown !== 'settings' && shown !== 'details';
   return (
     <aside ref={aside} className="panels" data-panel={shown} data-comparing={comparing} data-open={open}>
       <Edge />
@@ -125,17 +154,14 @@ export function Panel() {
           <>
             {comparing && <WhoseStory />}
             <RunStoresContext value={stores}>
-              {shown === 'story' ? (
-                <ErrorBoundary>
-                  <Story />
-                </ErrorBoundary>
-              ) : (
-                <Details />
-              )}
+              <ErrorBoundary>{shown === 'story' && <Story>{isInStory && <Guide />}</Story>}</ErrorBoundary>
+              {shown === 'settings' && <Settings />}
+              {shown === 'details' && <Details />}
             </RunStoresContext>
           </>
         )}
       </div>
+      {isGuided && !isInStory && shown !== 'yours' && <FixedGuide hasStep={shown !== 'story'} />}
       {inLesson && <Task />}
       <KeptRun />
       {comparing ? shown !== 'compare' && <MetricsOfBoth /> : shown !== 'yours' && <Counters />}

@@ -1,7 +1,7 @@
 // The menus below the head of the page: the tools; and appearance, language, seed and explanations.
 import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
-import { MAX_SEED } from '../../engine/config';
+import { MAX_SEED, configAtStart } from '../../engine/config';
 import { versionsOfPreset } from '../../runs/share/compared';
 import { languageCodes, languages } from '../../runs/share/languages';
 import { presetNamed, versioned } from '../../runs/share/presets';
@@ -42,16 +42,13 @@ function EditorLink() {
 
 export function ToolsMenu() {
   const { labels, slotless } = useWords();
-  const slotted = useStore(({ run }) => run?.config.deployment === 'cluster');
   return (
     <ul className="menu">
-      {tools
-        .filter((tool) => tool !== 'slots' || slotted)
-        .map((tool) => (
-          <MenuItem key={tool} onChoose={() => controls.show(tool)}>
-            {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
-          </MenuItem>
-        ))}
+      {tools.map((tool) => (
+        <MenuItem key={tool} onChoose={() => controls.show(tool)}>
+          {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
+        </MenuItem>
+      ))}
       <EditorLink />
     </ul>
   );
@@ -142,7 +139,7 @@ function openSeed(seed: number): void {
   const preset = presetNamed(run?.preset ?? '');
   const [version = run?.config.version] = opened ? versionsOfPreset(opened.world) : [];
   if (preset) controls.open({ ...versioned(preset, version), seed, preset: preset.name });
-  else if (run) controls.openConfig(run.config, seed);
+  else if (run) controls.openConfig(configAtStart(run.config), seed);
 }
 
 function Seed() {
@@ -215,7 +212,7 @@ export function CommonMenu({ children }: { readonly children?: ReactNode }) {
         {document.fullscreenEnabled && (
           <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
         )}
-        <SiteLinks />
+        <SiteLinks isBrief />
         {explanations.map((name) => (
           <MenuItem key={name} onChoose={() => open(name)}>
             {labels.page[name]}

@@ -1,5 +1,6 @@
 // The first steps of both pages: read the address, choose language and colours, connect the engine, open the first run.
 // Boundary: mounts nothing.
+import { runToReturnTo } from '../panels/time/keeping';
 import { english, languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { ShareRefusal } from '../../runs/share/refusal';
@@ -46,7 +47,7 @@ export async function openFrom(
     // Without their names, two pasted clusters may have the same address.
     if (isOtherAddress() || presentEntry()) void followAddress(panes);
   });
-  const handed = takeHandedOver();
+  const handed = takeHandedOver() ?? (panes === 'two' ? runToReturnTo() : null);
   let isResumed = false;
   const beginOrResume = (named: FirstRun): void => {
     isResumed = handed !== null && resume(handed, named, begin);

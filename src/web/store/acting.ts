@@ -1,4 +1,5 @@
 // Actions on a run, and questions to it.
+import { withStandingSettings } from '../../scene/offers/standing';
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
@@ -24,8 +25,20 @@ export function clusterIn(stores: RunStores): Cluster | null {
 function act(action: Action): void {
   const [first, second] = session.beside ? [clusterIn(front), clusterIn(beside)] : [];
   const isPair = first && second;
-  send({ type: 'act', action: isPair ? translated(action, second, first) : action });
-  send({ type: 'act', action: isPair ? translated(action, first, second) : action }, session.beside);
+  actOn(front, isPair ? translated(action, second, first) : action);
+  actOn(beside, isPair ? translated(action, first, second) : action);
+}
+
+/** The actions of a run up to the instant that it shows. */
+export function pastActions({ state, frames }: RunStores): Action[] {
+  const now = frames.current()?.at ?? 0;
+  return state.getState().strip.actions.flatMap(({ at, action }) => (at <= now ? action : []));
+}
+
+function actOn(stores: RunStores, given: Action): void {
+  const group = stores.state.getState().run?.config.masterName ?? 'mymaster';
+  for (const action of withStandingSettings(given, pastActions(stores), group))
+    send({ type: 'act', action }, stores === front ? session.front : session.beside);
 }
 
 /** Any action, as it is. */

@@ -1,5 +1,5 @@
 // Two runs side by side: another world, or another branch of the same run.
-import { isConfigError } from '../../engine/config';
+import { configAtStart, isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 import { forgetAllBut } from './look';
@@ -35,7 +35,7 @@ export function compareBranch(id: number, timeline: readonly TimedAction[], from
   if (!run) return;
   const { config, seed, preset, setUp } = run;
   send({ type: 'seek', at: from });
-  openBeside({ config, seed, preset, setUp, timeline, from });
+  openBeside({ config: configAtStart(config), seed, preset, setUp, timeline, from });
   useStore.setState({ compared: id });
   play();
 }

@@ -1,5 +1,6 @@
 // Takes the runs of the page across a reload that the page itself offers. They travel in the entry of the browser's history, which
 // works where storage is blocked or full. Boundary: app/resume.ts opens them.
+import { configAtStart } from '../../engine/config';
 import { authoredIn } from '../../runs/share/authored';
 import { printKept, readKept } from '../../runs/share/kept';
 import type { KeptRun } from '../../runs/share/kept';
@@ -30,7 +31,7 @@ export function keptRunOf(
   const { current, given, all } = branches;
   return {
     rules: RULES,
-    config,
+    config: configAtStart(config),
     seed,
     preset,
     at,

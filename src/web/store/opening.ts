@@ -150,15 +150,21 @@ export function checked({ config, seed }: Opening): Config | ConfigError {
 
 /** Allows commands that a real server forbids by default, so that people can try them: DEBUG SLEEP and SEGFAULT. */
 function onPage(config: unknown): Readonly<Record<string, unknown>> {
-  const given = config as Readonly<Record<string, unknown>>;
+  // A world that is made from a running one begins with its present values.
+  const { atStart: _, ...given } = config as Readonly<Record<string, unknown>>;
   const parameters = given['parameters'] as object | undefined;
   return { ...given, parameters: { 'enable-debug-command': 'local', ...parameters } };
 }
 
+/** The person's version, from before a scenario that has one of its own. */
+let ownVersion: Version | undefined;
+
 /** The version that another world takes over from this one. */
 export function nextVersion(): Version | undefined {
   const state = useStore.getState();
-  return chosenVersion(state) ?? state.run?.config.version;
+  const present = chosenVersion(state) ?? state.run?.config.version;
+  const isPrescribed = present === presetNamed(state.run?.preset ?? '')?.config.version;
+  return isPrescribed ? (ownVersion ?? present) : present;
 }
 
 /** Opens a preset by name, on the present version unless it names one. False when there is none of that name. */
@@ -166,7 +172,8 @@ export function openPreset(name: string): boolean {
   const preset = presetNamed(name);
   if (!preset) return false;
   endLesson();
-  open({ ...versioned(preset, preset.config.version ?? nextVersion()), preset: name });
+  ownVersion = nextVersion();
+  open({ ...versioned(preset, preset.config.version ?? ownVersion), preset: name });
   return true;
 }
 

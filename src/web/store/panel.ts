@@ -1,16 +1,22 @@
-// The panel beside the scene: the story, the details of what is selected, or one tool. Pure.
+// The panel beside the scene: the story, the settings, the details of what is selected, or one tool. Pure.
 import type { Opening } from './session';
 import type { Settings } from './state';
 
-export const tools = ['terminal', 'network', 'slots', 'writes', 'figures', 'compare'] as const;
+export const tools = ['terminal', 'writes', 'figures', 'compare'] as const;
 export type Tool = (typeof tools)[number];
 /** `learn` is the list of lessons, `lesson` a step of one, `yours` a person's own cluster. */
-export type Panel = 'story' | 'details' | 'learn' | 'lesson' | 'yours' | Tool;
+export type Panel = 'story' | 'settings' | 'details' | 'learn' | 'lesson' | 'yours' | Tool;
 
 /** The names of panels in runs and settings of earlier releases. */
-const formerNames: Readonly<Record<string, Panel>> = { steer: 'network', ledger: 'writes', table: 'details' };
+const formerNames: Readonly<Record<string, Panel>> = {
+  steer: 'details',
+  network: 'details',
+  slots: 'details',
+  ledger: 'writes',
+  table: 'details',
+};
 
-const panels: readonly string[] = ['story', 'details', 'learn', 'lesson', 'yours', ...tools];
+const panels: readonly string[] = ['story', 'settings', 'details', 'learn', 'lesson', 'yours', ...tools];
 const isPanel = (name: string): name is Panel => panels.includes(name);
 
 export function panelOf({ panels }: Pick<Settings, 'panels'>): Panel {

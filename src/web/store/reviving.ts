@@ -1,6 +1,6 @@
 // When the engine's worker is gone, another one opens the same runs at the instant that the page shows, with all their branches.
 // Runs keep their numbers, so what is sent meanwhile counts, too. Boundary: life.ts tells that the worker is gone.
-import { isConfigError } from '../../engine/config';
+import { configAtStart, isConfigError } from '../../engine/config';
 import { watchLife } from '../../worker/page/life';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
 import type { Remote } from '../../worker/page/remote';
@@ -156,7 +156,8 @@ function openingOf({ state, frames }: RunStores, { run, opening }: Opened): Open
   const latest = frames.current();
   const scheduled = opening.isScheduled && { isScheduled: opening.isScheduled };
   if (known?.number === run && latest?.run === run && branches.all.length > 0) {
-    const { config, seed } = known;
+    const { seed } = known;
+    const config = configAtStart(known.config);
     const { current, given, all } = branches;
     const tree = { current, given, all };
     return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree, ...scheduled };

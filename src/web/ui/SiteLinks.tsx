@@ -8,7 +8,8 @@ import { useIsOnline } from './online';
 import { closePopover } from './popover';
 import { useWords } from './words';
 
-export function SiteLinks() {
+/** With `isBrief`, only manual and search: the list of lessons has the others. */
+export function SiteLinks({ isBrief = false }: { readonly isBrief?: boolean }) {
   const { labels, language } = useWords();
   const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
   const [isReachable, manual] = [isOnline || !isSaved, metaContent(MANUAL_META)];
@@ -21,7 +22,7 @@ export function SiteLinks() {
     [labels.page.manual, isReachable && manual],
     [labels.page.search, isWhole && `${learn}#search`],
   ] as const;
-  return links.map(
+  return links.slice(isBrief ? -2 : 0).map(
     ([label, address]) =>
       address && (
         <li key={label}>

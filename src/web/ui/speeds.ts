@@ -1,7 +1,8 @@
 // The speeds that a person can choose: virtual seconds in a second.
-export const speeds = [
-  0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100,
-] as const;
+export const listedSpeeds: readonly number[] = [0.01, 0.1, 0.5, 1, 10];
+
+/** The keyboard goes through all of these. */
+const speeds = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
 
 /** The next slower or faster speed in the list. */
 export function nextSpeed(now: number, faster: boolean): number {

@@ -1,5 +1,9 @@
 // The stage on a page: takes a StageInput, draws what differs from the last one, moves messages, and rests when nothing changes.
 // Boundary: owns its container's content; it reads what happens in the cluster and never guesses.
+import type { Point } from '../../scene/diagram/geometry';
+import { targetOfSelection } from '../../scene/diagram/targets';
+import type { HitTarget, Target } from '../../scene/diagram/targets';
+import { drawTargets, targetAt } from './targets';
 import { pointer, select } from 'd3';
 import { createBands, createDots } from './canvases';
 import type { Bands, Dots } from './canvases';
@@ -32,6 +36,11 @@ interface DiagramOptions {
   readonly view: StageView;
   /** A node was selected by mouse, touch, Enter or Space; null: the empty stage was. */
   readonly onSelect: (name: string | null) => void;
+  /** With it, things other than nodes have menus. `open` comes in place of `onSelect`. */
+  readonly menus?: {
+    open(target: Target, at: Point, selection: string | null): void;
+    titleOf(this: void, target: HitTarget): string;
+  };
   /** A message was selected, while it moves or where it is drawn after its arrival. */
   readonly onMessage?: (message: PickedMessage) => void;
   /** Nodes and labels have moved, so boxes beside them have to follow (see spot.ts). */
@@ -81,6 +90,14 @@ function draw(running: Running, now: StageInput): void {
   surface.root.dataset['deployment'] = now.deployment;
   drawPicture(running, scene, brush);
   const letters = { type: brush.type, measure: running.measure };
+  const { menus } = running.options;
+  if (menus)
+    drawTargets(
+      surface.picture,
+      view.targets?.(scene, letters) ?? [],
+      { ...scene, key: now.key },
+      menus.titleOf,
+    );
   const shown = shownIn(scene, letters);
   if (moved || JSON.stringify(shown) !== JSON.stringify(before && shownIn(before, letters)))
     running.options.onLayout?.({ ...layout, shown }, now);
@@ -167,15 +184,36 @@ function onStageClick(running: Running, event: MouseEvent): void {
     running.showsRawReply = !running.showsRawReply;
     return update(running, running.input);
   }
-  if (isNode(target)) return options.onSelect(nameOf(target));
   const [x, y] = pointer(event, surface.picture);
+  if (opensMenu(running, target, { x, y })) return;
+  if (isNode(target)) return options.onSelect(nameOf(target));
   // A message would pause a live page, and a busy arrow is never free of them.
   const isLinkFirst = running.input?.isLive === true && target.closest('.hs-link') !== null;
   const message = !isLinkFirst && messageAt(running, event);
   if (message) return options.onMessage?.(message);
-  options.onSelect(
-    pressed(running, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null,
-  );
+  const name = pressed(running, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null;
+  if (name === null && options.menus && event.detail < 2)
+    options.menus.open({ kind: 'world' }, { x, y }, null);
+  else options.onSelect(name);
+}
+
+function opensMenu({ options: { menus } }: Running, element: Element, at: Point): boolean {
+  if (!menus) return false;
+  const own = targetAt(element);
+  const name = own || isNode(element) ? null : nameOf(element);
+  // A terminal's card stands where the clients do, and leads to their menu.
+  const isCard = element.matches('.hs-client-button');
+  const target = own ?? targetOfSelection(name ?? '') ?? (isCard ? { kind: 'client', name: 'w1' } : null);
+  if (target) menus.open(target, at, name);
+  return target !== null;
+}
+
+function onStageKey(running: Running, target: Element): void {
+  const { x, y, width, height } = target.getBoundingClientRect();
+  const corner = running.surface.root.getBoundingClientRect();
+  const middle = { x: x + width / 2 - corner.x, y: y + height / 2 - corner.y };
+  if (!pickTile(running, target) && !opensMenu(running, target, middle))
+    running.options.onSelect(pressed(running, target));
 }
 
 /** Elements other than nodes can be selected only where the page has details to show. */
@@ -221,9 +259,7 @@ export function createDiagram(container: HTMLElement, options: DiagramOptions): 
     wake(running);
   };
   scheme.addEventListener('change', recolor);
-  listenToKeys(surface.root, (target) => {
-    if (!pickTile(running, target)) options.onSelect(pressed(running, target));
-  });
+  listenToKeys(surface.root, (target) => onStageKey(running, target));
   select(surface.root)
     .on('click', (event: MouseEvent) => onStageClick(running, event))
     .on('pointermove', (event: MouseEvent) => {

@@ -11,7 +11,7 @@ export interface Grab {
 
 export interface DragListener {
   /** Null if nothing can be dragged from there. */
-  grab(at: Point, isFinger: boolean): Grab | null;
+  grab(at: Point, isFinger: boolean, target: Element): Grab | null;
   /** Null when the mouse leaves. */
   hover(at: Point | null): void;
 }
@@ -56,7 +56,7 @@ export function listenToDrags(stage: HTMLElement, listener: DragListener): () =>
     cancel(); // a second finger
     if (!event.isPrimary || event.button !== 0) return;
     const from = pointOn(stage, event);
-    const grab = listener.grab(from, event.pointerType === 'touch');
+    const grab = listener.grab(from, event.pointerType === 'touch', event.target as Element);
     press = grab && { id: event.pointerId, from, grab, phase: 'pressed' };
   }
   function onMove(event: PointerEvent): void {

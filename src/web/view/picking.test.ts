@@ -1,41 +1,19 @@
-// Which nodes are inside a loop, and which are behind a wall.
+// Which processes are behind a line.
 import { expect, test } from 'vitest';
-import { behind, inside } from './picking';
+import { behind } from './picking';
 
-const all = [
-  { name: 'n1', at: [0, 0] },
-  { name: 'n2', at: [100, 0] },
-  { name: 'n3', at: [100, 100] },
-  { name: 'n4', at: [0, 100] },
-  { name: 'n5', at: [50, 300] },
+const nodes = [0, 100, 200].map((y, at) => ({ name: `n${at + 1}`, x: 50, y, r: 10 }));
+const line = [
+  { x: -20, y: 50 },
+  { x: 120, y: 50 },
 ] as const;
 
-test('a loop holds those inside it, whichever way it was drawn and however it ends', () => {
-  const loop = [
-    [-20, -20],
-    [120, -20],
-    [120, 20],
-    [-20, 20],
-  ] as const;
-  expect(inside(loop, all)).toEqual(['n1', 'n2']);
-  expect(inside(loop.toReversed(), all)).toEqual(['n1', 'n2']);
-  expect(inside(loop.slice(0, 2), all)).toEqual([]);
+test('a line has the smaller side behind it, whichever way it was dragged', () => {
+  expect(behind(line, nodes)).toEqual([nodes[0]]);
+  expect(behind([line[1], line[0]], nodes)).toEqual([nodes[0]]);
 });
 
-test('a wall has the smaller side behind it, whichever way it was dragged', () => {
-  const wall = [
-    [-20, 50],
-    [120, 50],
-  ] as const;
-  expect(behind(wall, all)).toEqual(['n1', 'n2']);
-  expect(behind([wall[1], wall[0]], all)).toEqual(['n1', 'n2']);
-  expect(
-    behind(
-      [
-        [50, -50],
-        [50, 200],
-      ],
-      all,
-    ),
-  ).toEqual(['n2', 'n3']);
+test('clients go with their side, and do not make it the larger one', () => {
+  const clients = ['w1', 'c1'].map((name) => ({ name, x: 0, y: 0, r: 10, isClient: true as const }));
+  expect(behind(line, [...nodes, ...clients]).map(({ name }) => name)).toEqual(['n1', 'w1', 'c1']);
 });

@@ -3,7 +3,14 @@
 // Boundary: finds elements that the drawing functions made; selects nothing itself.
 import { select } from 'd3';
 
-const kinds = ['.hs-node', '.hs-segment', '.hs-client-button', '.hs-link', '.hs-strip'] as const;
+const kinds = [
+  '.hs-node',
+  '.hs-segment',
+  '.hs-client-button',
+  '.hs-link',
+  '.hs-target',
+  '.hs-strip',
+] as const;
 const pressable = kinds.join();
 
 /** The name behind an element: of a node, a piece of the ring, the client or a link. */

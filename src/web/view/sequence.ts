@@ -1,5 +1,6 @@
 // The sequence diagram on a page: it fills its container, scrolls when it must, and its arrows are buttons.
 // Boundary: owns its container's content. Screen readers get the rows as a list of sentences.
+import { targetOfSelection } from '../../scene/diagram/targets';
 import { select } from 'd3';
 import type { Selection } from 'd3';
 import type { Catalogue } from '../../i18n';
@@ -28,6 +29,8 @@ interface SequenceDiagram {
 }
 
 type Rows = ReturnType<typeof drawRows>;
+
+type OnSelect = (process: string, head: Element) => void;
 
 const BUTTON = '[role="button"]';
 
@@ -90,18 +93,20 @@ function addButtons(
 
 function addHeadButtons(
   heads: ReturnType<typeof drawHeads>,
-  onSelect: (process: string) => void,
+  onSelect: OnSelect,
   focused?: string | null,
 ): void {
   heads
-    .filter(({ lane }) => lane.kind === 'server' || lane.kind === 'sentinel')
+    .filter(
+      ({ lane }) => lane.kind === 'server' || lane.kind === 'sentinel' || targetOfSelection(lane.id) !== null,
+    )
     .attr('role', 'button')
     .attr('tabindex', 0)
-    .on('click', (_, { lane }) => onSelect(lane.id))
+    .on('click', (event: MouseEvent, { lane }) => onSelect(lane.id, event.currentTarget as Element))
     .on('keydown', (event: KeyboardEvent, { lane }) => {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();
-      onSelect(lane.id);
+      onSelect(lane.id, event.currentTarget as Element);
     })
     .filter(({ label }) => label === focused)
     .node()
@@ -131,7 +136,7 @@ const fontSizeAt = (width: number, theme: StageTheme): number =>
 export function createSequenceDiagram(
   place: HTMLElement,
   onPress: (arrow: Arrow) => void,
-  onSelect: ((process: string) => void) | null,
+  onSelect: OnSelect | null,
 ): SequenceDiagram {
   const heads = select(place).append('svg').attr('class', 'hs-sequence-heads');
   const body = select(place).append('svg').attr('role', 'list');

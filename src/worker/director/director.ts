@@ -13,7 +13,7 @@ import { weightOf } from './weights';
 export interface Director {
   readonly nodeTimeoutMs: number;
   /** The pace while nothing happens. */
-  readonly usual: number;
+  usual: number;
   situation: Situation;
   /** Where the pace is heading while nothing happens; chosen once for each wait. */
   cruise: number;
@@ -366,4 +366,11 @@ export function reset(director: Director, now: number): void {
     start: now === 0 && director.usual === CALM_PACE ? OPENING_PACE : CALM_PACE,
     changedAt: now,
   });
+}
+
+/** Queues are watched in real time. A pool may come or go during a run. */
+export function followPool(director: Director, hasPool: boolean): void {
+  if (director.isRealTime === hasPool) return;
+  director.isRealTime = hasPool;
+  director.usual = hasPool ? LAB_PACE : CALM_PACE;
 }

@@ -265,7 +265,7 @@ function changedNames(framing: Framing, names: readonly string[]): readonly stri
 }
 
 function changedConfig(framing: Framing, config: Config): Pick<Frame, 'config'> {
-  if (!config.lab || config === framing.sentConfig) return {};
+  if (!(config.lab || config.atStart || framing.sentConfig) || config === framing.sentConfig) return {};
   framing.sentConfig = config;
   return { config };
 }

@@ -24,7 +24,8 @@ const COMMAND = 'latest command';
 
 /** A person's command and a node's refusal may end after a change, so they stay known. */
 function forgetTopics(before: Map<string, number>): void {
-  for (const key of before.keys()) if (!/^(?:asked \d+|refusing .+)$/.test(key)) before.delete(key);
+  for (const key of before.keys())
+    if (!/^(?:asked \d+|(?:refusing|unanswered) .+)$/.test(key)) before.delete(key);
 }
 
 /** `before` counts the notes shown since the world last changed; it is updated here. */
@@ -32,6 +33,9 @@ export function isShown(note: Note, before: Map<string, number>): boolean {
   if (changes.has(note.type)) forgetTopics(before);
   if (isLateVote(note, before)) return false;
   if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
+  // Of a typed line, the story tells the first answer.
+  if (note.type === 'typed') before.set(`unanswered ${note.process}`, 1);
+  if (note.type === 'answered') return before.delete(`unanswered ${note.process}`);
   if (note.type === 'fullResync') before.delete(`replicaLinkUp ${note.process}`);
   const isFailure = note.type === 'socketReply' && failureIn(note.reply) !== null;
   const most = weightOf(isFailure ? 'clientError' : note.type).maxShown ?? Infinity;

@@ -15,6 +15,7 @@ import {
 } from './answering';
 import type { Answering } from './answering';
 import {
+  followPool,
   createDirector,
   LAB_PACE,
   hear,
@@ -264,6 +265,7 @@ function flow(clock: Clock, elapsedMs: number): boolean {
   const { sides, director, moving } = clock;
   const now = nowOf(clock);
   const last = now > moving.last ? Infinity : moving.last;
+  followPool(director, (sides[0]?.player.simulation.config.connections ?? 0) > 0);
   if (moving.directed) look(director, mostUrgent(sides.map(waitOf)), now, last);
   if (moving.directed && isStill(director) && clock.answering.size === 0) {
     spend(director, elapsedMs);

@@ -42,8 +42,6 @@ export const labels: SlotlessLabels = {
   fewerPresets: 'Fewer scenarios',
   tools: {
     terminal: 'redis-cli, on any server',
-    network: 'Cut, slow down or lose messages',
-    slots: 'Move slots from one master to another',
     writes: 'What became of each write',
     figures: 'Requests, errors, response time and lag',
     compare: 'Two worlds with the same faults',

@@ -40,8 +40,6 @@ export const labels: SlotlessLabels = {
   fewerPresets: '시나리오 접기',
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',
-    network: '연결 차단, 지연, 메시지 유실',
-    slots: '마스터 간 슬롯 이동',
     writes: '쓰기별 결과 확인',
     figures: '초당 요청, 오류, 응답 시간, 복제 지연',
     compare: '두 구성에 같은 장애 재현',

@@ -82,9 +82,10 @@ export const failovers = {
   master: promotion,
   suspected(chapter) {
     const notes = all(chapter, 'pfail');
-    const by = processesOf(notes.filter(({ context }) => context?.isMaster));
+    const named = notes.filter(({ context }) => context?.isMaster);
+    const by = processesOf(named);
     const retryPause = notes[0]?.context?.retryPause;
-    const silence = Math.min(...notes.map((note) => note.silence));
+    const silence = Math.min(...(named.length > 0 ? named : notes).map((note) => note.silence));
     return { node: chapter.about, by, silence, ...(retryPause !== undefined && { retryPause }) };
   },
   oldAddress: (chapter) => ({ by: processesOf(chapter.notes) }),

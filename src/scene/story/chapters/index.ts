@@ -1,4 +1,5 @@
 // The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
+import { terminalChapters } from './terminal';
 import { hasPool } from '../../run';
 import type { NodeView, Note, RunInfo } from '../../run';
 import type { Chapter } from './chapter';
@@ -24,10 +25,22 @@ export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly C
       ? [{ key: `${type} ${own[0].n}`, at: timeOf(gathered, summary), notes: own, summary }]
       : [];
   });
-  const told = withCourses(chapters, notes)
+  const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
+  const told = [...typed, ...withCourses(chapters, notes)]
+    .filter((chapter) => !isUpkeep(chapter, notes))
     .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
   return withRemedies(told, { notes, config: run.config, scripted });
+}
+
+/** The page rewrites a setting, and repeats it for a server that starts. Neither is a step of the story. */
+function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
+  if (note?.type !== 'command' || note.process !== '*') return false;
+  const starts = ({ type, at }: Note): boolean =>
+    at === note.at && (type === 'added' || type === 'restarted');
+  const isEarlier = (other: Note): boolean =>
+    other.type === 'command' && other.process === '*' && other.n < note.n;
+  return notes.some(isEarlier) && (note.argv[1] === 'REWRITE' || notes.some(starts));
 }
 
 /** A former master loses its own writes some time after it has become a replica. */

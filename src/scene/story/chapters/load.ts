@@ -29,8 +29,8 @@ function trafficIn(
     return null;
   const told = { type: 'traffic', by: byWhom(note, scripted) } as const;
   if (rate === undefined) {
-    if (!note.context?.shortage) return null;
     if (distribution === 'hot') return { ...chapter, summary: { ...told, change: 'hot' } };
+    if (!note.context?.shortage) return null;
     return keys === undefined ? null : { ...chapter, summary: { ...told, change: 'keys', amount: keys } };
   }
   const previous =

@@ -212,7 +212,7 @@ const places: Places = {
   handoverSkipped: did,
   simulatedFailure: did,
   slotsReleased: did,
-  command: (note) => (note.process === OPERATOR ? did() : begins('asked', `${note.n}`)),
+  command: (note) => ([OPERATOR, '*'].includes(note.process) ? did() : begins('asked', `${note.n}`)),
   operatorDone: operatorEndPlace,
   loaded: (note) => begins('loaded', note.process),
   exited: (note) => begins('ended', note.process),

@@ -1,5 +1,5 @@
 // The keyboard in a menu beside a node: the menu gets the focus when it opens, arrows move it, Escape returns it to the node.
-import { useEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import type { FocusEvent, KeyboardEvent, ReactNode } from 'react';
 import { focusNode, isByKeyboard } from '../../ui/focus';
 
@@ -7,7 +7,7 @@ const steps: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, A
 const ends: Readonly<Record<string, number>> = { Home: 0, End: -1 };
 
 function moveIn(menu: Element, key: string): boolean {
-  const buttons = [...menu.querySelectorAll('button')];
+  const buttons = [...menu.querySelectorAll<HTMLElement>('button:enabled, input')];
   const at = buttons.findIndex((button) => button === document.activeElement);
   const step = steps[key];
   const fromOutside = step === 1 ? 0 : -1;
@@ -19,7 +19,8 @@ function moveIn(menu: Element, key: string): boolean {
 
 interface Props {
   readonly name: string;
-  readonly node: string;
+  /** The node, or the element, that gets the focus after Escape. */
+  readonly node: string | Element | null;
   readonly close: () => void;
   readonly children: ReactNode;
 }
@@ -28,16 +29,18 @@ export function MenuKeys({ name, node, close, children }: Props) {
   const menu = useRef<HTMLDivElement>(null);
   // Asked before the element with the focus may go, as an entry does that leads to other entries.
   const [byKeyboard] = useState(isByKeyboard);
-  useEffect(() => {
+  useLayoutEffect(() => {
     // After a click, no button takes the focus, so that Space still plays and pauses.
     const first = menu.current?.querySelector('button');
     (byKeyboard ? first : menu.current)?.focus({ preventScroll: true });
   }, [byKeyboard]);
   const onKeyDown = (event: KeyboardEvent) => {
+    if (event.target instanceof HTMLInputElement && !/^(?:Escape|ArrowUp|ArrowDown)$/.test(event.key)) return;
     const isEscape = event.key === 'Escape';
     if (isEscape) {
       close();
-      focusNode(node);
+      if (typeof node === 'string') focusNode(node);
+      else if (node instanceof HTMLElement || node instanceof SVGElement) node.focus();
     }
     // The key that opened the menu may still be held down; it must not press the first entry.
     const isHeld = event.repeat && (event.key === 'Enter' || event.key === ' ');
@@ -45,7 +48,12 @@ export function MenuKeys({ name, node, close, children }: Props) {
   };
   const onBlur = ({ relatedTarget, currentTarget }: FocusEvent) => {
     const isAway = relatedTarget !== null && !currentTarget.contains(relatedTarget);
-    if (isAway && !relatedTarget.closest('.stage')) close(); // a click on the stage itself decides what opens
+    if (
+      isAway &&
+      !relatedTarget.closest('.stage, [data-opens-menu]') &&
+      !relatedTarget.matches('.stage-frame')
+    )
+      close(); // a click on the stage itself decides what opens
   };
   return (
     <div

@@ -100,7 +100,7 @@ interface Props {
 export function NodeActions({ layout, hasStory, pressed, close }: Props) {
   const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
   return node ? (
-    <NodeMenu key={node.name} layout={layout} node={node} close={close} />
+    <NodeMenu key={node.name} layout={layout} node={node} close={close} hasStory={hasStory} />
   ) : (
     <Prompt layout={layout} hasStory={hasStory} />
   );

@@ -1,4 +1,5 @@
 // The menu beside a node: its name, its state in one line, and the most wanted actions. The details have the rest.
+import { MENU_ENTRIES, nodeMenuOffers } from '../../../scene/offers/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls, panelOf, useStore } from '../../store';
@@ -24,7 +25,7 @@ import { useOfferContext } from './useOfferContext';
 
 /** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
 const narrow = 560;
-const rowFor = (width: number): number => (width < 350 ? 2 : 3);
+export const entriesFor = (width: number): number => (width < 350 ? 2 : width < narrow ? 3 : MENU_ENTRIES);
 
 /** The scene's text about it: "master", "dead", "copies everything: 40 %". */
 function lineAbout(node: NodeView, world: StatusContext, texts: StageTexts): string {
@@ -35,7 +36,7 @@ function lineAbout(node: NodeView, world: StatusContext, texts: StageTexts): str
   return state ?? texts.role(node, standingOf(node, world));
 }
 
-/** Afterwards the menu closes, unless the details show the node. */
+/** The node stays selected only if the details show it. */
 function act(offer: Offer, send: (offer: Offer) => void): void {
   send(offer);
   if (panelOf(useStore.getState().settings) !== 'details') controls.select(null);
@@ -71,9 +72,18 @@ interface Props {
   readonly layout: Layout;
   readonly node: NodeView;
   readonly close: () => void;
+  /** It is in the playground, and agrees with the story. */
+  readonly hasStory?: boolean;
 }
 
-export function NodeMenu({ layout, node, close }: Props) {
+function useWanted({ layout, node, hasStory }: Props): readonly Offer[] {
+  const context = useOfferContext();
+  const preset = useStore(({ run }) => run?.preset ?? null);
+  const count = entriesFor(layout.width);
+  return hasStory ? nodeMenuOffers(node, context, preset, count) : mostWanted(node, context, count);
+}
+
+export function NodeMenu({ layout, node, close, hasStory }: Props) {
   const { offers: texts, gestures, stage, slotless } = useWords();
   const context = useOfferContext();
   const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
@@ -82,7 +92,7 @@ export function NodeMenu({ layout, node, close }: Props) {
   const isBroad = layout.width < narrow;
   const [isChoosing, choose] = useState(false);
   const masters = newMastersOf(node, context);
-  const wanted = mostWanted(node, context, isBroad ? rowFor(layout.width) : 4);
+  const wanted = useWanted({ layout, node, close, hasStory });
   const send = isChoosing ? (offer: Offer) => moveReplica(offer, context) : carryOut;
   const hasChoice = masters.some(
     ({ kind, whom }) => !wanted.some((one) => one.kind === kind && one.whom === whom),
@@ -108,13 +118,14 @@ export function NodeMenu({ layout, node, close }: Props) {
       <MenuKeys key={`${isChoosing}`} name={texts.menu(node.name)} node={node.name} close={close}>
         {(isChoosing ? shown.masters : shown.wanted).map((offer) => (
           <Entry
-            key={isChoosing ? offer.whom : offer.kind}
+            key={isChoosing ? offer.whom : `${offer.kind} ${offer.who}`}
             offer={offer}
             node={node}
             valid={isChoosing ? masters : wanted}
             onPress={(fresh) => {
               release();
               act(fresh, send);
+              close();
             }}
           />
         ))}

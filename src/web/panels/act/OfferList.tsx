@@ -1,4 +1,8 @@
-// All offers for one node, or for the whole world: in groups, each with the commands that it sends.
+// The offers for one node that its menu lacks, or for the whole world: in groups, each with the commands that it sends.
+import { useStepScene } from '../../store/stepScene';
+import { useRunState } from '../../ui/runStores';
+import { entriesFor } from './NodeMenu';
+import { nodeMenuOffers } from '../../../scene/offers/nodeMenu';
 import { useState } from 'react';
 import { offerGroups } from '../../../i18n';
 import type { OfferGroup } from '../../../i18n';
@@ -64,11 +68,24 @@ const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 
 const wantsPassword = ({ process, relations }: NodeView): boolean =>
   process === 'up' && relations.hasPassword && !relations.takesCommands;
 
+/** What the node's menu has, if the stage has that node. */
+function useMenuOffers(node: NodeView | null, context: OfferContext): readonly Offer[] {
+  const preset = useRunState(({ run }) => run?.preset ?? null);
+  const isHidden = useStepScene((step) => step.isStoryHidden);
+  const hasMenus = useRunState(({ view, as }) => view !== 'sequence' && as === null);
+  const stage = node && document.querySelector(`.hs-node[data-node="${node.name}"]`)?.closest('.stage');
+  if (!node || !stage || isHidden || !hasMenus || context.compared) return [];
+  return nodeMenuOffers(node, context, preset, entriesFor(stage.clientWidth));
+}
+
 /** The offers for a node, or for the whole world if none is given. */
 export function Offers({ node = null }: { readonly node?: NodeView | null }) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
-  const offers = node ? offersFor(node, context) : offersForAll(context);
+  const inMenu = useMenuOffers(node, context);
+  const offers = (node ? offersFor(node, context) : offersForAll(context)).filter(
+    (offer) => !inMenu.some((other) => other.kind === offer.kind && keyOf(other) === keyOf(offer)),
+  );
   const groups = offerGroups.map((group) => {
     const kinds = kindsOf(offers.filter((offer) => isIn(group, offer)));
     if (kinds.length === 0) return null;

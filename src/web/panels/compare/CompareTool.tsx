@@ -2,24 +2,23 @@
 // what clients have met with in both.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
-import { versionedIn } from '../../../engine/config';
+import { configAtStart, versionedIn } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
-import { onVersion, otherWorld, pairs, versionOfWorld, versionsOfPreset } from '../../../runs/share/compared';
+import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
 import { presetNamed, presetNames, runsOn, versioned } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
-import { translated } from '../../../scene/offers/translation';
-import { controls, front, useStore } from '../../store';
-import type { Opening, RunInfo } from '../../store';
+import { controls, useStore } from '../../store';
+import type { RunInfo } from '../../store';
 import { Fold } from '../../ui/Fold';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { AllMetrics } from './AllMetrics';
-import { ownActions } from '../time/actionText';
+import { openBeside } from './openBeside';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
@@ -36,32 +35,19 @@ function openPair(pair: PairName, { seed, config }: RunInfo): void {
   if (first && other) controls.compare(first, { ...other, from: first.from });
 }
 
-/** Opens a second world with the same actions as the first. */
-function openBeside(other: Opening): void {
-  const { strip, branches } = useStore.getState();
-  const [own, version] = [controls.clusterIn(front), versionOfWorld(other)];
-  const done = ownActions(branches, strip.actions).map((timed) => {
-    if (!own || own.version === version) return timed;
-    const servers = own.servers.map((node) => ({ ...node, version }));
-    return { ...timed, action: translated(timed.action, own, { version, servers, notes: [] }, timed.at) };
-  });
-  const timeline = [...other.timeline, ...done].toSorted((a, b) => a.at - b.at);
-  controls.compareWith({ ...other, timeline, repeated: done });
-}
-
 function openVariant({ config, seed }: RunInfo, variant: Variant): void {
   const opened = controls.opened();
-  if (opened) openBeside({ ...opened, config: varied(config, variant), seed, preset: null });
+  if (opened) openBeside({ ...opened, config: varied(configAtStart(config), variant), seed, preset: null });
 }
 
 function openVersion({ config, seed }: RunInfo, version: Version): void {
   const opened = controls.opened();
-  if (opened) openBeside(onVersion({ ...opened, config, seed }, version));
+  if (opened) openBeside(onVersion({ ...opened, config: configAtStart(config), seed }, version));
 }
 
 function openPreset(run: RunInfo, name: PresetName): void {
   const opened = controls.opened();
-  const other = opened && otherWorld(name, { ...opened, ...run });
+  const other = opened && otherWorld(name, { ...opened, ...run, config: configAtStart(run.config) });
   if (other) openBeside(other);
 }
 

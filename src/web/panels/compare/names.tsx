@@ -1,5 +1,7 @@
 // The names of two worlds: a branch by its own name, the same world with another setting by that setting, others by what
 // they are.
+import type { Config } from '../../../engine/config';
+import { configAtStart } from '../../../engine/config';
 import { versionName } from '../../../engine/versions';
 import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
@@ -44,6 +46,24 @@ function useNameByAction(stores: RunStores): string | null {
   return missing ? words.time.without(actionText(words, missing.action)) : null;
 }
 
+/** As in redis.conf. Null unless the second world differs in a setting of the Settings tab, and in nothing else. */
+function settingBetween(first: Config, second: Config): string | null {
+  const flat = ({ parameters, connections: _, ...fields }: Config): Record<string, unknown> => ({
+    ...fields,
+    ...parameters,
+  });
+  const before = flat(configAtStart(first));
+  const changed = Object.entries(flat(configAtStart(second))).filter(
+    ([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]),
+  );
+  const isSetting = (name: string): boolean =>
+    name in second.parameters || /^(?:cluster-|down-after|quorum|command-time)/.test(name);
+  if (changed.length === 0 || changed.length > 2 || !changed.every(([name]) => isSetting(name))) return null;
+  const print = (value: unknown): string =>
+    typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
+  return changed.map(([name, value]) => `${name} ${print(value)}`).join(', ');
+}
+
 function useNameWithoutVersion(stores: RunStores): string {
   const words = useWords();
   const texts = words.compare;
@@ -61,7 +81,10 @@ function useNameWithoutVersion(stores: RunStores): string {
       `${timeout} ${(stores === front ? own : other).config[timeout].toLocaleString(words.language)} ms`
     );
   const isAlike = worldName(words, own) === worldName(words, other);
-  const name = (isAlike ? byAction : null) ?? worldName(words, stores === front ? own : other);
+  const name =
+    (isAlike ? byAction : null) ??
+    (stores === beside && own && other?.preset === null ? settingBetween(own.config, other.config) : null) ??
+    worldName(words, stores === front ? own : other);
   return branch ?? (variant ? texts.variants[variant] : name);
 }
 

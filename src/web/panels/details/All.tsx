@@ -1,4 +1,5 @@
 // Shown when nothing is selected: all nodes and clients, each as a button, and the actions for the whole world.
+import { WorldForms } from '../network/forms';
 import { isClientName, isWorkloadName } from '../../../engine/names';
 import { controls } from '../../store';
 import { Offers } from '../act/OfferList';
@@ -66,6 +67,7 @@ export function All() {
         </Section>
       </div>
       <div>
+        <WorldForms />
         {believe && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
         <Section name="wire">{() => <WirePart of={[]} />}</Section>
       </div>

@@ -1,4 +1,5 @@
 // The details of a client: what it has met with, and its own slot table.
+import { WorkloadForm } from '../network/forms';
 import { rangesText, slotTableOf } from '../../../scene/story/details';
 import { useLook } from '../../ui/look';
 import { useRunState, useRunLive } from '../../ui/runStores';
@@ -53,6 +54,7 @@ export function OneClient({ name }: { readonly name: string }) {
       {slotted && <SlotTable name={name} />}
       {slotted && <SeeAs name={name} />}
       <div>
+        <WorkloadForm />
         <Section name="links">{() => <LinksPart name={name} />}</Section>
         <Section name="wire">{() => <WirePart of={[name]} />}</Section>
       </div>

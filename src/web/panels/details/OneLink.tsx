@@ -1,4 +1,5 @@
 // The link between two processes: its connections, latency and losses, what each end knows of the other, messages on the way.
+import { LinkForm } from '../network/forms';
 import { controls } from '../../store';
 import type { SeenEnd, SeenLink } from '../../store';
 import { linkName } from '../../../scene/diagram/picked';
@@ -160,6 +161,7 @@ export function OneLink({ ends }: { readonly ends: Ends }) {
       <Actions ends={ends} link={link} />
       <Connections link={link} />
       <div>
+        <LinkForm names={ends} />
         <Fold id="link ways" name={texts.ways}>
           {() => <Ways link={link} />}
         </Fold>

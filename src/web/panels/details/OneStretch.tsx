@@ -1,4 +1,5 @@
-// A piece of the ring: its master, its keys, and the way to the map of all slots.
+// A piece of the ring: its master, its keys, and the form that moves slots.
+import { SlotsForm } from '../network/forms';
 import { rangesText, stretchOf } from '../../../scene/story/details';
 import { controls } from '../../store';
 import { useLook } from '../../ui/look';
@@ -24,9 +25,6 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
             {owner}
           </button>
         )}
-        <button type="button" onClick={() => controls.show('slots')}>
-          {texts.move}
-        </button>
       </div>
       <dl className="facts">
         <div>
@@ -42,6 +40,7 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
           <dd>{number(((last - first + 1) / SLOTS) * 100)} %</dd>
         </div>
       </dl>
+      <SlotsForm />
     </>
   );
 }

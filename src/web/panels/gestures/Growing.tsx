@@ -1,4 +1,6 @@
-// The "+" and the drags of the stage, where they are allowed. A slide has no drags, and a "+" of its own.
+// The "+" and the drags of the stage, where they are allowed. A slide has only the cut, and a "+" of its own.
+import { CutLine } from './CutLine';
+import { toggleAddMenu } from '../../store/menu';
 import { addButtonOn } from '../../../scene/diagram/layout';
 import type { Layout } from '../../../scene/diagram/layout';
 import { homeOf, useStore } from '../../store';
@@ -7,7 +9,7 @@ import { focusNextSteps } from '../../ui/focus';
 import { takeStep } from '../act/carryOut';
 import { Gestures } from './Gestures';
 
-function AddServer({ layout }: { readonly layout: Layout }) {
+function AddServer({ layout, hasMenus }: Omit<Props, 'acts'>) {
   const { add } = useWords().gestures;
   const { x, y } = addButtonOn(layout);
   return (
@@ -17,7 +19,8 @@ function AddServer({ layout }: { readonly layout: Layout }) {
       style={{ left: x, top: y }}
       aria-label={add}
       title={add}
-      onClick={() => takeStep([{ type: 'add' }], focusNextSteps)}
+      data-opens-menu
+      onClick={hasMenus ? toggleAddMenu : () => takeStep([{ type: 'add' }], focusNextSteps)}
     >
       <svg viewBox="0 0 32 32" aria-hidden="true">
         <circle cx="16" cy="16" r="15.5" />
@@ -29,19 +32,23 @@ function AddServer({ layout }: { readonly layout: Layout }) {
 
 interface Props {
   readonly layout: Layout;
+  /** The "+" asks what to add, and a drag across empty space draws a cut. */
+  readonly hasMenus?: boolean;
   /** What people may do: anything, nothing, or some lines of a transcript. */
   readonly acts: boolean | readonly string[];
 }
 
-export function Growing({ layout, acts }: Props) {
+export function Growing({ layout, acts, hasMenus = false }: Props) {
   const presenting = useStore((state) => state.presenting);
   const isInLesson = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // its steps name their servers
-  if (presenting || acts === false) return null;
+  if (acts === false) return null;
+  if (presenting) return hasMenus && <CutLine layout={layout} />;
   if (acts !== true) return acts.some((line) => line.trim() === 'add') && <AddServer layout={layout} />;
   return (
     <>
       <Gestures layout={layout} />
-      {!isInLesson && <AddServer layout={layout} />}
+      {hasMenus && <CutLine layout={layout} />}
+      {!isInLesson && <AddServer layout={layout} hasMenus={hasMenus} />}
     </>
   );
 }

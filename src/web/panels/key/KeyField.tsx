@@ -1,4 +1,5 @@
 // The field on the stage: takes a command or a bare key, follows that key, and shows the reply.
+import { continueInTerminal, fieldTransaction } from '../../store/terminalRequest';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
 import { freeCorner, hasCorner } from '../../../scene/diagram/corner';
@@ -69,10 +70,11 @@ function useDraft(line: string): void {
 
 interface Props {
   readonly layout: Layout | null;
+  readonly hasTerminal?: boolean;
   readonly onReply?: (height: number) => void;
 }
 
-export function KeyField({ layout, onReply }: Props) {
+export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
   const words = useWords();
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
@@ -87,15 +89,16 @@ export function KeyField({ layout, onReply }: Props) {
     event.preventDefault();
     const known = await controls.look(front, questionOf(line));
     if (!known) return;
-    const typed = readTyped(line, known);
+    const typed = inTransaction(readTyped(line, known));
     setLast({ line, typed });
     if (typed.type === 'key')
       controls.readKey(typed.key, (argv) =>
         setLast((now) => (now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now)),
       );
-    else if (typed.type === 'command') {
-      if (typed.key !== null) controls.followKey(typed.key);
-      controls.tryCommand(typed.argv);
+    else if (typed.type === 'command') send(typed);
+    else if (typed.type === 'needsTerminal' && hasTerminal) {
+      setLast(null);
+      continueInTerminal({ line });
     } else return;
     setLine((now) => (now.startsWith(line) ? now.slice(line.length) : now)); // the person may have typed on
   }
@@ -131,4 +134,16 @@ export function KeyField({ layout, onReply }: Props) {
       <Reply reply={reply} onHeight={onReply} />
     </form>
   );
+}
+
+function send({ key, argv }: Extract<Typed, { readonly type: 'command' }>): void {
+  if (key !== null) controls.followKey(key);
+  controls.tryCommand(argv);
+}
+
+/** After the field's MULTI, its commands are queued in that window. */
+function inTransaction(typed: Typed): Typed {
+  return typed.type === 'command' && fieldTransaction(controls.pastActions(front)) === 'multi'
+    ? { type: 'needsTerminal', command: 'MULTI' }
+    : typed;
 }

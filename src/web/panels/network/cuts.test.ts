@@ -1,7 +1,7 @@
 // A cut stands between two sides, and healing it mends the same.
 import { describe, expect, test } from 'vitest';
 import { printAction } from '../../../runs/transcript/actions';
-import { arrowOf, cutOf, filled, healOf, turned } from './cuts';
+import { cutOf, filled, healOf } from './cuts';
 
 describe('a cut', () => {
   test('is between side A and all others, or side B, in one direction or both', () => {
@@ -23,13 +23,4 @@ describe('a side', () => {
     const sides = { a: ['n1', 'n2'], b: ['n3'], way: 'both' } as const;
     expect(filled(sides, 'b', ['n2', 'n3'])).toEqual({ a: ['n1'], b: ['n2', 'n3'], way: 'both' });
   });
-  test('gets what is clicked, and loses it at the next click', () => {
-    expect(turned(['n1'], ['n2'])).toEqual(['n1', 'n2']);
-    expect(turned(['n1', 'n2'], ['n2'])).toEqual(['n1']);
-  });
-});
-
-test('the arrow points the way that is cut', () => {
-  const arrows = (['both', 'to', 'from'] as const).map((way) => arrowOf({ a: ['n1'], b: [], way }));
-  expect(arrows).toEqual(['↔', '→', '←']);
 });

@@ -26,12 +26,3 @@ export function filled(sides: Sides, onto: 'a' | 'b', members: readonly string[]
   const other = onto === 'a' ? 'b' : 'a';
   return { ...sides, [onto]: members, [other]: sides[other].filter((name) => !members.includes(name)) };
 }
-
-/** Removes all of them if all were in, else adds them. */
-export const turned = (members: readonly string[], names: readonly string[]): readonly string[] =>
-  names.every((name) => members.includes(name))
-    ? members.filter((name) => !names.includes(name))
-    : [...new Set([...members, ...names])];
-
-/** The direction that is cut, with the chosen side on the left. */
-export const arrowOf = ({ way }: Sides): string => ({ both: '↔', to: '→', from: '←' })[way];

@@ -1,22 +1,11 @@
 // Parts of the network tool: fields, and the button that also shows the commands that it sends.
 import { typedNumber } from '../../ui/typedNumber';
 import { useId } from 'react';
-import type { ReactNode } from 'react';
 import { accepts } from '../../../engine/config';
 import type { Action } from '../../../engine/record';
 import type { NetworkTexts } from '../../../i18n';
 import { printAction } from '../../../runs/transcript/actions';
 import { carryOut } from '../act/carryOut';
-
-export function Card({ name, children }: { readonly name: string; readonly children: ReactNode }) {
-  const id = useId();
-  return (
-    <section className="network-card" aria-labelledby={id}>
-      <h3 id={id}>{name}</h3>
-      {children}
-    </section>
-  );
-}
 
 interface SendProps {
   readonly name: string;

@@ -9,7 +9,7 @@ import { RunStoresContext } from '../../ui/runStores';
 import { RunVersion } from '../../ui/RunVersion';
 import { useIsOver } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { takeStep } from '../act/carryOut';
+import { toggleAddMenu } from '../../store/menu';
 import { KeyField } from '../key/KeyField';
 import { ViewList } from '../sequence';
 import { Counters } from '../story/Counters';
@@ -50,11 +50,6 @@ function OtherRuns() {
       </button>
     </>
   );
-}
-
-function addServer(): void {
-  takeStep([{ type: 'add' }]);
-  controls.play();
 }
 
 const focusField = (row: HTMLElement | null): void => row?.querySelector('input')?.focus();
@@ -105,7 +100,8 @@ export function Bar() {
               className="quiet"
               aria-label={gestures.add}
               title={gestures.add}
-              onClick={addServer}
+              data-opens-menu
+              onClick={toggleAddMenu}
             >
               +
             </button>

@@ -1,5 +1,6 @@
 // The scene with the sentence above it, error messages, and offers beside their node.
-import { useCallback, useState } from 'react';
+import { closeMenu, useMenu } from '../../store/menu';
+import { useCallback, useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { QueryProblem, StageViewName } from '../../../runs/share/query';
 import { cornerBox, freeCorner, hasCorner } from '../../../scene/diagram/corner';
@@ -21,7 +22,7 @@ import { TourDoor } from './TourDoor';
 import { Unsimulated } from './Unsimulated';
 import { ErrorBoundary, part } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
-import { beside, useStore } from '../../store';
+import { beside, homeOf, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
 import { usualView, viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
@@ -80,6 +81,21 @@ function useHasControls(view: StageViewName, isBeside: boolean, acts: Props['act
   return view === 'shards' ? !presenting && (isBeside || acts === true) : isBeside;
 }
 
+/** Lessons, figures and a pasted cluster's verdict have only the menus of nodes. */
+function useHasMenus({ acts = true, looks = true }: Props): boolean {
+  const isFree = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && verdict === null);
+  return isFree && looks && acts === true;
+}
+
+const TargetMenu = part(() => import('../menus/TargetMenu').then((parts) => parts.TargetMenu), null);
+
+/** Another run or view has other things. */
+function Menus() {
+  const shown = useStore(({ run, view }) => `${run?.number} ${view}`);
+  useEffect(() => closeMenu, [shown]);
+  return useMenu((menu) => menu !== null) && <TargetMenu />;
+}
+
 /** The node whose menu is open. */
 function usePressed() {
   const [pressed, press] = useState<string | null>(null);
@@ -126,7 +142,8 @@ export function Scene(props: Props) {
   const isKillPending = useIsKillPending();
   const hasField = field && !isJudged && !isEmpty;
   const hasControls = useHasControls(shown, isBeside, acts) || hasField;
-  const stage = { looks, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
+  const hasMenus = useHasMenus(props);
+  const stage = { looks, hasMenus, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
   const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
     <div
@@ -154,7 +171,8 @@ export function Scene(props: Props) {
         {acts === true && !isSeen && places && (
           <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />
         )}
-        {!isSeen && !isJudged && layout && <Growing layout={layout} acts={acts} />}
+        {!isSeen && !isJudged && layout && <Growing {...{ layout, acts, hasMenus }} />}
+        {hasMenus && <Menus />}
         {view && looks && props.acts === undefined && <Prompt layout={null} hasStory />}
         {typeof acts === 'object' && layout && (
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
@@ -162,7 +180,7 @@ export function Scene(props: Props) {
       </div>
       {(acts === true || (isBeside && !view)) && !isJudged && layout && <Progress layout={layout} />}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
-      {hasField && <KeyField layout={view ? null : layout} onReply={setReply} />}
+      {hasField && <KeyField layout={view ? null : layout} hasTerminal={looks} onReply={setReply} />}
       {hasField && <TourDoor />}
     </div>
   );

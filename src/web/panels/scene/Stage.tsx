@@ -1,4 +1,6 @@
 // The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
+import { stageMenus, withoutRemoved } from './stageMenus';
+import { closeMenu } from '../../store/menu';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
 import { controls, front } from '../../store';
@@ -70,6 +72,7 @@ interface Props {
   readonly looks: boolean;
   readonly name: StageViewName;
   readonly hasField: boolean;
+  readonly hasMenus?: boolean;
   /** Boxes beside nodes need the layout, and the node that was pressed. */
   readonly onLayout: (layout: Layout) => void;
   readonly onPress: (name: string | null) => void;
@@ -87,7 +90,36 @@ function useIsSlotted(): boolean {
 const isOnItsWay = ({ state }: RunStores): boolean =>
   useDirection.getState().isBare && state.getState().isJumping;
 
-function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly view: StageView }) {
+/** Calls `update` whenever the picture may have changed. Returns the function that ends this. */
+function follow(stores: RunStores, update: (latest: Latest, generation: number) => void): () => void {
+  const { frames, state } = stores;
+  let generation = 0;
+  const draw = (latest: Latest | null) => latest && !isOnItsWay(stores) && update(latest, generation);
+  const drawAgain = () => draw(frames.current());
+  const stops = [
+    frames.subscribe((latest) => {
+      if (latest.reset) generation++;
+      draw(latest);
+    }),
+    state.subscribe((now, before) => {
+      if (now.as !== before.as) generation++; // moving messages belong to another process's view
+      if (choices.some((choice) => now[choice] !== before[choice])) drawAgain();
+    }),
+    rings.subscribe((now, before) => {
+      if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
+    }),
+    useDirection.subscribe((now, before) => {
+      if ((['only', 'isBare', 'hasMesh', 'showsModulo'] as const).some((name) => now[name] !== before[name]))
+        drawAgain();
+    }),
+    onSlideChange(drawAgain),
+    promptBox.subscribe(drawAgain),
+    subjects.subscribe(drawAgain),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
+
+function Drawn({ view, looks, hasField, hasMenus, onLayout, onPress }: Props & { readonly view: StageView }) {
   const field = useRef(hasField);
   useEffect(() => void (field.current = hasField));
   const words = useWords();
@@ -102,6 +134,7 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
     const diagram = createDiagram(place.current, {
       view,
       onSelect: (name) => {
+        closeMenu();
         controls.select(name);
         onPress(name);
       },
@@ -111,40 +144,18 @@ function Drawn({ view, looks, hasField, onLayout, onPress }: Props & { readonly 
         if (isRingLayout(layout)) setRing(stores, { ring: layout.fullRadius, deployment });
       },
       ...(looks && { onMessage: lookAt }),
+      ...(hasMenus && { menus: stageMenus(words, () => onPress(null)) }),
     });
-    const { frames, state } = stores;
-    let generation = 0;
-    const draw = (latest: Latest | null) =>
-      latest &&
-      !isOnItsWay(stores) &&
-      diagram.update({ ...inputFrom(stores, latest, words, texts, generation), hasField: field.current });
-    const stop = frames.subscribe((latest) => {
-      if (latest.reset) generation++;
-      draw(latest);
+    const stop = follow(stores, (latest, generation) => {
+      const input = { ...inputFrom(stores, latest, words, texts, generation), hasField: field.current };
+      diagram.update(looks ? withoutRemoved(input) : input);
     });
-    const drawAgain = () => draw(frames.current());
-    const stopChoices = state.subscribe((now, before) => {
-      if (now.as !== before.as) generation++; // moving messages belong to another process's view
-      if (choices.some((choice) => now[choice] !== before[choice])) drawAgain();
-    });
-    const stopRings = rings.subscribe((now, before) => {
-      if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
-    });
-    const stopDirection = useDirection.subscribe((now, before) => {
-      if ((['only', 'isBare', 'hasMesh', 'showsModulo'] as const).some((name) => now[name] !== before[name]))
-        drawAgain();
-    });
-    const stopOthers = [
-      onSlideChange(drawAgain),
-      promptBox.subscribe(drawAgain),
-      subjects.subscribe(drawAgain),
-    ];
     return () => {
-      for (const each of [stopDirection, stop, stopChoices, stopRings, ...stopOthers]) each();
+      stop();
       setRing(stores, null);
       diagram.destroy();
     };
-  }, [view, words, texts, stores, looks, onLayout, onPress]);
+  }, [view, words, texts, stores, looks, hasMenus, onLayout, onPress]);
   return <div ref={place} className="stage" />;
 }
 

@@ -14,10 +14,11 @@ interface Props extends TrafficProps {
 
 export const useHasTraffic = (): boolean =>
   useStore(
-    ({ opened, verdict }) =>
+    ({ opened, verdict, run }) =>
       opened !== null &&
       verdict === null &&
-      isAboutLoad(opened.world.config as Partial<Config>, opened.world.timeline),
+      ((run?.config.atStart?.connections === 0 && run.config.connections > 0) ||
+        isAboutLoad(opened.world.config as Partial<Config>, opened.world.timeline)),
   );
 
 export function TrafficRow({ isShown, onRate }: Props) {

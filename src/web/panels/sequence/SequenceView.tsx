@@ -4,7 +4,9 @@ import { linkName, messageName } from '../../../scene/diagram/picked';
 import { shardsOf } from '../../../scene/sequence/drawSequence';
 import type { Arrow } from '../../../scene/sequence/rows';
 import type { Excerpt } from '../../../scene/sequence/sequence';
-import { controls, useStore } from '../../store';
+import { targetOfSelection } from '../../../scene/diagram/targets';
+import { closeMenu, openMenu } from '../../store/menu';
+import { controls, homeOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { setDrawer } from '../../store/drawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
@@ -38,9 +40,16 @@ function onLeaving({ frames, state }: RunStores, at: number, leave: () => void):
   };
 }
 
-/** Its details have its actions. A slide has no details. */
-function showNode(name: string): void {
-  if (useStore.getState().presenting) return;
+/** In a lesson, its details stand in for the menu. A slide has no details. */
+function pressHead(name: string, head: Element): void {
+  const { opened, presenting } = useStore.getState();
+  const frame = head.closest('.stage-frame')?.getBoundingClientRect();
+  if (frame && homeOf(opened?.world) === 'story' && !head.closest('.other-pane')) {
+    const { left, bottom } = head.getBoundingClientRect();
+    const at = { x: left - frame.left, y: bottom - frame.top };
+    return openMenu(targetOfSelection(name) ?? { kind: 'node', name }, at);
+  }
+  if (presenting) return;
   controls.select(name);
   controls.show('details');
   setDrawer(true);
@@ -58,7 +67,7 @@ export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: 
   const place = useRef<HTMLDivElement>(null);
   const diagram = useRef<ReturnType<typeof createSequenceDiagram> | null>(null);
   useEffect(() => {
-    const made = place.current && createSequenceDiagram(place.current, pick, looks ? showNode : null);
+    const made = place.current && createSequenceDiagram(place.current, pick, looks ? pressHead : null);
     diagram.current = made;
     return () => made?.destroy();
   }, [looks]);
@@ -82,7 +91,7 @@ export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: 
   }, [content, hues, sequence, shards, words, picked, theme]);
   return (
     <div className="sequence" aria-busy={sequence === null}>
-      <div ref={place} className="sequence-diagram" />
+      <div ref={place} className="sequence-diagram" onPointerDownCapture={closeMenu} />
       {!sequence?.rows.length && !sequence?.lanes.length && (
         <p className="muted">{words.sequence[sequence ? 'empty' : 'computing']}</p>
       )}

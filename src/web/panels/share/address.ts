@@ -1,5 +1,6 @@
 // The address of the page and the run that it shows, in step: another world is a new entry of the browser's history; another seed,
 // a comparison and the like change the present one; and Back and Forward open what the address says.
+import { returnToRun } from '../time/keeping';
 import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
 import { authoredUpTo } from '../../../runs/share/authored';
 import { printLink } from '../../../runs/share/codec';
@@ -41,10 +42,11 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
   if (location.href !== href) return; // the person has gone on meanwhile
   dress(query);
   const { playing = true, speed = 1, director = true } = pace;
-  controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
+  const hasReturned = panes === 'two' && !opening.served && returnToRun(opening);
+  if (!hasReturned) controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
   followed.opened = useStore.getState().opened;
   if (useStore.getState().settings.panels['yours']) controls.goHome(); // its rows are about another world
-  arrival?.follow();
+  if (!hasReturned) arrival?.follow();
 }
 
 /** The address has neither the names of a person's own cluster nor its verdict, but the tab has. */

@@ -262,6 +262,7 @@ async function settle(run: SharedRun, shared: Shared, stored: SharedRun): Promis
   controls.select(view.selection);
   const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
   if (useStore.getState().shared !== shared) return; // another run has been opened meanwhile
+  if (view.as && useStore.getState().run?.processes.includes(view.as)) controls.seeAs(view.as);
   const isChanged = run.beside && verdictOn(run.beside, other) === 'other';
   const verdict = isChanged ? 'other' : verdictOn(run, record);
   const settled = { ...shared, verdict };

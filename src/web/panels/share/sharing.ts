@@ -30,9 +30,9 @@ export async function currentRun(): Promise<SharedRun | null> {
   const authored = authoredNow();
   const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
   if (!record) return null;
-  const { speed, director, selection, settings } = useStore.getState();
+  const { speed, director, selection, as, settings } = useStore.getState();
   const panels = Object.entries(settings.panels).flatMap(([name, isOpen]) => (isOpen ? [name] : []));
-  const view = { playing: isPlaying(), speed, director, selection, panels };
+  const view = { playing: isPlaying(), speed, director, selection, panels, ...(as !== null && { as }) };
   const shared = (
     { hash, triple: { config, seed, timeline, end: at } }: RunRecord,
     { state }: typeof front,

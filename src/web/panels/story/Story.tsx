@@ -1,5 +1,6 @@
 // The story of the run in chapters, in reading order. Earlier steps are folded, and those that are still to come are grey.
 import { useState } from 'react';
+import type { ReactNode } from 'react';
 import type { Dropped } from '../../../scene/story/chapters/dropped';
 import { useRunState } from '../../ui/runStores';
 import { part } from '../../ui/part';
@@ -8,7 +9,6 @@ import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
 import type { Chapter } from '../../../scene/story/chapters';
 import type { Coming } from '../../../scene/story/chapters/ahead';
-import { NextActions } from './NextActions';
 import { NoteRow } from './NoteRow';
 import { rowsOf } from '../../../scene/story/rows';
 import { toneOfSummary } from '../../../scene/story/tone';
@@ -156,8 +156,9 @@ function AllSteps({ count, isOpen, onPress }: AllStepsProps) {
   );
 }
 
-export function Story() {
-  const { labels, gestures } = useWords();
+/** `children` follow its last step. */
+export function Story({ children }: { readonly children?: ReactNode }) {
+  const { labels } = useWords();
   const chapters = useChapters();
   const coming = useComing(chapters);
   const start = useStart(chapters, coming);
@@ -204,9 +205,7 @@ export function Story() {
         })}
         <ToCome coming={coming} />
       </ol>
-      <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
-        <NextActions chapters={chapters} coming={coming} />
-      </div>
+      {children}
     </div>
   );
 }

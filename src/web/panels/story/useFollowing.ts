@@ -49,7 +49,8 @@ function neededOf(story: HTMLElement, scroller: Element): number {
   const toButtons = first
     ? Math.min((second ?? first).bottom - floor, first.top - ceiling)
     : whyHiddenOf(story, scroller);
-  return Math.min((acts ?? latest).bottom - floor, Math.max(toTitle, toButtons));
+  const obstacle = story.querySelector('[data-never]')?.getBoundingClientRect();
+  return Math.min((acts ?? obstacle ?? latest).bottom - floor, Math.max(toTitle, toButtons));
 }
 
 function hiddenOf(story: HTMLElement, scroller: Element): number {

@@ -1,5 +1,6 @@
 // redis-cli in a window, or in the lab a shell. The prompt is there at once, but the run hears of the terminal only when the first line opens
 // the connection.
+import { useTerminalRequests } from './commandLine';
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { TerminalTexts } from '../../../i18n';
@@ -249,6 +250,7 @@ function Window({ of, screen, isNew, texts }: WindowProps) {
 export function TerminalTool({ showsClients = false }: { readonly showsClients?: boolean }) {
   const texts = useWords().terminal;
   const of = useWindows(showsClients);
+  useTerminalRequests(of);
   const [isNew, setNew] = useState(takesKeyboard);
   const { windows, current } = of;
   const isOpen = useRunState(({ run }) => run !== null);

@@ -1,4 +1,5 @@
 // The windows of the terminal tool: open sessions of the run, and one that waits for its first line.
+import { followKeyOf } from './commandLine';
 import { isClientName } from '../../../engine/names';
 import { useRef, useState } from 'react';
 import { openingLine } from '../../../runs/rediscli';
@@ -15,6 +16,17 @@ interface Wish {
   readonly follows: boolean;
 }
 
+/** The window in front, and the clients that have one. */
+function useChoice() {
+  const [chosen, setChosen] = useState<string | null>(null);
+  const [clients, setClients] = useState<readonly string[]>([]);
+  function chooseClient(name: string): void {
+    setClients((known) => [...new Set([...known, name])]);
+    setChosen(name);
+  }
+  return { chosen, setChosen, clients, setClients, chooseClient };
+}
+
 /** `showsClients`: a client has a window even if the person has not typed in it. */
 export function useWindows(showsClients: boolean) {
   const stores = useRunStores();
@@ -23,11 +35,10 @@ export function useWindows(showsClients: boolean) {
   const isLab = useRunState(({ run }) => run?.config.lab === true);
   const selected = useRunState((state) => state.selection);
   const [wish, setWish] = useState<Wish>({ target: null, follows: false });
-  const [chosen, setChosen] = useState<string | null>(null);
-  const [clients, setClients] = useState<readonly string[]>([]);
+  const { chosen, setChosen, clients, setClients, chooseClient } = useChoice();
   /** The name of a window that the person has asked for. Its session gets the same name. */
   const [another, setAnother] = useState<string | null>(null);
-  const connected = useRef('');
+  const connect = useConnecting(generation);
 
   const targets = targetsOf(nodes);
   const wanted = wish.target ?? usualTarget(nodes, selected);
@@ -42,16 +53,13 @@ export function useWindows(showsClients: boolean) {
     if (!current) return;
     const { name } = current;
     setChosen(name);
+    if (!showsClients) void followKeyOf(text);
     if (isClientName(name)) {
-      const argv = splitText(text) ?? [];
-      setClients((known) => [...new Set([...known, name])]);
-      return argv.length > 0 ? controls.typeCommand(name, argv) : undefined;
+      chooseClient(name);
+      return typeAsClient(name, text);
     }
-    const session = `${generation} ${name}`; // the first lines may come before the screen
-    if (!isLab && current === waiting && connected.current !== session) {
-      connected.current = session;
+    if (!isLab && current === waiting && connect(name))
       controls.type(name, openingLine(target, wish.follows));
-    }
     controls.type(name, toBytes(text));
   };
   return {
@@ -65,6 +73,8 @@ export function useWindows(showsClients: boolean) {
     wish,
     setWish,
     choose: setChosen,
+    connect,
+    chooseClient,
     type,
     isWaiting: current === waiting,
     more() {
@@ -77,5 +87,20 @@ export function useWindows(showsClients: boolean) {
       if (isClientName(name) || name === waiting?.name) setAnother(null);
       else controls.hangup(name);
     },
+  };
+}
+
+function typeAsClient(name: string, text: string): void {
+  const argv = splitText(text) ?? [];
+  if (argv.length > 0) controls.typeCommand(name, argv);
+}
+
+/** Its result is true only once for a window, because the first lines may come before the screen. */
+function useConnecting(generation: number): (window: string) => boolean {
+  const connected = useRef('');
+  return (window) => {
+    const before = connected.current;
+    connected.current = `${generation} ${window}`;
+    return connected.current !== before;
   };
 }

@@ -6,7 +6,7 @@ import type { Latest } from '../../store';
 import { LatestText } from '../../ui/live';
 import { useWords } from '../../ui/words';
 import { paceText } from '../../ui/clock';
-import { speeds } from '../../ui/speeds';
+import { listedSpeeds } from '../../ui/speeds';
 
 /** The list covers the text and is invisible until it is used. */
 export function Speed() {
@@ -17,6 +17,7 @@ export function Speed() {
     ({ speed }: Latest) => (directed ? paceText(speed, transport.slowMotion) : speedText(speed)),
     [directed, transport],
   );
+  const speeds = [...new Set([...listedSpeeds, ...(directed ? [] : [chosen])])].toSorted((a, b) => a - b);
   return (
     <span className="speed">
       <LatestText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>

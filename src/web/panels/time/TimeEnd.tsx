@@ -13,15 +13,11 @@ export function TimeEnd() {
   const texts = useWords().time;
   const acted = useStore(hasActed);
   const playing = useStore((state) => state.playing);
-  const versions = useStore(({ branches }) => branches.all.length);
   const isLongRun = useLive(({ end }) => isLong(end));
   const { whole } = useView();
   return (
     <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
-      <PopoverButton
-        {...(size === 'small' && { name: texts.moreOfTime })}
-        label={versions > 1 ? texts.versions(versions) : texts.more}
-      >
+      <PopoverButton {...(size === 'small' && { name: texts.moreOfTime })} label={texts.more}>
         <TimeMenu />
       </PopoverButton>
     </div>

@@ -1,4 +1,5 @@
 // Rare actions on time, each shown when it is of use: starting over, versions, single steps, the track's zoom.
+import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';
 import type { Latest, StepBy } from '../../store';
@@ -89,18 +90,31 @@ const units = ['note', 'message', 'cron'] as const satisfies readonly StepBy[];
 const instantOf = ({ at }: Latest): string => exactText(at);
 
 function Steps() {
+  const [unit, setUnit] = useState<(typeof units)[number]>('note');
   const texts = useWords().time;
   return (
     <fieldset>
       <legend>
         {texts.steps} <LatestText read={instantOf} />
       </legend>
-      {units.map((unit) => (
-        <Row key={unit} name={texts.units[unit]}>
-          <Sign sign="‹" label={texts.previous(unit)} onClick={() => stepTo(unit, true)} />
-          <Sign sign="›" label={texts.next(unit)} onClick={() => stepTo(unit, false)} />
-        </Row>
-      ))}
+      <Row
+        name={
+          <select
+            aria-label={texts.steps}
+            value={unit}
+            onChange={({ target }) => setUnit(units[target.selectedIndex] ?? 'note')}
+          >
+            {units.map((each) => (
+              <option key={each} value={each}>
+                {texts.units[each]}
+              </option>
+            ))}
+          </select>
+        }
+      >
+        <Sign sign="‹" label={texts.previous(unit)} onClick={() => stepTo(unit, true)} />
+        <Sign sign="›" label={texts.next(unit)} onClick={() => stepTo(unit, false)} />
+      </Row>
     </fieldset>
   );
 }

@@ -31,6 +31,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   const nothing = () => undefined;
   wall.isSlow = false;
+  vi.stubGlobal('location', { href: '/' });
   vi.stubGlobal('addEventListener', (type: string, listener: () => void) => {
     if (type === 'pagehide') page.leave = listener;
   });

@@ -1,6 +1,10 @@
-// Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. The page offers it
-// again after a reload, or when another run has taken its place, until the next action. A new tab is offered the latest run of all tabs.
+// Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. Reload and Back
+// return to it. When another run has taken its place, it is offered until the next action.
+// A new tab is offered the latest run of all tabs.
 // Boundary: a run is saved from a person's first action on; storage.ts knows where.
+import type { HandedOver } from '../../store/handOver';
+import { isConfigError } from '../../../engine/config';
+import { presentEntry } from '../../store/yoursEntry';
 import { authoredIn } from '../../../runs/share/authored';
 import { printKept, readKept } from '../../../runs/share/kept';
 import type { KeptRun } from '../../../runs/share/kept';
@@ -13,7 +17,7 @@ import { hasArrived } from '../../store/opening';
 import { servedRun } from '../../ui/address';
 import { hasActed } from './acted';
 import { createStore } from 'zustand';
-import { discardText, keepText, keptTexts } from './storage';
+import { keepAddress, textShownAt, discardText, keepText, keptTexts } from './storage';
 
 const EVERY_MS = 1000;
 const MOST_LEFT = 8;
@@ -97,6 +101,30 @@ function leftRunOf(state: State): KeptRun | null {
   return { ...run, ...due, ...(run.beside && { beside: { ...run.beside, ...due } }) };
 }
 
+/** The run to which a reload, or Back from another page, returns. A pasted cluster has its own way back: see yoursEntry.ts. */
+export function runToReturnTo(): HandedOver | null {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const isReturn = visit?.type === 'reload' || visit?.type === 'back_forward';
+  const first = isReturn && !presentEntry() ? readKept(textShownAt(location.href) ?? '') : null;
+  if (!first) return null;
+  const second = first.beside ? { ...first.beside, at: first.at } : null;
+  return { first, second, compared: null, setUp: undefined, isFree: true, speed: 1, director: true };
+}
+
+/** After Back or Forward: opens the run that was left in the world that the address names. False if there is none. */
+export function returnToRun(opening: Opening): boolean {
+  const config = controls.checked(opening);
+  const run =
+    !isConfigError(config) &&
+    left.runs.find(
+      (each) =>
+        isSameWorld(each, { config, seed: opening.seed }) &&
+        JSON.stringify(openingOf(each).timeline) === JSON.stringify(opening.timeline),
+    );
+  if (run) goOn(run);
+  return Boolean(run);
+}
+
 const start = { isWithSavedRun: false };
 
 /** The page has begun with this run, so it is not offered as well. */
@@ -133,7 +161,12 @@ export function keepRuns(): () => void {
   const found = start.isWithSavedRun ? null : findKept();
   left.runs = found ? [found] : [];
   offer.setState(found, true);
-  const save = (): void => keep(present());
+  function save(): void {
+    const run = present();
+    keep(run);
+    // Two compared branches are whole in the address.
+    if (hasArrived()) keepAddress(run && useStore.getState().compared === null ? location.href : null);
+  }
   const timer = setInterval(save, EVERY_MS);
   addEventListener('pagehide', save);
   const unsubscribe = useStore.subscribe((state, before) => {

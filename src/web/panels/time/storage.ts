@@ -9,19 +9,19 @@ const NOTHING = '';
 
 type Place = 'sessionStorage' | 'localStorage';
 
-function read(place: Place): string | null {
+function read(place: Place, key = KEY): string | null {
   try {
-    return globalThis[place].getItem(KEY);
+    return globalThis[place].getItem(key);
   } catch {
     return null;
   }
 }
 
 /** False when it could not be written. */
-function write(place: Place, text: string | null): boolean {
+function write(place: Place, text: string | null, key = KEY): boolean {
   try {
-    if (text === null) globalThis[place].removeItem(KEY);
-    else globalThis[place].setItem(KEY, text);
+    if (text === null) globalThis[place].removeItem(key);
+    else globalThis[place].setItem(key, text);
     return true;
   } catch {
     return false;
@@ -48,3 +48,12 @@ export function discardText(): void {
   if (own === null || own === read('localStorage')) write('localStorage', null);
   if (!write('sessionStorage', NOTHING)) write('sessionStorage', null);
 }
+
+const SHOWN_AT = 'hashslot.shownAt';
+
+/** The address at which this tab shows its kept run, or null while it shows another. */
+export const keepAddress = (address: string | null): boolean => write('sessionStorage', address, SHOWN_AT);
+
+/** The run that this tab showed at that address when it was left. */
+export const textShownAt = (address: string): string | null =>
+  read('sessionStorage', SHOWN_AT) === address ? read('sessionStorage') : null;

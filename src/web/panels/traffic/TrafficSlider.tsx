@@ -10,6 +10,8 @@ import { capacityOf, scaleOf } from './scale';
 import { useRate } from './useRate';
 
 export interface TrafficProps {
+  /** The range is at most that for servers of this speed, µs a command. */
+  readonly leastCommandTime?: number;
   /** Gets each rate that a person chooses, a few times a second. Without it, the run gets the rate and plays. */
   readonly onRate?: ((rate: number) => void) | undefined;
 }
@@ -37,7 +39,7 @@ function Slowed({ id }: { readonly id: string }) {
   );
 }
 
-export function TrafficSlider({ onRate = setRate }: TrafficProps) {
+export function TrafficSlider({ onRate = setRate, leastCommandTime = 0 }: TrafficProps) {
   const { traffic } = useWords();
   const id = useId();
   const config = useStore(({ run }) => run?.config);
@@ -45,7 +47,7 @@ export function TrafficSlider({ onRate = setRate }: TrafficProps) {
   const [rate, choose] = useRate(onRate);
   if (!config) return null;
   const rates = [config.rate, rate, ...ratesIn(branches.flatMap(({ own }) => own))];
-  const { max, step } = scaleOf(config['command-time'], rates);
+  const { max, step } = scaleOf(Math.max(leastCommandTime, config['command-time']), rates);
   return (
     <div className="traffic">
       <label htmlFor={id}>{traffic.name}</label>

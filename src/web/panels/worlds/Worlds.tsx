@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { deployments } from '../../../i18n';
 import type { Deployment, PresetName } from '../../../i18n';
 import { deploymentOf, presets } from '../../../runs/share/presets';
-import { controls, useStore } from '../../store';
+import { panelOf, controls, useStore } from '../../store';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
@@ -41,6 +41,8 @@ function PresetChoice({ name }: { readonly name: PresetName }) {
         type="button"
         aria-pressed={chosen === name}
         onClick={(event) => {
+          controls.followKey(null); // its value stays behind
+          if (panelOf(useStore.getState().settings) !== 'terminal') controls.show('story');
           controls.openPreset(name);
           leave(event.currentTarget);
         }}

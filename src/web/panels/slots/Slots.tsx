@@ -157,7 +157,7 @@ function Body({ seen, texts }: BodyProps) {
   );
 }
 
-export function SlotsTool() {
+export function Slots() {
   const texts = useWords().slots;
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const seen = useLook(slotted ? { kind: 'slots' } : null);

@@ -1,0 +1,96 @@
+// A thing is changed where it is drawn: the menus on the stage, Settings, the guide, and the way from the field to the terminal.
+import type { Page } from '@playwright/test';
+import { expect, fastClock, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+
+test.use(fastClock);
+
+const entry = (page: Page, name: string | RegExp) => page.locator('.node-menu').getByRole('button', { name });
+const guide = (page: Page) => page.getByRole('region', { name: 'Guide' });
+
+async function type(page: Page, line: string): Promise<void> {
+  await page.locator('.key-field input').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+for (const view of ['ring', 'shards', 'flow'])
+  test(`clients, links and keys have their menus in ${view}`, async ({ page }) => {
+    await openPage(page, `?view=${view}&autoplay=no&t=1s`);
+    await page.locator('.hs-client-button').press('Enter');
+    await expect(page.getByRole('slider', { name: 'Traffic' })).toHaveValue('100');
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.hs-client-button')).toBeFocused();
+    await page.locator('.hs-link').first().press('Enter');
+    await entry(page, 'Cut it').click();
+    await expect(page.locator('.hs-link[data-state="parted"]')).toHaveCount(1);
+    await type(page, 'SET name Ada');
+    await page.getByRole('button', { name: 'key name', exact: true }).last().click();
+    await entry(page, 'Delete it').click();
+    await expect(page.locator('#story')).toContainText('DEL name');
+  });
+
+test('"+" does all the steps, and a removed server leaves the picture', async ({ page }) => {
+  await openPage(page, '?speed=1');
+  await page.getByRole('button', { name: 'Add a server' }).click();
+  await entry(page, 'Add a replica of n2').click();
+  await expect(node(page, 'n7')).toHaveAttribute('aria-label', /replica of n2/);
+  await guide(page).getByRole('button', { name: 'Remove n7 from the cluster' }).click();
+  await guide(page).getByRole('button', { name: 'Shut n7 down' }).click();
+  await expect(page.locator('[data-node="n7"]')).toHaveCount(0);
+});
+
+test('a setting changes the running world, one Undo takes it back, and it can be compared', async ({
+  page,
+}) => {
+  await openPage(page, '?autoplay=no&t=1s');
+  await page.getByRole('tab', { name: 'Settings' }).click();
+  const timeout = page.getByLabel('Suspect a node after');
+  await timeout.selectOption({ index: 0 });
+  expect(await seriousViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'From now on' }).click();
+  await expect(guide(page)).toContainText('cluster-node-timeout 1000 to all servers');
+  await expect(timeout).toHaveValue(/^1\s/);
+  await guide(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(timeout).toHaveValue(/^5\s/);
+  await expect(guide(page).getByRole('button', { name: 'Undo' })).toHaveCount(0);
+  await page.getByLabel('Replicas needed to write').selectOption('2');
+  await page.getByRole('button', { name: 'Side by side' }).click();
+  await expect(page.locator('.other-pane .world-name')).toContainText('min-replicas-to-write 2');
+});
+
+test('the guide stays below a tool, and Back returns to the run', async ({ page }) => {
+  await openPage(page, '?speed=1');
+  await openTool(page, 'Writes');
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await expect(guide(page).getByRole('button', { name: 'Bring n1 back' })).toBeInViewport();
+  await page.locator('.header .world-door').first().click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^A partition/ })
+    .first()
+    .click();
+  await expect(page).toHaveURL(/scenario=partition/);
+  await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
+  await page.goBack();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+});
+
+test('a subscription continues in the terminal, and gets what the field publishes', async ({ page }) => {
+  await openPage(page);
+  await type(page, 'SUBSCRIBE news');
+  await expect(page.locator('.terminal')).toContainText('"subscribe"');
+  await expect(guide(page)).toContainText('You sent SUBSCRIBE news');
+  await type(page, 'PUBLISH news hi');
+  await expect(page.locator('.terminal')).toContainText('"hi"');
+});
+
+test('a transaction from the field stays on one connection', async ({ page }) => {
+  await openPage(page, '?scenario=alone&speed=1');
+  for (const [line, reply] of [
+    ['MULTI', 'OK'],
+    ['INCR visits', 'QUEUED'],
+    ['EXEC', '1) (integer) 1'],
+  ] as const) {
+    await type(page, line);
+    await expect(page.locator('.terminal')).toContainText(reply);
+  }
+});

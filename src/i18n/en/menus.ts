@@ -1,0 +1,51 @@
+// Menus, Settings and the guide, in English.
+import type { MenuTexts } from '../menus';
+import { zoneName } from '../stage';
+
+export const menus: MenuTexts = {
+  titles: {
+    key: (name) => `key ${name}`,
+    disk: (name) => `disk of ${name}`,
+    zone: (name) => `zone ${zoneName(name)}`,
+    slots: (range) => `slots ${range}`,
+    cut: (names) => `The network between ${names} and the rest`,
+    world: () => 'Everything',
+    add: () => 'Add',
+  },
+  dragHint: 'Drag a line across the picture to cut the network.',
+  cannotJoin: 'A server can join once the cluster is healthy and no slots are moving.',
+  key: { read: 'Read it', expire: 'Let it expire in 5 s', delete: 'Delete it' },
+  typeAs: 'Type its commands',
+  cancel: 'Cancel',
+  guide: 'Guide',
+  settings: {
+    names: {
+      nodeTimeout: 'Suspect a node after',
+      coverage: 'If a shard is down',
+      downAfter: 'Suspect a server after',
+      quorum: 'Sentinels that must agree',
+      minReplicas: 'Replicas needed to write',
+      backlog: 'Writes kept for replicas',
+      disk: 'On disk',
+      fsync: 'Sync the log',
+      memory: 'Memory',
+      speed: 'Speed of a server',
+    },
+    notApplied: (present) => `It is still “${present}”. Apply the change:`,
+    fromNow: 'From now on',
+    sideBySide: 'Side by side',
+    coverage: { yes: 'stop all', no: 'serve the rest' },
+    disk: {
+      nothing: 'nothing',
+      snapshots: 'rare snapshots',
+      often: 'snapshot every 5 s',
+      log: 'every write (AOF)',
+    },
+    fsync: { always: 'before each reply', everysec: 'once a second', no: 'when the OS does' },
+    noLimit: 'no limit',
+    evicts: (limit) => `${limit}, evict keys`,
+    refuses: (limit) => `${limit}, refuse writes`,
+    realSpeed: 'real',
+    memoryHint: 'To fill it, click the clients and let them write large values.',
+  },
+};

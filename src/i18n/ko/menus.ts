@@ -1,0 +1,46 @@
+// Menus, Settings and the guide, in Korean.
+import type { MenuTexts } from '../menus';
+import { zoneName } from '../stage';
+
+export const menus: MenuTexts = {
+  titles: {
+    key: (name) => `키 ${name}`,
+    disk: (name) => `${name}의 디스크`,
+    zone: (name) => `존 ${zoneName(name)}`,
+    slots: (range) => `슬롯 ${range}`,
+    cut: (names) => `${names} 쪽과 나머지 사이의 네트워크`,
+    world: () => '전체',
+    add: () => '추가',
+  },
+  dragHint: '화면을 가로질러 선을 그으면 네트워크를 차단할 수 있습니다.',
+  cannotJoin: '클러스터가 정상이고 이동 중인 슬롯이 없을 때 서버를 합류시킬 수 있습니다.',
+  key: { read: '읽기', expire: '5초 후 만료', delete: '삭제' },
+  typeAs: '이 클라이언트로 명령 입력',
+  cancel: '취소',
+  guide: '안내',
+  settings: {
+    names: {
+      nodeTimeout: '장애 의심까지의 시간',
+      coverage: '샤드 하나가 다운되면',
+      downAfter: '장애 의심까지의 시간',
+      quorum: '동의해야 하는 센티널 수',
+      minReplicas: '쓰기에 필요한 레플리카 수',
+      backlog: '복제 백로그 크기',
+      disk: '디스크 저장',
+      fsync: 'AOF 동기화',
+      memory: '메모리',
+      speed: '서버 처리 속도',
+    },
+    notApplied: (present) => `아직 적용하지 않았습니다. 현재 값: ${present}`,
+    fromNow: '지금부터 적용',
+    sideBySide: '나란히 비교',
+    coverage: { yes: '전체 중단', no: '나머지는 서비스' },
+    disk: { nothing: '저장 안 함', snapshots: '가끔 스냅샷', often: '5초마다 스냅샷', log: '모든 쓰기(AOF)' },
+    fsync: { always: '응답 전에 매번', everysec: '1초에 한 번', no: '운영체제에 맡김' },
+    noLimit: '제한 없음',
+    evicts: (limit) => `${limit}, 키 축출`,
+    refuses: (limit) => `${limit}, 쓰기 거부`,
+    realSpeed: '실제 속도',
+    memoryHint: '메모리를 채우려면 클라이언트를 클릭하고 ‘큰 값 쓰기’를 선택하세요.',
+  },
+};

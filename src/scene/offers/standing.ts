@@ -1,0 +1,43 @@
+// Settings that were sent to all servers or sentinels are repeated for those that return or join. Pure.
+import { ALL_SERVERS, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
+import type { Action } from '../../engine/record';
+
+export const toAll = (...argv: readonly string[]): Action => ({ type: 'command', id: ALL_SERVERS, argv });
+
+/** The last value of each setting that these actions have sent to all. */
+export function standingSettings(past: readonly Action[], ofSentinels: boolean): Map<string, string> {
+  const settings = new Map<string, string>();
+  for (const action of past) {
+    if (action.type !== 'command' || action.id !== ALL_SERVERS) continue;
+    const { argv } = action;
+    if (argv[1]?.toUpperCase() !== 'SET' || isForSentinels(argv) !== ofSentinels) continue;
+    for (let at = ofSentinels ? 3 : 2; at + 1 < argv.length; at += 2)
+      settings.set(argv[at] ?? '', argv[at + 1] ?? '');
+  }
+  return settings;
+}
+
+/** Whether the process may have missed a setting: it is new, has lost its files, or was not seen to run at the last one. */
+function hasMissed(action: Action, past: readonly Action[]): boolean {
+  if (action.type !== 'restart') return action.type === 'add';
+  const ended = past.findLastIndex(
+    (each) => (each.type === 'kill' || each.type === 'unplug') && each.id === action.id,
+  );
+  return (
+    action.disk === false ||
+    past.slice(ended + 1).some((each) => each.type === 'command' && each.id === ALL_SERVERS)
+  );
+}
+
+/** The action, and what has to follow it. `group` is the name by which sentinels know the master. */
+export function withStandingSettings(action: Action, past: readonly Action[], group: string): Action[] {
+  if (!hasMissed(action, past)) return [action];
+  const id = action.type === 'restart' ? action.id : '';
+  const servers = isSentinelName(id) ? [] : [...standingSettings(past, false)].flat();
+  const sentinels = isSentinelName(id) || isZoneName(id) ? [...standingSettings(past, true)].flat() : [];
+  return [
+    action,
+    ...(sentinels.length > 0 ? [toAll('SENTINEL', 'SET', group, ...sentinels)] : []),
+    ...(servers.length > 0 ? [toAll('CONFIG', 'SET', ...servers), toAll('CONFIG', 'REWRITE')] : []),
+  ];
+}

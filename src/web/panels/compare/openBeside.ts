@@ -1,0 +1,22 @@
+// Opens a second world with the same actions as the first.
+import type { Action } from '../../../engine/record';
+import { versionOfWorld } from '../../../runs/share/compared';
+import { translated } from '../../../scene/offers/translation';
+import { controls, front, useStore } from '../../store';
+import type { Opening } from '../../store';
+import { ownActions } from '../time/actionText';
+
+/** `isRepeated` says which of a person's actions it gets. */
+export function openBeside(other: Opening, isRepeated: (action: Action) => boolean = () => true): void {
+  const { strip, branches } = useStore.getState();
+  const [own, version] = [controls.clusterIn(front), versionOfWorld(other)];
+  const done = ownActions(branches, strip.actions)
+    .filter(({ action }) => isRepeated(action))
+    .map((timed) => {
+      if (!own || own.version === version) return timed;
+      const servers = own.servers.map((node) => ({ ...node, version }));
+      return { ...timed, action: translated(timed.action, own, { version, servers, notes: [] }, timed.at) };
+    });
+  const timeline = [...other.timeline, ...done].toSorted((a, b) => a.at - b.at);
+  controls.compareWith({ ...other, timeline, repeated: done });
+}

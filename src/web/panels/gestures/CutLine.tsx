@@ -1,0 +1,72 @@
+// A mouse drag across empty space draws a line, and marks what it would cut off. A menu at its end confirms the cut.
+import { useEffect, useRef, useState } from 'react';
+import { isClientName, isTrafficName } from '../../../engine/names';
+import { distance, pathThrough } from '../../../scene/diagram/geometry';
+import type { Point } from '../../../scene/diagram/geometry';
+import type { Layout } from '../../../scene/diagram/layout';
+import { useStore } from '../../store';
+import { closeMenu, openMenu, useMenu } from '../../store/menu';
+import { listenToDrags } from '../../view/dragging';
+import type { Grab } from '../../view/dragging';
+import { behind, placesOn } from '../../view/picking';
+import type { Placed } from '../../view/picking';
+
+interface Drawn {
+  readonly ends: readonly [Point, Point];
+  readonly side: readonly Placed[];
+  readonly isDropped: boolean;
+}
+
+/** A shorter line is a slip of the hand, px. */
+const SHORTEST = 40;
+/** So near to a node, a drag moves that node, px. */
+const REACH = 12;
+
+function grabLine(stage: HTMLElement, from: Point, show: (drawn: Drawn | null) => void): Grab | null {
+  const clients = (useStore.getState().run?.processes ?? []).filter(
+    (name) => isClientName(name) || isTrafficName(name),
+  );
+  const places = placesOn(stage, clients);
+  if (places.some((each) => !each.isClient && distance(each, from) <= Math.max(each.r, REACH))) return null;
+  const sideOf = (to: Point): Placed[] => (distance(from, to) < SHORTEST ? [] : behind([from, to], places));
+  return {
+    move(to) {
+      closeMenu();
+      show({ ends: [from, to], side: sideOf(to), isDropped: false });
+    },
+    drop(to) {
+      const side = sideOf(to);
+      show({ ends: [from, to], side, isDropped: true });
+      if (side.length > 0) openMenu({ kind: 'cut', names: side.map(({ name }) => name) }, to);
+    },
+    cancel: () => show(null),
+  };
+}
+
+export function CutLine({ layout }: { readonly layout: Layout }) {
+  const layer = useRef<SVGSVGElement>(null);
+  const [drawn, show] = useState<Drawn | null>(null);
+  const isAsking = useMenu((menu) => menu?.target.kind === 'cut');
+  const [stage, setStage] = useState<HTMLElement | null>();
+  // Another view has another element.
+  useEffect(() => setStage(layer.current?.parentElement?.querySelector<HTMLElement>('.stage')), [layout]);
+  useEffect(() => {
+    if (!stage) return;
+    return listenToDrags(stage, {
+      grab: (at, isFinger, target) =>
+        isFinger || stage.hasAttribute('data-grab') || target.closest('[role="button"]')
+          ? null
+          : grabLine(stage, at, show),
+      hover: () => undefined,
+    });
+  }, [stage]);
+  const shown = drawn?.isDropped && !isAsking ? null : drawn;
+  return (
+    <svg ref={layer} className="cut-line" aria-hidden="true">
+      {shown && <path d={pathThrough(shown.ends)} />}
+      {shown?.side.map(({ name, x, y, r }) => (
+        <circle key={name} cx={x} cy={y} r={r + 7} />
+      ))}
+    </svg>
+  );
+}

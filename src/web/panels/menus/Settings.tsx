@@ -1,0 +1,127 @@
+// The Settings tab: a few settings of the whole world. Each changes the running world, or opens a second one beside it.
+import { useId, useState } from 'react';
+import { configAtStart } from '../../../engine/config';
+import type { Action } from '../../../engine/record';
+import type { SettingName, SettingValues } from '../../../i18n/menus';
+import {
+  choicesOf,
+  maySettingLoseData,
+  settingActions,
+  settingsIn,
+  withSetting,
+} from '../../../scene/menus/settings';
+import { isMaster } from '../../../scene/offers/offer';
+import type { OfferContext } from '../../../scene/offers/offer';
+import { standingSettings } from '../../../scene/offers/standing';
+import { isUp } from '../../../scene/run';
+import { controls, useStore } from '../../store';
+import { useLook } from '../../ui/look';
+import { useOpenDrawer } from '../../ui/openDrawer';
+import { useRunState, useRunStores } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { useOfferContext } from '../act/useOfferContext';
+import { openBeside } from '../compare/openBeside';
+import { settingText } from './settingText';
+
+/** Those of one running master, and of the sentinels. */
+function usePresent({ servers, sentinels, config }: OfferContext): SettingValues | null {
+  const stores = useRunStores();
+  const running = servers.filter(isUp);
+  const server = running.find(isMaster) ?? running[0] ?? servers[0];
+  const seen = useLook(server ? { kind: 'settings', name: server.name } : null);
+  if (!seen || !server || !config) return null;
+  return {
+    ...Object.fromEntries(seen.rows.map(({ parameter, value }) => [parameter, value])),
+    'down-after-milliseconds': `${config['down-after-milliseconds']}`,
+    ...Object.fromEntries(standingSettings(controls.pastActions(stores), true)),
+    quorum: `${(sentinels.find(isUp) ?? config).quorum}`,
+    'command-time': `${server.commandTime}`,
+  };
+}
+
+/** An earlier change of the same setting would undo the difference. */
+function compare(name: SettingName, values: SettingValues): void {
+  const { run } = useStore.getState();
+  const opened = controls.opened();
+  if (!run || !opened) return;
+  const isSame = (action: Action): boolean =>
+    name === 'speed'
+      ? (action.type === 'cpu' && action.id === '*') || 'connections' in action
+      : action.type === 'command' &&
+        action.id === '*' &&
+        action.argv.some((word) => Object.hasOwn(values, word));
+  const config = withSetting(configAtStart(run.config), name, values);
+  openBeside({ ...opened, config, seed: run.seed, preset: null }, (action) => !isSame(action));
+  controls.show('story');
+}
+
+interface RowProps {
+  readonly name: SettingName;
+  readonly present: SettingValues;
+  readonly context: OfferContext;
+}
+
+function Row({ name, present, context }: RowProps) {
+  const words = useWords();
+  const texts = words.menus.settings;
+  const id = useId();
+  const [chosen, choose] = useState<SettingValues | null>(null);
+  const choices = choicesOf(name, context);
+  const parameters = Object.keys(choices[0] ?? {});
+  const own = Object.fromEntries(parameters.map((parameter) => [parameter, present[parameter] ?? '']));
+  const textOf = (values: SettingValues): string => settingText(name, values, words);
+  const options = new Map([...choices, own, chosen ?? own].map((values) => [textOf(values), values]));
+  const pending = chosen && textOf(chosen) !== textOf(own) ? chosen : null;
+  function apply(values: SettingValues): void {
+    for (const action of settingActions(name, values, context)) controls.perform(action);
+    controls.play();
+    choose(null);
+    document.getElementById(id)?.focus();
+  }
+  return (
+    <li className="setting" data-setting={name}>
+      <label htmlFor={id}>{texts.names[name]}</label>
+      <select
+        id={id}
+        value={textOf(pending ?? own)}
+        onChange={({ target }) => choose(options.get(target.value) ?? null)}
+      >
+        {[...options.keys()].map((text) => (
+          <option key={text}>{text}</option>
+        ))}
+      </select>
+      {name !== 'speed' && <code>{parameters.join(', ')}</code>}
+      {name === 'memory' && (pending ?? own)['maxmemory'] !== '0' && context.config?.['value-size'] === 0 && (
+        <p>{texts.memoryHint}</p>
+      )}
+      {pending && (
+        <div ref={bringIntoView}>
+          <p role="status">{texts.notApplied(textOf(own))}</p>
+          <button type="button" className="primary" onClick={() => apply(pending)}>
+            {maySettingLoseData(context) ? words.offers.costly(texts.fromNow) : texts.fromNow}
+          </button>
+          <button type="button" className="primary" onClick={() => compare(name, pending)}>
+            {texts.sideBySide}
+          </button>
+        </div>
+      )}
+    </li>
+  );
+}
+
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+export function Settings() {
+  const context = useOfferContext();
+  const present = usePresent(context);
+  const run = useRunState((state) => state.run?.number);
+  useOpenDrawer();
+  return (
+    <ul className="world-settings">
+      {present &&
+        settingsIn(context).map((name) => <Row key={`${run} ${name}`} {...{ name, present, context }} />)}
+    </ul>
+  );
+}

@@ -1,0 +1,201 @@
+// The menu of a thing on the stage that is no node. It opens where the person has pressed.
+import { useLayoutEffect, useRef } from 'react';
+import { hasSeat, isClientName } from '../../../engine/names';
+import type { Catalogue } from '../../../i18n';
+import type { Point } from '../../../scene/diagram/geometry';
+import type { Target } from '../../../scene/diagram/targets';
+import { keyText } from '../../../scene/key/text';
+import { menuOffers } from '../../../scene/menus/entries';
+import type { MenuContext } from '../../../scene/menus/entries';
+import { isGrave, isIn } from '../../../scene/offers/offer';
+import type { Offer } from '../../../scene/offers/offer';
+import { offerText } from '../../../scene/offers/offerText';
+import { controls, frames, front, panelOf, useStore } from '../../store';
+import { setDrawer } from '../../store/drawer';
+import { closeMenu, useMenu } from '../../store/menu';
+import type { OpenMenu } from '../../store/menu';
+import { continueInTerminal } from '../../store/terminalRequest';
+import { focusStage } from '../../ui/focus';
+import { useWords } from '../../ui/words';
+import { carryOut } from '../act/carryOut';
+import { MenuKeys } from '../act/MenuKeys';
+import { useHeld } from '../act/useHeld';
+import { useOfferContext } from '../act/useOfferContext';
+import { TrafficSlider } from '../traffic/TrafficSlider';
+
+/** To the pointer and to the edges of the stage; and above the "+", px. */
+const GAP = 8;
+const FOOT = 52;
+/** A selected client shows its slot table, which stays in sight. */
+const BESIDE_CARD = 100;
+const MOST_NAMED = 6;
+
+function titleOf(target: Target, { menus: { titles }, stage }: Catalogue): string {
+  switch (target.kind) {
+    case 'node':
+      return target.name;
+    case 'link':
+      return `${target.from} → ${target.to}`;
+    case 'client': {
+      const label = frames.current()?.clientDetails?.find(({ name }) => name === target.name)?.label;
+      return label || (isClientName(target.name) ? stage.client(target.name) : stage.idle);
+    }
+    case 'slots':
+      return titles.slots(`${target.first}–${target.last}`);
+    case 'cut': {
+      const names = [...new Set(target.names.map((name) => (hasSeat(name) ? name : stage.idle)))];
+      return titles.cut(names.slice(0, MOST_NAMED).join(', ') + (names.length > MOST_NAMED ? ', …' : ''));
+    }
+    default:
+      return titles[target.kind]('name' in target ? keyText(target.name) : '');
+  }
+}
+
+function close(): void {
+  closeMenu();
+  if (panelOf(useStore.getState().settings) !== 'details') controls.select(null);
+}
+
+function useMenuContext(): MenuContext {
+  const context = useOfferContext();
+  const run = useStore((state) => state.run);
+  return {
+    ...context,
+    preset: run?.preset ?? null,
+    processes: run?.processes ?? [],
+    past: controls.pastActions(front),
+  };
+}
+
+/** Beside the point, on the side that has room. */
+function usePlace({ x, y }: Point, away: number) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const menu = box.current;
+    if (!menu?.parentElement) return;
+    const right = menu.parentElement.clientWidth - menu.offsetWidth - GAP;
+    const bottom = menu.parentElement.clientHeight - menu.offsetHeight - (y === Infinity ? FOOT : GAP);
+    const left = x + away <= right ? x + away : Math.min(right, x - away - menu.offsetWidth);
+    menu.style.translate = `${Math.round(Math.max(GAP, left))}px ${Math.round(Math.max(0, Math.min(bottom, y + GAP)))}px`;
+  });
+  return box;
+}
+
+function Item({
+  text,
+  look,
+  onPress,
+}: {
+  readonly text: string;
+  readonly look?: string;
+  onPress(this: void): void;
+}) {
+  function press(): void {
+    focusStage();
+    onPress();
+    close();
+  }
+  return (
+    <button type="button" className={look} onClick={press}>
+      {text}
+    </button>
+  );
+}
+
+function KeyItems({ name }: { readonly name: string }) {
+  const texts = useWords().menus.key;
+  function send(...argv: string[]): void {
+    controls.followKey(name);
+    controls.tryCommand(argv);
+  }
+  return (
+    <>
+      <Item text={texts.read} onPress={() => controls.readKey(name, () => undefined)} />
+      <Item text={texts.expire} onPress={() => send('EXPIRE', name, '5')} />
+      <Item text={texts.delete} onPress={() => send('DEL', name)} />
+    </>
+  );
+}
+
+/** The ways from a menu to the panel, which a slide does not have. */
+function PanelItems({ target }: { readonly target: Target }) {
+  const { offers, menus } = useWords();
+  function showDetails(): void {
+    if ('name' in target) controls.select(target.name);
+    controls.show('details');
+    setDrawer(true);
+  }
+  return (
+    <>
+      {target.kind === 'client' && isClientName(target.name) && (
+        <Item text={menus.typeAs} onPress={() => continueInTerminal({ client: target.name })} />
+      )}
+      {!['add', 'cut', 'key', 'zone'].includes(target.kind) && (
+        <Item text={offers.more} look="quiet" onPress={showDetails} />
+      )}
+    </>
+  );
+}
+
+const idOf = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${whom} ${amount}`;
+
+/** A new member takes its steps only while time passes. */
+function take(offer: Offer): void {
+  carryOut(offer);
+  if (
+    (isIn('members', offer) && offer.kind !== 'add') ||
+    offer.kind === 'newClient' ||
+    useStore.getState().presenting
+  )
+    controls.play();
+}
+
+function Menu({ target, at, opener }: OpenMenu) {
+  const words = useWords();
+  const context = useMenuContext();
+  const presenting = useStore((state) => state.presenting);
+  const box = usePlace(at, target.kind === 'client' ? BESIDE_CARD : GAP);
+  const offers = menuOffers(target, context);
+  const { shown, pointer } = useHeld(offers);
+  const title = titleOf(target, words);
+  const cannotJoin =
+    target.kind === 'add' &&
+    context.deployment === 'cluster' &&
+    !context.config?.lab &&
+    shown.every(({ kind }) => kind !== 'newMaster');
+  return (
+    <div ref={box} className="node-menu target-menu" data-menu={target.kind} {...pointer}>
+      <p>
+        <strong>{title}</strong>
+      </p>
+      <MenuKeys name={title} node={opener} close={close}>
+        {target.kind === 'client' && <TrafficSlider leastCommandTime={3000} />}
+        {target.kind === 'key' && <KeyItems name={target.name} />}
+        {shown.map((held) => {
+          const offer = offers.find((each) => idOf(each) === idOf(held));
+          return offer ? (
+            <Item
+              key={idOf(held)}
+              text={offerText(offer, context, words.offers)}
+              look={isGrave(offer) ? 'danger' : ''}
+              onPress={() => take(offer)}
+            />
+          ) : (
+            <button key={idOf(held)} type="button" disabled>
+              {words.offers.names[held.kind](held)}
+            </button>
+          );
+        })}
+        {target.kind === 'cut' && <Item text={words.menus.cancel} look="quiet" onPress={close} />}
+        {!presenting && <PanelItems target={target} />}
+      </MenuKeys>
+      {target.kind === 'world' && <p className="menu-hint for-mouse">{words.menus.dragHint}</p>}
+      {cannotJoin && <p className="menu-hint">{words.menus.cannotJoin}</p>}
+    </div>
+  );
+}
+
+export function TargetMenu() {
+  const menu = useMenu();
+  return menu && <Menu key={JSON.stringify(menu.target)} {...menu} />;
+}

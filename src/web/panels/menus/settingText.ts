@@ -1,0 +1,37 @@
+// The value of a setting in plain words. Pure.
+import type { Catalogue } from '../../../i18n';
+import type { SettingName, SettingValues } from '../../../i18n/menus';
+import { bytesIn } from '../../../scene/memorySize';
+
+const KB = 1024;
+/** Up to this time for a command, a server counts as real, µs. */
+const REAL_US = 10;
+
+export function settingText(name: SettingName, values: SettingValues, words: Catalogue): string {
+  const texts = words.menus.settings;
+  const [value = '', second = ''] = Object.values(values);
+  const kilobytes = bytesIn(value) / KB;
+  const size = kilobytes < KB ? `${words.number(kilobytes)} kB` : `${words.number(kilobytes / KB)} MB`;
+  switch (name) {
+    case 'nodeTimeout':
+    case 'downAfter':
+      return words.length(Number(value) * 1000).replace('.0', '');
+    case 'coverage':
+      return texts.coverage[value === 'yes' ? 'yes' : 'no'];
+    case 'quorum':
+    case 'minReplicas':
+      return value;
+    case 'backlog':
+      return size;
+    case 'disk':
+      return texts.disk[
+        second === 'yes' ? 'log' : value === '' ? 'nothing' : value === '5 1' ? 'often' : 'snapshots'
+      ];
+    case 'fsync':
+      return texts.fsync[value] ?? value;
+    case 'memory':
+      return kilobytes > 0 ? texts[second === 'noeviction' ? 'refuses' : 'evicts'](size) : texts.noLimit;
+    case 'speed':
+      return Number(value) <= REAL_US ? texts.realSpeed : words.traffic.rate(Math.round(1e6 / Number(value)));
+  }
+}

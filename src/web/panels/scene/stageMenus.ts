@@ -1,0 +1,37 @@
+// What the playground's stage has, and that of a lesson or a figure has not: menus for all things, and no removed servers.
+import type { Catalogue } from '../../../i18n';
+import type { Point } from '../../../scene/diagram/geometry';
+import { isRetired, isServer } from '../../../scene/diagram/servers';
+import type { StageInput } from '../../../scene/diagram/stage';
+import type { HitTarget, Target } from '../../../scene/diagram/targets';
+import { keyText } from '../../../scene/key/text';
+import { controls, panelOf, useStore } from '../../store';
+import { closeMenu, openMenu, useMenu } from '../../store/menu';
+
+/** A click on the background first ends what is open. Details keeps its subject, unless the thing has details itself. */
+export const stageMenus = ({ menus }: Catalogue, closeNodeMenu: () => void) => ({
+  titleOf: ({ kind, name }: HitTarget): string => menus.titles[kind](kind === 'key' ? keyText(name) : name),
+  open(target: Target, at: Point, selection: string | null): void {
+    const state = useStore.getState();
+    const isEnding = target.kind === 'world' && (useMenu.getState() !== null || state.selection !== null);
+    closeNodeMenu();
+    if (isEnding || selection !== null || panelOf(state.settings) !== 'details') controls.select(selection);
+    if (isEnding) closeMenu();
+    else openMenu(target, at);
+  },
+});
+
+const remaining = new WeakMap<StageInput['nodes'], StageInput['nodes']>();
+
+/** The same array for the same nodes, so that nothing is laid out again. */
+export function withoutRemoved(input: StageInput): StageInput {
+  const { nodes, deployment } = input;
+  if (!remaining.has(nodes)) {
+    const world = { servers: nodes.filter(isServer), deployment };
+    remaining.set(
+      nodes,
+      nodes.filter((node) => !isServer(node) || !isRetired(node, world)),
+    );
+  }
+  return { ...input, nodes: remaining.get(nodes) ?? nodes };
+}

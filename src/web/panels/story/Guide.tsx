@@ -1,0 +1,76 @@
+// What stays in sight whatever panel is open: the latest step, the next actions, Undo and Start again.
+import { useSyncExternalStore } from 'react';
+import type { Chapter } from '../../../scene/story/chapters';
+import { chapterText } from '../../../scene/story/chapters/text';
+import { controls, useStore } from '../../store';
+import { focusStage } from '../../ui/focus';
+import { useIsServed } from '../../ui/served';
+import { useWords } from '../../ui/words';
+import { actionText, ownActions } from '../time/actionText';
+import { NextActions } from './NextActions';
+import { useChapters, useComing } from './useChapters';
+
+const SMALL = '(max-width: 560px), (max-height: 560px)';
+
+function onResize(listener: () => void): () => void {
+  const list = matchMedia(SMALL);
+  list.addEventListener('change', listener);
+  return () => list.removeEventListener('change', listener);
+}
+
+/** A small panel has no room for a guide below the story, so there it is the story's end. */
+export const useIsPanelSmall = (): boolean => useSyncExternalStore(onResize, () => matchMedia(SMALL).matches);
+
+function Undoing() {
+  const words = useWords();
+  const { undo, redo } = useStore((state) => state.branches);
+  const hasOwn = useStore(({ branches, strip }) => ownActions(branches, strip.actions).length > 0);
+  const isServed = useIsServed();
+  const buttons = [
+    hasOwn && undo && { text: words.time.undo, title: actionText(words, undo.action), press: controls.undo },
+    redo && { text: words.time.redo, title: actionText(words, redo.action), press: controls.redo },
+    hasOwn && { text: words.time.restart, title: words.time.restartHelp, press: controls.startOver },
+  ].filter((button) => button !== false && button !== null);
+  if (isServed || buttons.length === 0) return null;
+  return (
+    <div className="guide-undo">
+      {buttons.map(({ text, title, press }) => (
+        <button
+          key={text}
+          type="button"
+          className="quiet"
+          title={title}
+          onClick={() => {
+            press();
+            focusStage();
+          }}
+        >
+          {text}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function LatestStep({ chapter }: { readonly chapter: Chapter | undefined }) {
+  const words = useWords();
+  return chapter && <p className="guide-step">{chapterText(chapter, words).title}</p>;
+}
+
+/** `hasStep`: the story, which has the latest step itself, is not shown. */
+export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
+  const { gestures, menus } = useWords();
+  const chapters = useChapters();
+  const coming = useComing(chapters);
+  return (
+    <section className="guide" aria-label={menus.guide}>
+      {hasStep && <LatestStep chapter={chapters.at(-1)} />}
+      <div className="guide-buttons">
+        <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
+          {coming && <NextActions chapters={chapters} coming={coming} />}
+        </div>
+        <Undoing />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,30 @@
+// What the terminal is to do when it opens: type a line that the key field cannot send, or open the window of a client.
+import type { Action } from '../../engine/record';
+import { create } from 'zustand';
+import { show } from './page';
+
+type TerminalRequest = { readonly line: string } | { readonly client: string };
+
+export const useTerminalRequest = create<TerminalRequest | null>()(() => null);
+
+export function continueInTerminal(request: TerminalRequest): void {
+  useTerminalRequest.setState(request, true);
+  show('terminal');
+}
+
+/** The window in which the field has begun a transaction. */
+export const useFieldWindow = create<string | null>()(() => null);
+
+/** Whether that window has an open MULTI, or only a WATCH. Null once the transaction is over or undone. */
+export function fieldTransaction(past: readonly Action[]): 'multi' | 'watch' | null {
+  const window = useFieldWindow.getState();
+  const words = past.flatMap((action) => {
+    if (!('id' in action) || action.id !== window) return [];
+    if (action.type !== 'type') return 'quit';
+    return (
+      /^\s*(multi|watch|unwatch|exec|discard|reset|quit|exit)\b/i.exec(action.line)?.[1]?.toLowerCase() ?? []
+    );
+  });
+  const last = words.at(-1);
+  return last === 'multi' || last === 'watch' ? last : null;
+}
