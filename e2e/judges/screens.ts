@@ -1,4 +1,5 @@
 // The screens of a run: what the page would hold at many instants, beside the engine's own state.
+import { configAtStart } from '../../src/engine/config';
 import { create } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
 import { eyes } from '../../src/scene/story/eyes';
@@ -49,9 +50,16 @@ export interface Fork {
 }
 
 /** A copy of the run in which nobody does anything more: for claims about what will happen, or would. */
-export function fork({ run: { simulation: original } }: Screen): Fork {
+export function fork({
+  run: { simulation: original },
+}: {
+  readonly run: Pick<RandomRun, 'simulation'>;
+}): Fork {
   const notes: Note[] = [];
-  const simulation = create(original.config, original.seed);
+  const simulation = create(
+    original.config.atStart ? configAtStart(original.config) : original.config,
+    original.seed,
+  );
   simulation.restore(original.checkpoint());
   if (simulation.state.chaos) simulation.act({ type: 'chaos', rate: 0 });
   simulation.listen({ note: (note) => notes.push(note) });

@@ -1,6 +1,7 @@
 // The judge of the hints that a terminal's screen adds: on a placeholder, and on a CLUSTERDOWN that waiting ends.
 // A hint tells its own time, so it is checked once, in the run as it was then.
 import { create } from '../../../src/engine';
+import { configAtStart } from '../../../src/engine/config';
 import type { Note, ServerMessage } from '../../../src/engine';
 import { showNotes } from '../../../src/runs/rediscli';
 import type { Screens } from '../../../src/runs/rediscli/screen';
@@ -21,7 +22,7 @@ const UNKNOWN_NODE = /Unknown node|No such (?:master )?node|know about node|is n
 /** The run is repeated up to the note, and nobody does anything after it. */
 function forkAt(screen: Screen, note: Note): Fork {
   const { run } = screen;
-  const simulation = create(run.simulation.config, run.simulation.seed);
+  const simulation = create(configAtStart(run.simulation.config), run.simulation.seed);
   for (const { at, action } of run.timeline.filter((each) => each.at <= note.at)) {
     simulation.runUntil(at);
     simulation.act(action);

@@ -85,6 +85,13 @@ const cut: Claim<'cut'> = ({ from, to, oneWay, programsLose, by }, at) => {
 
 const asked: Claim<'asked'> = (said, at, before) => {
   const { who, command, isLocal, slot, reply, gaveUp, by } = said;
+  if (at.chapter.notes[0]?.type === 'typed')
+    return {
+      'the terminal got that answer': since(at, 'answered').some(
+        (note) =>
+          note.process === who && commandText(note.argv) === command && replyText(note.reply) === reply,
+      ),
+    };
   const sent = since(at, 'command').find(
     ({ argv, process }) => commandText(argv) === command && process.split('#')[0] === who,
   );

@@ -1,5 +1,6 @@
 // Which keys of time 0 clients can no longer read. Boundary: searches memories and disks, and knows no histories.
 import { create } from '../../../../src/engine';
+import { configAtStart } from '../../../../src/engine/config';
 import type { Simulation } from '../../../../src/engine';
 import { copiesOf } from '../../../../src/engine/checkers/survival';
 import { serversOf } from '../../../../src/engine/checkers/world';
@@ -20,7 +21,7 @@ export function initialKeysOf(simulation: Simulation): readonly string[] {
   const known = initial.get(simulation);
   if (known) return known;
   const keys = new Set<string>();
-  for (const { server } of serversOf(create(simulation.config, simulation.seed).state))
+  for (const { server } of serversOf(create(configAtStart(simulation.config), simulation.seed).state))
     eachEntry(server.dataset, ({ key }) => keys.add(key));
   initial.set(simulation, [...keys]);
   return [...keys];

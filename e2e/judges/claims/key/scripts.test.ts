@@ -21,12 +21,14 @@ function open(name: string) {
       page.press({ type: 'act', action });
       wait(time);
     },
-    /** The lines below the client's name once it is answered. */
+    /** The lines between the client's name and its slot table once it is answered. */
     send(...argv: string[]): string {
       page.press({ type: 'act', action: { type: 'command', id: 'c1', argv }, isTyped: true, lingers: true });
       for (let ticks = 0; ticks < 60 && !page.picture().request?.done; ticks++)
         page.play('director', { ticks: 1 });
-      const lines = page.picture().scene.clients.flatMap((client) => client.lines.slice(1));
+      const lines = page
+        .picture()
+        .scene.clients.flatMap((client) => client.lines.slice(1, client.table.length > 0 ? -1 : undefined));
       wait(100_000);
       return lines.map(({ text }) => text).join(' ');
     },

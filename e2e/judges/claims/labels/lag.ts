@@ -33,10 +33,15 @@ export function lackedFor(said: Said, truth: Truth): number {
     on[0] === by &&
     truth.server(by).master !== null &&
     !truth.server(by).parameters['replica-read-only'];
+  // A migrated write is older than its arrival in this shard.
+  const isMigrated = (by: string): boolean =>
+    truth.slotted &&
+    said.screen.look.nodes.some((node) => node.name === by && node.shard !== said.node.shard);
   const lacked = ledgerRows(state, { from, count: LATEST }).find(
     ({ on, lost, by }) =>
       lost === null &&
       !isOnlyLocal(by, on) &&
+      !isMigrated(by) &&
       !on.includes(name) &&
       holders.some((holder) => on.includes(holder)),
   );

@@ -5,7 +5,7 @@ import { addressOf, knows } from '../../../../src/engine/cluster/table';
 import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import { zoneOf } from '../../../../src/engine/world/zones';
-import type { OfferKind } from '../../../../src/i18n/offers';
+import type { MenuOfferKind, OfferKind } from '../../../../src/i18n/offers';
 import type { Offer } from '../../../../src/scene/offers/offer';
 import type { Truth } from '../labels/truth';
 import { isVersionOf } from '../labels/version';
@@ -19,7 +19,7 @@ export interface After extends Truth {
   /** Whether to wait until all slots have moved, or only for the first ones. */
   readonly toTheEnd: boolean;
 }
-type Outcome = (offer: Offer, after: After) => boolean;
+export type Outcome = (offer: Offer, after: After) => boolean;
 
 const meant = (who: string, { seated, simulation }: After): string[] =>
   seated.filter((name) => who === '*' || name === who || zoneOf(simulation.config, name) === who);
@@ -90,7 +90,7 @@ function spread(truth: Truth): number {
   return masters.reduce((sum, name) => sum + Math.abs(slotCount(name, truth) - 16_384 / masters.length), 0);
 }
 
-export const outcomes: { readonly [Kind in OfferKind]: Outcome } = {
+export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: Outcome } = {
   kill: status('dead'),
   unplug: all(status('dead'), noted('unplugged')),
   restart: ({ who }, after) => meant(who, after).every((name) => after.process(name).status !== 'dead'),

@@ -10,9 +10,11 @@ import { trafficOf } from '../../../../src/scene/story/facts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { truthOf } from '../labels/truth';
+import { menuOutcomes } from './menuOutcomes';
 import { outcomes } from './outcomes';
 
 const SECOND = 1_000_000;
+const promised = { ...outcomes, ...menuOutcomes };
 
 export const textOf = (offer: Offer): string => words.names[offer.kind](offer);
 
@@ -36,13 +38,13 @@ const wait = (simulation: Simulation, us: number): void =>
   simulation.runUntil((simulation.now + us) as Instant);
 
 /** Why the offer does not do what it says, or null. */
-export function press(screen: Screen, offer: Offer, toTheEnd = false): string | null {
+export function press(screen: Parameters<typeof fork>[0], offer: Offer, toTheEnd = false): string | null {
   const { simulation, notes } = fork(screen);
   const before = truthOf(screen.run.simulation);
   function holds(within: number): boolean {
     const end = simulation.now + within;
     for (let step = 500; simulation.now < end; step = Math.min(2 * step, SECOND / 10)) {
-      if (outcomes[offer.kind](offer, { ...truthOf(simulation), before, simulation, notes, toTheEnd }))
+      if (promised[offer.kind](offer, { ...truthOf(simulation), before, simulation, notes, toTheEnd }))
         return true;
       wait(simulation, step);
     }

@@ -1,5 +1,6 @@
 // What claims about worlds without a cluster read from the engine's state, and try out in forks.
 import { create } from '../../../../src/engine';
+import { configAtStart } from '../../../../src/engine/config';
 import type { Action, Note, Simulation } from '../../../../src/engine';
 import type { ClientState } from '../../../../src/engine/client/state';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
@@ -111,7 +112,8 @@ const firstStates = new WeakMap<Simulation, Simulation['state']>();
 /** If all sentinels watch the first address of a server that is still a master, the picture gives that one the keys. */
 export function showsMovedMaster(screen: Screen): boolean {
   const { simulation } = screen.run;
-  const state = firstStates.get(simulation) ?? create(simulation.config, simulation.seed).state;
+  const state =
+    firstStates.get(simulation) ?? create(configAtStart(simulation.config), simulation.seed).state;
   firstStates.set(simulation, state);
   const [name, ...others] = new Set(
     sentinelsIn(screen).map(({ address }) => state.processes[listenerAt(state, address)]?.name),

@@ -1,0 +1,40 @@
+// What the entries of the other menus promise: a test of the engine's state that must come true after one is pressed.
+import { workloadIn } from '../../../../src/engine/client/observe';
+import { pathBetween } from '../../../../src/engine/kernel/paths';
+import type { MenuOfferKind } from '../../../../src/i18n/offers';
+import type { Offer } from '../../../../src/scene/offers/offer';
+import type { After, Outcome } from './outcomes';
+
+const pathOf = ({ who, whom }: Offer, { simulation: { state, processes } }: After) =>
+  pathBetween(state.paths, processes.indexOf(who), processes.indexOf(whom));
+const clientOf = ({ simulation }: After) => workloadIn(simulation.state);
+const serversOf = ({ simulation }: After) => simulation.survey().nodes;
+const gainsSlots: Outcome = ({ whom }, { notes }) =>
+  notes.some(
+    ({ type, process }) => process === whom && (type === 'slotsAssigned' || type === 'slotsTakenOver'),
+  );
+
+export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
+  slowLink: (offer, after) => pathOf(offer, after).latency === offer.amount,
+  lossyLink: (offer, after) => pathOf(offer, after).loss === offer.amount / 100,
+  cutLink: ({ who, whom }, after) => after.isApart(who, whom),
+  cutClient: ({ who }, after) => after.seated.every((name) => after.isApart(who, name)),
+  cutShard: ({ who }, after) =>
+    !after.isApart(who, 'w1') && after.seated.every((name) => name === who || after.isApart(who, name)),
+  killShard: ({ who }, after) =>
+    serversOf(after).every(
+      ({ name, master, process }) => process === 'dead' || (name !== who && master !== who),
+    ),
+  unplugAll: (_, after) => serversOf(after).every(({ process }) => process === 'dead'),
+  chaos: ({ amount }, { simulation }) => (simulation.state.chaos !== null) === amount > 0,
+  hotKey: ({ amount }, after) => (clientOf(after)?.workload?.distribution === 'hot') === amount > 0,
+  readFrom: ({ amount }, after) => clientOf(after)?.readFrom === (amount > 0 ? 'any' : 'master'),
+  valueSize: ({ amount }, after) => clientOf(after)?.workload?.valueSize === amount,
+  snapshot: ({ who }, { notes }) => notes.some(({ type, process }) => type === 'saved' && process === who),
+  moveSlots: gainsSlots,
+  newMaster: gainsSlots,
+  newReplica: ({ who, whom }, after) =>
+    serversOf(after).some(({ name, master, linkUp }) => name === whom && master === who && linkUp),
+  newClient: ({ who }, { notes }) =>
+    notes.some((note) => note.type === 'reply' && note.process === who && note.reply.type === 'simple'),
+};

@@ -1,0 +1,152 @@
+// The playground's menus and settings: each entry does what it says, none loses data unannounced, and the first repair helps.
+import { describe, expect, test } from 'vitest';
+import { sweep } from '../../../../scripts/seeds';
+import { create } from '../../../../src/engine';
+import type { Simulation } from '../../../../src/engine';
+import { configAtStart } from '../../../../src/engine/config';
+import { offers as words } from '../../../../src/i18n/en/offers';
+import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
+import { after } from '../../../../src/scene/flow/testdata/drawn';
+import { menuOffers } from '../../../../src/scene/menus/entries';
+import { choicesOf, settingActions, settingsIn, withSetting } from '../../../../src/scene/menus/settings';
+import { nextOffers } from '../../../../src/scene/offers/next';
+import { nodeMenuOffers } from '../../../../src/scene/offers/nodeMenu';
+import type { Offer } from '../../../../src/scene/offers/offer';
+import { offersFor } from '../../../../src/scene/offers/offers';
+import { offerText } from '../../../../src/scene/offers/offerText';
+import { isSafe } from '../../../../src/scene/offers/safety';
+import { toAll, withStandingSettings } from '../../../../src/scene/offers/standing';
+import { checkClaims } from '../../checkClaims';
+import { menuContextOf, menuWalk, menuWorlds, targetsIn, wait } from '../../menuWalk';
+import { oneOf } from '../../randomWorld';
+import { replay } from '../../replay';
+import { fork } from '../../screens';
+import { claimJudges } from '..';
+import { truthOf } from '../labels/truth';
+import { contextOf, press, textOf } from './press';
+
+describe.each(menuWorlds)('in a calm $deployment', (config) => {
+  const simulation = create(config, 7);
+  wait(simulation, 3);
+  const context = menuContextOf(simulation);
+
+  test('each entry does what it says', () => {
+    const entries = targetsIn(context).flatMap((target) => menuOffers(target, context));
+    expect(entries.length).toBeGreaterThan(10);
+    expect(entries.flatMap((offer) => (press({ run: { simulation } }, offer) ? textOf(offer) : []))).toEqual(
+      [],
+    );
+  });
+
+  test('[N22] all accept each setting, and a second world can begin with it', () => {
+    for (const name of settingsIn(context))
+      for (const values of choicesOf(name, context)) {
+        const { simulation: copy, notes } = fork({ run: { simulation } });
+        const actions = settingActions(name, values, context);
+        expect(actions.flatMap((action) => copy.act(action) ?? [])).toEqual([]);
+        wait(copy, 0.01);
+        const replies = notes.flatMap((note) => (note.type === 'reply' ? note.reply.type : []));
+        const asked =
+          name === 'speed' ? 0 : actions.length === 1 ? context.sentinels.length : 2 * context.servers.length;
+        expect(replies, name).toEqual(Array.from({ length: asked }, () => 'simple'));
+        expect(() => create(withSetting(simulation.config, name, values), 7), name).not.toThrow();
+      }
+  });
+});
+
+test('a setting reaches a server that was dead, and one that joins', () => {
+  const simulation = after('cluster', 'kill n6', 'node * CONFIG SET cluster-node-timeout 1000');
+  const past = [{ type: 'kill', id: 'n6' } as const, toAll('CONFIG', 'SET', 'cluster-node-timeout', '1000')];
+  for (const [name, start] of [
+    ['n6', { type: 'restart', id: 'n6' }],
+    ['n7', { type: 'add' }],
+  ] as const) {
+    for (const action of withStandingSettings(start, past, '')) simulation.act(action);
+    wait(simulation, 0.5);
+    expect(truthOf(simulation).server(name).configFile.parameters['cluster-node-timeout']).toBe(1000);
+  }
+});
+
+test('[N23] slowed servers with a pool keep their roles under overload, and the run keeps its first configuration', () => {
+  const world = 'cluster cluster-node-timeout=1000 rate=500';
+  const simulation = after(
+    world,
+    'run for=1s',
+    'workload connections=4',
+    'cpu * command-time=10ms',
+    'add',
+    'run for=8s',
+  );
+  const { nodes } = simulation.survey();
+  expect(
+    nodes.filter(({ slots }) => slots.length > 0).map(({ name, condition }) => `${name} ${condition}`),
+  ).toEqual(['n1 overloaded', 'n2 overloaded', 'n3 overloaded']);
+  expect(nodes.at(-1)).toMatchObject({ name: 'n7', commandTime: 10_000 });
+  expect(configAtStart(simulation.config)).toEqual(after(world).config);
+  simulation.act({ type: 'workload', connections: 0 });
+  simulation.act({ type: 'cpu', id: '*', commandTime: configAtStart(simulation.config)['command-time'] });
+  wait(simulation, 4);
+  expect(
+    simulation.survey().nodes.flatMap(({ strains = [] }) => strains.filter(({ to }) => to === null)),
+  ).toEqual([]);
+});
+
+const firstScreen = ['cluster cluster-node-timeout=2000 rate=100 preload=1000 seed=7', 'run for=2s'];
+
+test("with two masters dead, a replica's menu begins as the story does, and its move to another shard warns", () => {
+  const context = contextOf(after(...firstScreen, 'kill n1', 'kill n2', 'run for=5s'));
+  const said = (offer: Offer) => offerText(offer, context, words);
+  const replica = context.nodes.filter(({ name }) => name === 'n4');
+  expect(replica.flatMap((node) => nodeMenuOffers(node, context, null).map(said))[0]).toBe(
+    nextOffers(context, null).map(said)[0],
+  );
+  expect(replica.flatMap((node) => offersFor(node, context).map(said))).toContain(
+    'Make n4 a replica of n3 (may lose data)',
+  );
+});
+
+function endsOutage(original: Simulation, offer: Offer | undefined): boolean {
+  const { simulation } = fork({ run: { simulation: original } });
+  for (const action of offer?.actions ?? []) simulation.act(action);
+  wait(simulation, 20);
+  return simulation.isServed();
+}
+
+test('the first repair of a dead shard ends the outage', () => {
+  const simulation = after(...firstScreen, 'kill n1', 'run for=6s', 'kill n4', 'run for=5s');
+  expect(endsOutage(simulation, nextOffers(contextOf(simulation), 'three-masters')[0])).toBe(true);
+});
+
+test.each(sweep(60, 6))(
+  'after kills alone, the first repair ends the outage if a safe one does: seed %i',
+  (seed) => {
+    const simulation = create(menuWorlds[seed % 3] ?? {}, seed);
+    const chance = chanceFrom(seed);
+    for (let kills = 0; kills < 6 && endsOutage(simulation, undefined); kills++) {
+      wait(simulation, oneOf(chance, [0.5, 6]));
+      const running = contextOf(simulation).nodes.filter(({ process }) => process === 'up');
+      simulation.act({ type: 'kill', id: oneOf(chance, running).name });
+    }
+    wait(simulation, 8);
+    const context = contextOf(simulation);
+    const [first] = nextOffers(
+      context,
+      seed % 2 ? null : (['three-masters', 'sentinel', 'replicas'][seed % 3] ?? null),
+    );
+    const others = endsOutage(simulation, first)
+      ? []
+      : context.nodes.flatMap((node) => nodeMenuOffers(node, context, null));
+    const better = others.filter((offer) => isSafe(offer, context) && endsOutage(simulation, offer));
+    expect(better.map(textOf), first && textOf(first)).toEqual([]);
+  },
+);
+
+test.each(sweep(60, 8))(
+  'in a walk over the menus, each sentence holds, and no loss is unannounced: seed %i',
+  (seed) => {
+    const { plan, unannounced } = menuWalk(seed);
+    expect(unannounced).toEqual([]);
+    const judges = claimJudges.filter(({ name }) => name !== 'offers'); // the walk has pressed them
+    expect(checkClaims(replay(plan), judges).map(({ transcript }) => transcript)).toEqual([]);
+  },
+);
