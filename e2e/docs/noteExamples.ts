@@ -38,7 +38,10 @@ const actions = {
   tampered: ['-', { how: 'delay', kind: 'ping', from: 'n1', to: 'n2', delay: 1_000_000 }],
   chaosChanged: ['-', { rate: 6, may: ['kill', 'restart'] }],
   added: ['7000', { deployment: 'new', version: 'valkey-9.1' }],
-  workloadChanged: ['w1', { rate: 100, keys, reads: 0.8, distribution: 'zipf', readFrom: 'any' }],
+  workloadChanged: [
+    'w1',
+    { rate: 100, keys, reads: 0.8, distribution: 'zipf', readFrom: 'any', connections: 4, valueSize: 100 },
+  ],
   command: ['c1', { argv }],
 } as const;
 
