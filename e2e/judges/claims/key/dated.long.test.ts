@@ -23,7 +23,7 @@ function chapters(...lines: string[]): string[] {
 const set = (words: string): string => `client c1 SET name ${words}\nrun for=1s`;
 const alone = 'standalone seed=7\nrun until=1s';
 const pair = 'replication replicas=1 seed=7\nrun until=1s';
-const expired = 'Your key "name" has expired / The time to live of "Ada" ran out.';
+const expired = 'Your key "name" has expired / Its time to live ran out. Its value was "Ada".';
 
 test('a SET names neither a later replica nor a later value', () => {
   const later = 'add\nnode n4 REPLICAOF 127.0.0.1 7000\nrun for=8s';
