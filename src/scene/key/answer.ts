@@ -29,6 +29,7 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
     const type = hasWritten ? 'wrote' : 'error';
     return { type, node, command, reply: cutTo(printable(reply.text), REPLY_LETTERS) };
   }
+  if (command === 'CLIENT' && /^setname$/i.test(sent.argv[1] ?? '')) return null; // the card shows it
   const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
   if (!isKeyless || isKeyNews || (phase !== 'calm' && phase !== 'outcome')) return null;
   const inCluster = command === 'PUBLISH' ? 'published' : 'anyNode';

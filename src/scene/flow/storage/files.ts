@@ -44,7 +44,11 @@ export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
   const note = (tone: Tone, wordings: readonly string[]) => ({ tone, wordings, face: 'plain' as const });
   const command = (tone: Tone) => (argv: readonly string[]) => ({
     tone,
-    wordings: [shortened(commandLine(argv), room.right - room.left, 'mono', type.mono, measure)],
+    wordings: [
+      commandLine(argv),
+      commandLine(argv.slice(0, 2)),
+      shortened(commandLine(argv), room.right - room.left, 'mono', type.mono, measure),
+    ],
     face: 'mono' as const,
   });
   const kept = [
