@@ -63,7 +63,8 @@ export function clientShapes(
     const own = raysFrom((to) => startOf(shape.box, boxes, to), content, exchange, drawn, input).map((ray) =>
       withFreeStep(ray, drawn),
     );
-    return { own, callout: calloutOf(content, shape, own, input) };
+    const taken = [...drawn.taken, ...beyondOthers(shape.box, boxes)];
+    return { own, taken, callout: calloutOf(content, shape, own, input) };
   });
   const all = parts.flatMap(({ own }) => own);
   // A terminal or a node's own redis-cli is not in the middle: its command has crossed no cut on the way from there.
@@ -77,11 +78,18 @@ export function clientShapes(
     clients,
     rays,
     pills: parts.flatMap(
-      ({ callout }) => (callout && pillOf(callout.wordings, callout.ray, all, drawn)) ?? [],
+      ({ callout, taken }) =>
+        (callout && pillOf(callout.wordings, callout.ray, all, { ...drawn, taken })) ?? [],
     ),
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
   };
 }
+
+/** An answer on the far side of another card would seem to be that client's. */
+const beyondOthers = (own: Box, all: readonly Box[]): Box[] =>
+  all
+    .filter((box) => box !== own)
+    .map((box) => (box.top < own.top ? { ...box, top: 0 } : { ...box, bottom: Infinity }));
 
 /** Moves the number along its ray, or leaves it out rather than hide a word. */
 function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
