@@ -98,14 +98,12 @@ function withoutEarlyHealing(repairs: readonly Offer[], context: OfferContext): 
   return repairs.filter(({ kind }) => kind !== 'heal' && kind !== 'healLink' && kind !== 'healAll');
 }
 
-/** A cluster node that returns as a replica of a dead master has never synced with it, so it cannot take over. */
-function returnsToDeadMaster(name: string, context: OfferContext): boolean {
+/** A replaced master returns as a replica that has never synced with the dead master, so it cannot take over. */
+function cannotReplaceDeadMaster(name: string, context: OfferContext): boolean {
   const node = serverNamed(context, name);
   if (context.deployment !== 'cluster' || !node?.relations.replaced || node.relations.hasLastCopy)
     return false;
-  return context.servers.some(
-    (one) => one.shard === node.shard && hasSlots(one) && one.process === 'dead' && one !== node,
-  );
+  return context.servers.some((one) => hasSlots(one) && one.process === 'dead' && one !== node);
 }
 
 /** The offer only brings back a replica of a working master, and clients wait for something else. */
@@ -113,7 +111,7 @@ function isBesideOutage({ kind, who }: Offer, context: OfferContext): boolean {
   const { blockers, cuts } = context;
   if (blockers.length === 0 || blockers.some(({ cause }) => cause === 'noReplicas')) return false;
   if (isSentinelName(who) && !context.servers.some(isUp)) return true; // it would have nobody to promote
-  if (kind === 'restart' && returnsToDeadMaster(who, context)) return true;
+  if (kind === 'restart' && cannotReplaceDeadMaster(who, context)) return true;
   if (kind === 'restart' || kind === 'thaw') return isBystander(who, context);
   const isAside = (side: readonly string[]): boolean => side.every((name) => isBystander(name, context));
   return (
