@@ -1,4 +1,4 @@
-// The open menu of a thing on the stage that is no node.
+// The open menu of a thing on the stage.
 import { create } from 'zustand';
 import type { Point } from '../../scene/diagram/geometry';
 import type { Target } from '../../scene/diagram/targets';

@@ -1,4 +1,4 @@
-// The menu of a thing on the stage that is no node. It opens where the person has pressed.
+// The menu of a thing on the stage, or of a lane in Sequence. It opens where the person has pressed.
 import { useLayoutEffect, useRef } from 'react';
 import { hasSeat, isClientName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
