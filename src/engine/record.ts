@@ -90,6 +90,8 @@ export interface NoteContext extends Inheritance {
   readonly isListedAsReplica?: boolean;
   /** A command names no key. */
   readonly isKeyless?: boolean;
+  /** The server that has answered a terminal's command on a key. */
+  readonly answeredBy?: string;
   /** The server that has answered a terminal although it is cut off. */
   readonly cutOffServer?: string;
   /** A terminal got CLUSTERDOWN from a node that only waits before it serves. */

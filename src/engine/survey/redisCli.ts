@@ -1,6 +1,7 @@
 // What the running redis-cli programs are doing, in terminals and as the operator. Boundary: reads only.
 import { operatorsIn } from '../actions/operator';
 import { isServer } from '../checkers/world';
+import { firstKey, keysOf } from '../client/keys';
 import type { NodeState } from '../cluster/cluster';
 import { SLOTS, slotsOf } from '../cluster/slots';
 import { isOnlyWaiting } from '../cluster/state';
@@ -11,7 +12,8 @@ import { parseOptions } from '../operator/options';
 import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
 import type { Note, NoteContext } from '../record';
-import type { Running, TerminalState } from '../terminal/state';
+import { keySlot } from '../server/keyspace/slot';
+import type { Running, Session, TerminalState } from '../terminal/state';
 import { hasOpenSlots } from '../cluster/cluster';
 
 function creates({ program, input }: Job): boolean {
@@ -35,13 +37,26 @@ export function isFollowed(run: RunState, { process, causes }: Note): boolean {
   );
 }
 
-/** The index of the server that has given a terminal this answer, or -1. */
-function answererOf(run: RunState, { process, causes }: Note): number {
+function sessionOf(run: RunState, { process, causes }: Note): Session | null {
   const terminal = run.processes.find(({ name }) => name === process)?.state as TerminalState | undefined;
   const session = terminal?.programs.find(
     (one) => one.kind === 'session' && one.job !== null && causes.includes(one.job.cause),
   );
-  return session?.kind === 'session' ? listenerAt(run, session.to) : -1;
+  return session?.kind === 'session' ? session : null;
+}
+
+/** The index of the server that has given a terminal this answer, or -1. */
+function answererOf(run: RunState, note: Note): number {
+  const session = sessionOf(run, note);
+  return session ? listenerAt(run, session.to) : -1;
+}
+
+/** Of a terminal's command on a key of database 0: who has answered, and in a cluster the slot. */
+export function routeOf(run: RunState, note: Extract<Note, { type: 'answered' }>): NoteContext {
+  const [key, server] = [firstKey(note.argv), run.processes[answererOf(run, note)]];
+  if (key === null || !server || sessionOf(run, note)?.db !== 0) return {};
+  const slots = server.kind === 'node' && { slot: keySlot(key), keys: keysOf(note.argv) };
+  return { answeredBy: server.name, ...slots };
 }
 
 /** T15. The answer is CLUSTERDOWN from a node that only waits before it serves. */

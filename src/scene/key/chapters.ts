@@ -10,15 +10,17 @@ import type { Chapter } from '../story/chapters';
 import { distinct } from '../story/chapters/chapter';
 import type { ChapterText } from '../story/chapters/text';
 import { isAbout, isSet } from './news';
+import { withTerminalCommands } from './terminalCommands';
 import { keyText, showIn, valueText } from './text';
 
-export const isKeyChapter = ({ summary, notes: [note] }: Chapter, { key }: KeyView): boolean =>
-  summary.type === 'asked' && note !== undefined && isAbout(note, key);
+export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>
+  summary.type === 'asked' && withTerminalCommands(notes).some((note) => isAbout(note, key));
 
 /** Null unless the chapter tells of a person's SET of the key that was answered with OK. */
-export function setChapterOf(chapter: Chapter, view: KeyView, notes: readonly Note[]): SetChapter | null {
+export function setChapterOf(chapter: Chapter, view: KeyView, all: readonly Note[]): SetChapter | null {
+  const notes = withTerminalCommands(all);
   const { summary, notes: own } = chapter;
-  const [command] = own;
+  const [command] = withTerminalCommands(own);
   if (summary.type !== 'asked' || summary.by !== 'you' || !command) return null;
   if (!isAbout(command, view.key) || !isSet(command)) return null;
   const selects = (note: Note): boolean =>

@@ -9,6 +9,7 @@ import type { Note } from '../run';
 import { isPromotion } from '../story/facts';
 import type { Known } from '../story/facts';
 import { headlineKindOf } from '../story/headline';
+import { withTerminalCommands } from './terminalCommands';
 import { keyText } from './text';
 import type { Show } from './text';
 
@@ -21,7 +22,7 @@ export const isSet = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpp
 
 /** The last action, or a later change of masters. */
 export const latestDeed = (notes: readonly Note[]): Note | undefined =>
-  notes.findLast((note) => isAction(note) || isPromotion(note));
+  withTerminalCommands(notes).findLast((note) => isAction(note) || isPromotion(note));
 
 /** The person's command on the key, if nothing was done and no master has changed since. */
 export function latestCommand(notes: readonly Note[], key: string): CommandNote | null {
@@ -31,7 +32,9 @@ export function latestCommand(notes: readonly Note[], key: string): CommandNote 
 
 /** The reply to a command, or the note that its client gave up. */
 export const endOf = ({ n }: CommandNote, notes: readonly Note[]): Note | undefined =>
-  notes.findLast(({ type, causes }) => (type === 'reply' || type === 'gaveUp') && causes.includes(n));
+  withTerminalCommands(notes).findLast(
+    ({ type, causes }) => (type === 'reply' || type === 'gaveUp') && causes.includes(n),
+  );
 
 /** The node to which a command was last redirected. */
 export function redirectOf({ n }: CommandNote, notes: readonly Note[]): string | null {
@@ -107,7 +110,7 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   const odd = copies.find(({ name }) => name === spread.odd?.node);
   if (spread.odd && !write.isFresh && (odd?.isEarlier || spread.odd.value === null))
     return { type: 'behind', ...held, isOk: write.isOk, node: spread.odd.node, old: spread.odd.value };
-  const command = notes.findLast((note) => isAbout(note, view.key));
+  const command = withTerminalCommands(notes).findLast((note) => isAbout(note, view.key));
   return { type: command && isSet(command) && write.causes.includes(command.n) ? 'set' : 'holds', ...held };
 }
 

@@ -8,6 +8,7 @@ import { named, owns } from '../story/cluster/nodes';
 import type { Known } from '../story/facts';
 import { headlineKindOf } from '../story/headline';
 import { endOf, latestDeed } from './news';
+import { withTerminalCommands } from './terminalCommands';
 import { commandName, keyText } from './text';
 
 const tagOf = (key: string): string => key.slice(...hashedPart(key));
@@ -36,7 +37,7 @@ export function routingOf(known: Known, followed: string | null): Routing | null
     slot,
     other: keyText(other ?? key),
   });
-  const reply = notes.findLast(
+  const reply = withTerminalCommands(notes).findLast(
     (note): note is Reply =>
       (note.type === 'reply' || note.type === 'clientError') && note.causes.includes(sent.n),
   );

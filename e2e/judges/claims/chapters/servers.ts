@@ -162,7 +162,11 @@ export const serverClaims = {
       isCluster(at) || added(by, before?.by).every((name) => hasAnswered(at, name, node)),
   }),
   loaded: ({ node, keys, from }, at) => ({
-    'it has so many keys': keyCount(serverOf(at, node)) === keys,
+    'it has so many keys, with those that it has dropped for lack of their slots':
+      justNow(at, 'keysDeleted').reduce(
+        (sum, note) => sum + (note.process === node ? note.keys : 0),
+        keyCount(serverOf(at, node)),
+      ) === keys,
     'that file is on its disk': serverOf(at, node).persistence.disk[from] !== null,
   }),
   ended: ({ node, how, ending }, at, before) => ({

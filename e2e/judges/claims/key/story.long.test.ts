@@ -10,6 +10,7 @@ import { latestCommand } from '../../../../src/scene/key/news';
 import { senderOf } from '../../../../src/scene/key/sender';
 import { chaptersOf } from '../../../../src/scene/story/chapters';
 import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { entriesOf } from '../../../../src/scene/story/entries';
 import { openPage } from '../../picture/page';
 
 function open(name: string, at: number) {
@@ -42,6 +43,19 @@ test('in a split brain, a person writes where the clients do, and loses that wri
   page.press({ type: 'seek', at: 40_000_000 });
   expect(page.titles()).toContain('Your write to Mina is lost');
   expect(senderOf(page.picture(), page.picture().clients)).toBe('c1');
+});
+
+test('a SET is told alike from the key field and from the terminal', () => {
+  function told(action: Action) {
+    const page = open('three-masters', 1_000_000);
+    page.act(action);
+    page.press({ type: 'seek', at: 1_100_000 });
+    const { notes, keyView } = page.picture();
+    return entriesOf(chaptersOf(notes, { preset: null }), keyView, notes).flatMap(({ set }) => set ?? []);
+  }
+  const field = told({ type: 'command', id: 'c1', argv: ['SET', 'Mina', 'one'] });
+  expect(field).toMatchObject([{ slot: expect.any(Number) as number, sentTo: [expect.any(String)] }]);
+  expect(told({ type: 'type', id: 't1', line: 'redis-cli -c -p 7000 SET Mina one' })).toEqual(field);
 });
 
 test('the write of a script is followed like any other', () => {

@@ -26,6 +26,7 @@ import {
   isRefusedByReplica,
   isTooEarly,
   unevenIn,
+  routeOf,
 } from '../redisCli';
 import { keysEvictedIn } from '../load/load';
 import { ledgerOf, monitorOf, pastOf } from '../observers';
@@ -176,7 +177,11 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
   unplugged: census,
   staleRead: (run) => (keysEvictedIn(run) > 0 ? { hasEvicted: true } : {}),
-  answered: (run, note) => ({ cutOffServer: cutOffAnswerer(run, note), isTooEarly: isTooEarly(run, note) }),
+  answered: (run, note) => ({
+    cutOffServer: cutOffAnswerer(run, note),
+    isTooEarly: isTooEarly(run, note),
+    ...routeOf(run, note),
+  }),
   operatorDone: (run, { ok }, previous) =>
     !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),

@@ -19,7 +19,7 @@ export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<n
       reply: replyText(note.reply),
       by: byWhom(typed, scripted),
       isLocal: false,
-      slot: null,
+      slot: note.reply.type === 'error' ? null : (note.context?.slot ?? null),
       gaveUp: null,
     } as const;
     return [{ key: `asked ${typed.n}`, at: typed.at, notes: [typed, note], summary }];
