@@ -60,6 +60,14 @@ test('a reload gives each tab its own run back, and a new tab is offered the lat
   await expectBack(third, 'n2');
 });
 
+test('a run that plays goes on after a reload', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&seed=7');
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  await expect.poll(() => latestRun(page)).toContain('kill n1');
+  await page.reload();
+  await expect(page.locator('.headline')).toContainText('n4', { timeout: 30_000 });
+});
+
 test('a duplicated tab begins with a copy, and neither overwrites the other', async ({ page, context }) => {
   await work(page, 5, 'n1');
   const opened = context.waitForEvent('page');

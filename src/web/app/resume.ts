@@ -1,4 +1,4 @@
-// After a reload that the page offered: opens the runs that were handed over, paused, in the place of what the address names.
+// After a reload: opens the runs that were handed over, in the place of what the address names.
 import { hasActed } from '../panels/time/acted';
 import { openingOf, resumed } from '../panels/time/keeping';
 import { useStore } from '../store';
@@ -8,13 +8,13 @@ import type { FirstRun } from '../ui/address';
 
 /** `named` is what the address names. False if that counts: the step of a lesson in which nothing was done begins again. */
 export function resume(handed: HandedOver, named: FirstRun, begin: (first: FirstRun) => void): boolean {
-  const { first, second, compared, setUp, isFree, speed, director } = handed;
+  const { first, second, compared, setUp, isFree, speed, director, playing = false } = handed;
   const { lesson } = named.opening;
   if (lesson && !hasActed({ branches: { given: first.given, all: first.branches } })) return false;
   const opening = { ...openingOf(first), setUp, lesson: lesson && { ...lesson, isFree } };
   const entry = presentEntry();
   if (entry) yoursEntries.set(opening.timeline, entry);
-  begin({ opening, beside: second && openingOf(second), playing: false, speed, director });
+  begin({ opening, beside: second && openingOf(second), playing, speed, director });
   useStore.setState({ compared });
   resumed(first);
   return true;

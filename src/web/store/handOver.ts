@@ -16,6 +16,7 @@ export interface HandedOver {
   readonly setUp: readonly number[] | undefined;
   /** The person had left the step of a lesson to try something. */
   readonly isFree: boolean;
+  readonly playing?: boolean;
   readonly speed: number;
   readonly director: boolean;
 }

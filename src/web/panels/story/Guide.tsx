@@ -1,5 +1,4 @@
 // What stays in sight whatever panel is open: the latest step, the next actions, Undo and Start again.
-import { useSyncExternalStore } from 'react';
 import type { Chapter } from '../../../scene/story/chapters';
 import { chapterText } from '../../../scene/story/chapters/text';
 import { controls, useStore } from '../../store';
@@ -9,17 +8,6 @@ import { useWords } from '../../ui/words';
 import { actionText, ownActions } from '../time/actionText';
 import { NextActions } from './NextActions';
 import { useChapters, useComing } from './useChapters';
-
-const SMALL = '(max-width: 560px), (max-height: 560px)';
-
-function onResize(listener: () => void): () => void {
-  const list = matchMedia(SMALL);
-  list.addEventListener('change', listener);
-  return () => list.removeEventListener('change', listener);
-}
-
-/** A small panel has no room for a guide below the story, so there it is the story's end. */
-export const useIsPanelSmall = (): boolean => useSyncExternalStore(onResize, () => matchMedia(SMALL).matches);
 
 function Undoing() {
   const words = useWords();

@@ -17,7 +17,15 @@ import { hasArrived } from '../../store/opening';
 import { servedRun } from '../../ui/address';
 import { hasActed } from './acted';
 import { createStore } from 'zustand';
-import { keepAddress, textShownAt, discardText, keepText, keptTexts } from './storage';
+import {
+  keepAddress,
+  textShownAt,
+  discardText,
+  keepText,
+  keptTexts,
+  keepPlayback,
+  keptPlayback,
+} from './storage';
 
 const EVERY_MS = 1000;
 const MOST_LEFT = 8;
@@ -108,7 +116,13 @@ export function runToReturnTo(): HandedOver | null {
   const first = isReturn && !presentEntry() ? readKept(textShownAt(location.href) ?? '') : null;
   if (!first) return null;
   const second = first.beside ? { ...first.beside, at: first.at } : null;
-  return { first, second, compared: null, setUp: undefined, isFree: true, speed: 1, director: true };
+  const [playing, director, speed] = keptPlayback().split(' ');
+  const playback = {
+    playing: playing === 'true',
+    director: director !== 'false',
+    speed: Number(speed) > 0 ? Number(speed) : 1,
+  };
+  return { first, second, compared: null, setUp: undefined, isFree: true, ...playback };
 }
 
 /** After Back or Forward: opens the run that was left in the world that the address names. False if there is none. */
@@ -164,6 +178,8 @@ export function keepRuns(): () => void {
   function save(): void {
     const run = present();
     keep(run);
+    const { playing, director, speed } = useStore.getState();
+    if (run) keepPlayback(`${playing} ${director} ${speed}`);
     // Two compared branches are whole in the address.
     if (hasArrived()) keepAddress(run && useStore.getState().compared === null ? location.href : null);
   }

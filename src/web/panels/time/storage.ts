@@ -57,3 +57,8 @@ export const keepAddress = (address: string | null): boolean => write('sessionSt
 /** The run that this tab showed at that address when it was left. */
 export const textShownAt = (address: string): string | null =>
   read('sessionStorage', SHOWN_AT) === address ? read('sessionStorage') : null;
+
+const PLAYBACK = 'hashslot.playback';
+
+export const keepPlayback = (text: string): boolean => write('sessionStorage', text, PLAYBACK);
+export const keptPlayback = (): string => read('sessionStorage', PLAYBACK) ?? '';
