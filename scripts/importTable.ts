@@ -69,6 +69,7 @@ const inOrder = (names: readonly string[]) =>
 const viewParts = [
   'type:engine/survey/views/relationsView',
   'type:engine/survey/views/dataView',
+  'type:engine/survey/views/growthView',
   'type:engine/survey/views/placementView',
   'type:engine/survey/views/loadView',
   'type:engine/survey/views/serviceView',

@@ -121,7 +121,10 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
     meaning:
       'Starts an empty server under the next free name. The others do not know it until a command such as CLUSTER MEET or REPLICAOF connects them.',
     example: ['add'],
-    fields: { version: 'its version, if it is not that of the world' },
+    fields: {
+      version: 'its version, if it is not that of the world',
+      sentinels: 'starts so many sentinels instead, which the clients then ask for the master',
+    },
   },
   workload: {
     meaning: 'Changes the [workload](settings.md#clients), or starts one.',
@@ -149,7 +152,7 @@ export const actionTexts: { readonly [A in keyof Table]: ActionText<keyof Table[
   },
   operate: {
     meaning:
-      'Runs `redis-cli --cluster` as the process `op`. A transcript waits until it ends. Its output is in the notes `operatorSaid`. Two more programs are Hashslot’s own, and unknown in a terminal. `move-slots` moves the slots that you name. `scale-out n4` joins an empty master to the cluster, and gives it an equal share of the slots: atomically where the versions can, otherwise key by key. Without a name, it takes the last empty master.',
+      'Runs `redis-cli --cluster` as the process `op`. A transcript waits until it ends. Its output is in the notes `operatorSaid`. Four more programs are Hashslot’s own, and unknown in a terminal. `move-slots` moves the slots that you name. `scale-out n4` joins an empty master to the cluster, and gives it an equal share of the slots: atomically where the versions can, otherwise key by key. Without a name, it takes the last empty master. `scale-in n4` moves a master’s slots to the others, and removes it with its replicas. `make-cluster` [turns a world without slots into a cluster](../load.md#from-one-server-to-a-cluster), and takes `--cluster-replicas`.',
     example: ['operator check n1'],
     fields: {
       argv: 'the words after `--cluster`, or one of these programs with its words',

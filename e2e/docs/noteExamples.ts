@@ -10,7 +10,7 @@ type Own<T extends NoteType> = Required<
 
 /** Without `by=chaos`, which the page explains once. */
 export type FieldsOf<T extends NoteType> = {
-  readonly [K in keyof Own<T> as Own<T>[K] extends 'chaos' ? never : K]: Own<T>[K] extends number
+  readonly [K in keyof Own<T> as Own<T>[K] extends 'chaos' | 'operator' ? never : K]: Own<T>[K] extends number
     ? number
     : Own<T>[K];
 };
@@ -220,6 +220,8 @@ const terminals = {
   printed: ['t1', { text: 'Error: Server closed the connection' }],
   hungUp: ['t1', {}],
   operatorSaid: ['op', { text: '[OK] All 16384 slots covered.' }],
+  conversionStep: ['op', { step: 'moving', node: 'n1', slots: 10_923, isAtomic: true }],
+  clientsReconfigured: ['n1', { sentinels: 3 }],
   operatorDone: ['op', { ok: false, exit: 0 }],
 } as const;
 

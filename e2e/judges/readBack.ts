@@ -2,6 +2,7 @@
 // Boundary: uses actions, the clients' notes and replies. Of the ledger it knows only the page's figures and failed writes.
 import { create } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
+import { configAtStart } from '../../src/engine/config';
 
 /** Long enough for a failover, a timeout of replication and a full copy, µs. */
 const SETTLING = 40_000_000;
@@ -53,7 +54,7 @@ export function wrongSum(simulation: Simulation): string[] {
 /** Clients stop, the run comes to rest, and the figures are taken. Then the cuts heal, and the figures must come true. */
 export function wrongFigures(simulation: Simulation, earlier: readonly Note[]): string[] {
   const notes = [...earlier];
-  const fork = create(simulation.config, simulation.seed, {
+  const fork = create(configAtStart(simulation.config), simulation.seed, {
     listener: { note: (note) => void notes.push(note) },
   });
   fork.restore(simulation.checkpoint());

@@ -144,6 +144,8 @@ export interface NoteContext extends Inheritance {
   readonly rival?: string;
   /** The node loses slots of its own to a higher config epoch. */
   readonly isOutranked?: boolean;
+  /** The totals of the run at a step of `make-cluster`: µs without service, and lost writes and initial keys. */
+  readonly cost?: { readonly unserved: number; readonly lost: number };
   /** redis-cli --cluster is at work. */
   readonly isOperating?: boolean;
   /** The slot of a command's first key. */

@@ -2,6 +2,8 @@
 // Boundary: the only file that ties kernel, processes, checkers and survey together.
 import { act } from './actions/act';
 import { drawAction } from './actions/chaos';
+import { conversionOf } from './actions/conversion';
+import { reportStep, startNodes } from './actions/convert';
 import { createLab } from './actions/lab/system';
 import type { Lab, LabHost } from './actions/lab/system';
 import { configNow } from './machine/state';
@@ -15,9 +17,12 @@ import type { Loop } from './kernel/loop';
 import type { Behaviours, Held, Watch } from './kernel/watch';
 import type { NoteBody, NoteNumber } from './kernel/process';
 import { combine } from './kernel/random';
-import type { RunState } from './kernel/state';
+import { type RunState, processAtIndex } from './kernel/state';
 import type { Instant } from './kernel/time';
 import { createLogWriter } from './logging/writer';
+import type { Host } from './operator/host';
+import type { OperatorState } from './operator/state';
+import { masterToGrow } from './survey/growth';
 import {
   createObservers,
   ledgerRows,
@@ -26,6 +31,7 @@ import {
   service,
   violations,
   wholeLedger,
+  pastOf,
 } from './survey/observers';
 import type { Observers, Service } from './survey/observers';
 import type { Action, Flight, Listener, Note } from './record';
@@ -50,7 +56,7 @@ export interface Seen {
 }
 
 export interface Simulation {
-  /** In the lab it follows the servers: see `configAtStart`. */
+  /** It follows some actions, and in the lab the servers: see `configAtStart`. */
   readonly config: Config;
   readonly seed: number;
   readonly now: Instant;
@@ -115,6 +121,7 @@ export function begin(first: Config, seed: number, kinds: Behaviours, options: C
         change: (change) => observers.onChange(change),
       })
     : null;
+  watch.system ??= (caller) => hostFor(held.run, caller, context, observers);
   const listen = listening(held, watch, observers, lab);
   listen(options.listener ?? null);
   const doNow = (action: Action, actor: Actor | null): Refusal => {
@@ -191,6 +198,28 @@ function labOn(held: Held, watch: Watch, host: LabHost): Lab {
   return lab;
 }
 
+/** O17. Outside the lab, only the operator has a shell. */
+function hostFor(
+  run: RunState,
+  caller: number,
+  context: (actor: Actor) => Context,
+  observers: Observers,
+): Host | null {
+  const { kind, state } = processAtIndex(run, caller);
+  if (kind !== 'operator') return null;
+  const { cause } = state as OperatorState;
+  const own = context({ by: 'operator', causes: [cause] });
+  return {
+    hasSaved: () => pastOf(run).shutDown.has(processAtIndex(run, conversionOf(run)?.master ?? 0).name),
+    report: (step, slots) => reportStep(own, cause, step, slots),
+    startNodes() {
+      const plan = observers.onChange(() => startNodes(own, cause));
+      own.loop.outboxFor(caller); // other processes have used the outbox meanwhile
+      return plan;
+    },
+  };
+}
+
 /** N13. Chaos acts after every event of its instant, as a person does. */
 const stepping =
   (
@@ -220,6 +249,7 @@ const contextOf = (run: RunState, loop: Loop, config: Config, actor: Actor | nul
   clientFor: (id) => clientFor(run, loop, config, id),
   workload: () => workloadFor(run, loop, config),
   addNode: (version) => addNode(run, config, version),
+  masterToGrow: (into) => masterToGrow(run, config, into),
   membersOf: (zone) => membersOf(run, config, zone),
   namesOf: (side, other) => namesOf(run, config, side, other),
 });

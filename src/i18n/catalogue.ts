@@ -3,6 +3,7 @@ import type { ActionRefusal } from '../engine/actions/refusals';
 import type { ConfigError } from '../engine/config';
 import type { Note, NoteType } from '../engine/record';
 import type { NodeView, ServerView } from '../engine/survey/view';
+import type { GrowthTexts } from './growth';
 import type { SlotlessTexts } from './slotless';
 import type { MenuTexts } from './menus';
 import type { GestureTexts } from './gestures';
@@ -105,6 +106,7 @@ export interface Catalogue {
   readonly trouble: TroubleTexts;
   /** What can be done now. */
   readonly offers: OfferTexts;
+  readonly growth: GrowthTexts;
   readonly menus: MenuTexts;
   readonly gestures: GestureTexts;
   readonly stage: StageTexts;

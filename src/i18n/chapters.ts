@@ -6,6 +6,7 @@ import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
 import type { Ending, LossReason, PastCondition } from '../engine/survey/view';
+import type { GrowthSummary } from './growth';
 import type { PresetName } from './labels';
 import type { LoadSummary } from './load';
 import type { MigrationSummary } from './migration';
@@ -82,6 +83,7 @@ export type ChapterSummary =
       readonly command: string | null;
       readonly overAt: number | null;
     }
+  | GrowthSummary
   | LoadSummary
   // Failover by vote
   | {
@@ -368,8 +370,6 @@ export interface ChapterTexts {
   readonly start: Readonly<Record<StartKind, Opening>>;
   /** For presets that show something of their own. */
   readonly openings: Readonly<Partial<Record<PresetName, Opening>>>;
-  /** For the cluster that "Split it" opens. */
-  readonly split: Opening;
   /** An instant of the run: 8.6 s, 1:05. */
   readonly at: (us: number) => string;
   /** The button that plays again from just before the last action. */

@@ -160,5 +160,6 @@ export type PresetName =
   | 'too-big'
   | 'scale-out'
   | 'hot-key'
+  | 'grow'
   | 'lab'
   | 'sentinel-zones';

@@ -29,8 +29,6 @@ export type LoadSituation =
       readonly readers: number;
       /** The strain that has been cured since the workload last changed. */
       readonly cured: Strain['kind'] | null;
-      /** "Split it" has opened this run, and nothing has been done in it. */
-      readonly isNewRun: boolean;
     };
 
 export type LoadSummary =

@@ -19,6 +19,9 @@ export type MenuOfferKind =
   | 'moveSlots'
   | 'newReplica'
   | 'newMaster'
+  | 'newSentinels'
+  | 'makeCluster'
+  | 'scaleIn'
   | 'newClient';
 
 export type OfferKind =

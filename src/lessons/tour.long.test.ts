@@ -75,17 +75,17 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['Replacing a dead master', 'n1 dead, masters = 1, lost = 0'],
   ],
   sharding: [
-    ['When traffic or data outgrow', 'servers = 1, load < 70%, errors = 0'],
+    ['When traffic or data outgrow', 'servers = 1, load < 70%, failing = 0', 'workload rate=60\nrun for=5s'],
     ['When traffic or data outgrow', 'load = 100%, waiting > 50, failing > 50', 'run for=3s'],
     [
       'When traffic or data outgrow',
       'load < 90%, failing > 0',
       'workload rate=60\nnode n1 CONFIG SET maxmemory 1\nrun for=3s',
     ],
-    ['You can scale up', 'throughput > 170, errors = 0', 'cpu n1 command-time=4ms\nrun for=3s'],
+    ['You can scale up', 'throughput > 170, failing = 0', 'cpu n1 command-time=4ms\nrun for=5s'],
   ],
   cluster: [
-    ['Splitting the keys', 'n1 has score, n2 has name, n3 has cart, throughput > 170, errors = 0'],
+    ['Splitting the keys', 'n1 has score, n2 has name, n3 has cart, throughput > 170, failing = 0, lost = 0'],
     ['The keys fall into 16384', `${slotsOf('n1 n2 n3', '> 5460')}, unserved = 0`],
   ],
   moved: [
@@ -121,7 +121,10 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['This time, you need no bigger', 'failing = 0', SCALE_OUT],
   ],
   'scale-out': [
-    ['n4 took slots', `${slotsOf('n1 n2 n3 n4', '= 4096')}, outage = 0, lost = 0, failing = 0, waiting < 10`],
+    [
+      'n7 took slots',
+      `${slotsOf('n2 n3 n4 n7', '= 4096')}, outage < 5s, lost = 0, failing = 0, waiting < 10`,
+    ],
     ['Growing by adding servers', 'masters = 4, unsettled = 0, throughput > 320'],
   ],
   compare: [

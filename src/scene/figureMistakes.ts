@@ -4,6 +4,7 @@ import type { Config } from '../engine/config';
 import { hasSeat, withoutConnection } from '../engine/names';
 import type { Action, NoteType } from '../engine/record';
 import { parseQuery } from '../runs/share/query';
+import { countsAfter, countsAtStart } from '../runs/timeline/growth';
 import { isMistake, isNoteType, orMarks, parseActionLine, processesIn } from '../runs/transcript';
 import type { Mark, Mistake } from '../runs/transcript';
 import { isMasterOf } from '../runs/transcript/processes';
@@ -66,12 +67,12 @@ function inActions(value: string, { config, actions }: FigureWorld): Found[] {
     index,
     parsed: parseActionLine(text, listed),
   }));
-  const canAdd = lines.some(({ parsed }) => !isMistake(parsed) && parsed.type === 'add');
+  const offered = lines.flatMap(({ parsed }) => (isMistake(parsed) ? [] : parsed));
   return lines.flatMap(({ text, index, parsed }) => {
     if (isMistake(parsed)) return { offset: index + parsed.column - 1, message: parsed.message };
     const missing = processesIn(parsed)
       .map(withoutConnection)
-      .find((name) => hasSeat(name) && !isMasterOf(name) && !exists(name, { config, actions }, canAdd));
+      .find((name) => hasSeat(name) && !isMasterOf(name) && !exists(name, { config, actions }, offered));
     if (missing === undefined) return [];
     const word = [...text.matchAll(/[^\s|]+/g)].find(([each]) => withoutConnection(each) === missing);
     return { offset: index + (word?.index ?? 0), message: `there is no ${missing}` };
@@ -100,12 +101,14 @@ function inOnly(value: string, world: FigureWorld): Found[] {
 }
 
 /** Whether the run has this server or sentinel, or may get it. In the lab, people start their own. */
-function exists(name: string, { config, actions }: FigureWorld, canAdd = false): boolean {
-  const { masters, replicas, spares, sentinels, servers, deployment, lab } = config;
+function exists(name: string, { config, actions }: FigureWorld, offered: readonly Action[] = []): boolean {
+  const { servers, lab } = config;
   if (lab || servers.some((server) => server.name === name)) return true;
   const [, kind, digits] = /^([ns])([1-9]\d*)$/.exec(name) ?? [];
-  const added = canAdd ? Infinity : actions.filter(({ type }) => type === 'add').length;
-  if (servers.length > 0) return kind === 'n' && added > 0;
-  if (kind === 's') return deployment === 'sentinel' && Number(digits) <= sentinels;
-  return kind === 'n' && Number(digits) <= masters * (1 + replicas) + spares + added;
+  if (kind === undefined) return false;
+  const counts = [...actions, ...offered].reduce(countsAfter, countsAtStart(config));
+  const isEndless = offered.some((action) => action.type === 'add' && !action.sentinels);
+  if (kind === 's') return Number(digits) <= counts.sentinels;
+  if (servers.length > 0) return counts.servers > countsAtStart(config).servers;
+  return isEndless || Number(digits) <= counts.servers;
 }

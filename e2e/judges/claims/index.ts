@@ -11,6 +11,7 @@ import { details } from './details';
 import { failures } from './failures';
 import { figureEnd } from './figureEnd';
 import { gestures } from './gestures';
+import { growthJudge } from './growth';
 import { initialKeysJudge } from './initialKeys';
 import { labJudge } from './lab';
 import { labels } from './labels';
@@ -28,6 +29,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   outlookJudge,
   slotlessJudge,
   labJudge,
+  growthJudge,
   routingJudge,
   subjectJudge,
   figureEnd,

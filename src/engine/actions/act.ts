@@ -7,6 +7,7 @@ import { isServer } from '../checkers/world';
 import { changeChaos } from './chaos';
 import { actOnBus } from './bus';
 import { operate } from './operate';
+import { addSentinels } from './reconfigure';
 import { actAtSocket } from './socket';
 import { toTerminal } from './terminal';
 import { checkAction } from './check';
@@ -93,7 +94,7 @@ function changeProcess(context: Context, change: ProcessChange, id: string): Ref
   if (id === OPERATOR && verb === 'kill') return interrupt(run, loop);
   const index = indexOf(run, id);
   const process = run.processes[index];
-  if (!process) return refuse('unknown', id);
+  if (!process || process.kind === 'removed') return refuse('unknown', id);
   if (!isServer(process.kind) && process.kind !== 'sentinel') return refuse('notNode', id);
   const why = whyNot(context, change, index);
   if (why) return why;
@@ -144,6 +145,7 @@ function nonsense(process: ProcessRecord, verb: ProcessVerb): Refusal {
 /** Starts an empty node that has met no other node. Commands make it join a cluster and give it a role. */
 function addNode(context: Context, action: Extract<Action, { type: 'add' }>): Refusal {
   const { run, loop, addNode: make } = context;
+  if (action.sentinels) return addSentinels(context, action.sentinels, action.version);
   const machine = machineOf(run);
   if (machine) return addInLab(context, machine, action.version);
   if (run.processes.filter(({ kind }) => isServer(kind)).length >= MAX_NODES)

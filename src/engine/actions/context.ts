@@ -1,4 +1,5 @@
 // What an action needs from the run around it, and how an action is noted. Boundary: the actions themselves are in act.ts.
+import type { SeenServer } from '../checkers/world';
 import type { ChangedConfig, Config } from '../config';
 import type { KernelNote } from '../kernel/notes';
 import type { Loop } from '../kernel/loop';
@@ -13,19 +14,21 @@ export interface Context {
   readonly run: RunState;
   readonly loop: Loop;
   readonly config: Config;
-  /** Set when chaos acts and not a person: who acts, and the note that began it. */
+  /** Set when chaos or the operator acts and not a person: who acts, and the note that began it. */
   readonly actor: Actor | null;
   clientFor(id: string): number | null;
   workload(): number;
   /** Makes the next node and returns its index. */
   addNode(version: Version): number;
+  /** The master around which that deployment can be built, or why none can. */
+  masterToGrow(into: 'sentinel' | 'cluster'): SeenServer | ActionRefusal;
   /** The processes of a zone, and a side of a cut with every process by its name. */
   membersOf(zone: string): readonly string[];
   namesOf(side: readonly string[], other: readonly string[]): readonly string[];
 }
 
 export interface Actor {
-  readonly by: 'chaos';
+  readonly by: 'chaos' | 'operator';
   readonly causes: readonly NoteNumber[];
 }
 

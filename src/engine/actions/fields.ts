@@ -123,8 +123,11 @@ export const actionTable = {
     takes: { rate: count(0, 600), may: may({ kind: 'words', words: chaosActions }) },
     note: 'chaosChanged',
   },
-  /** Adds an empty node that no other node knows. It gets the next free name, and the world's version unless one is given. */
-  add: { takes: { version }, note: 'added' },
+  /**
+   * Adds an empty node that no other node knows. It gets the next free name, and the world's version unless one is given.
+   * With sentinels, it adds so many sentinels instead, and the clients ask them from then on (SPEC N24).
+   */
+  add: { takes: { version, sentinels: may(count(1, 99)) }, note: 'added' },
   workload: {
     takes: {
       rate: may({ kind: 'number', min: 0 }),

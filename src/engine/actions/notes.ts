@@ -14,7 +14,7 @@ const ofPeople = notesOf(([action]) => !isProgram(action));
 const ofPrograms = notesOf(([action]) => isProgram(action));
 const harmless = notesOf(([, row]) => row.harmless === true);
 
-export const isAction = ({ type }: Pick<Note, 'type'>): boolean => ofPeople.has(type);
+export const isAction = (note: Pick<Note, 'type'>): boolean => ofPeople.has(note.type) && !isByOperator(note);
 /** Notes that nothing in the run has caused. */
 export const isFromOutside = (note: Note): boolean => isAction(note) || ofPrograms.has(note.type);
 /** Notes of faults and of their repair: a person takes something away or gives it back. */
@@ -25,3 +25,6 @@ export const isProcessEnd = ({ type }: { readonly type: string }): boolean =>
 /** A process or a link was taken away. After an added server or a changed message there is nothing to recover from. */
 export const isLoss = (note: { readonly type: string }): boolean =>
   isProcessEnd(note) || note.type === 'frozen' || note.type === 'cut';
+
+/** O17. The operator has started a process. The note is that of an action, but no person's. */
+const isByOperator = (note: object): boolean => 'by' in note && note.by === 'operator';

@@ -4,16 +4,16 @@ import { iAmMaster } from '../cluster/cluster';
 import type { NodeState } from '../cluster/cluster';
 import type { Address } from '../kernel/process';
 import type { KernelNote } from '../kernel/notes';
-import { addProcess, addressText, processAtIndex } from '../kernel/state';
+import { addProcess, addressText } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import { spelledOut } from '../operator/spelling';
 import type { NamedNode } from '../operator/spelling';
-import { SCALE_OUT, createOperator, isAtWork, ownProgram } from '../operator/state';
-import type { OperatorState } from '../operator/state';
+import { MAKE_CLUSTER, SCALE_IN, SCALE_OUT, createOperator, ownProgram } from '../operator/state';
 import { cliName } from '../operator/words';
 import type { Action } from '../record';
 import type { Context } from './context';
-import { OPERATOR } from './operator';
+import { beginConversion } from './convert';
+import { OPERATOR, canInterrupt } from './operator';
 import type { Refusal } from './refusals';
 
 const ADDRESS: Address = { ip: '127.0.0.1', port: 59_999 }; // nothing connects to it
@@ -33,30 +33,43 @@ function operatorIn(run: RunState): number {
 
 export type OperateAction = Extract<Action, { type: 'operate' }>;
 
-export function operate({ run, loop, config }: Context, action: OperateAction): Refusal {
-  if (action.argv.length === 0) return { why: 'emptyCommand', about: OPERATOR };
+export function operate(context: Context, action: OperateAction): Refusal {
+  const { run, loop, config } = context;
+  const [program, ...words] = action.argv;
+  if (program === undefined) return { why: 'emptyCommand', about: OPERATOR };
+  if (canInterrupt(run)) return { why: 'busy', about: OPERATOR };
+  const conversion = program === MAKE_CLUSTER ? beginConversion(context, words) : undefined;
+  if (conversion && 'why' in conversion) return conversion;
   const index = operatorIn(run);
-  if (isAtWork(processAtIndex(run, index).state as OperatorState)) return { why: 'busy', about: OPERATOR };
   const { told, given } =
-    action.argv[0] === SCALE_OUT
-      ? completeScaleOut(run, action.argv)
+    program === SCALE_OUT || program === SCALE_IN
+      ? completeScaling(run, action.argv)
       : { told: action.argv, given: action.argv };
   const argv = spelledOut(namedNodes(run), given, true);
   const cause = loop.note(OPERATOR, {
     type: 'command',
     argv: ownProgram(argv[0]) ? told : [cliName(config), '--cluster', ...argv],
   } as KernelNote);
-  loop.give(index, { type: 'action', action: { ...action, argv, version: config.version } as Action, cause });
+  loop.give(index, {
+    type: 'action',
+    action: { ...action, argv, version: config.version, conversion } as Action,
+    cause,
+  });
   return null;
 }
 
-/** O16. Fills in the new master if the line names none, and a master at which the operator begins. */
-function completeScaleOut(run: RunState, argv: readonly string[]) {
+/** O16, O18. Fills in the master that comes or goes if the line names none, and a master at which the operator begins. */
+function completeScaling(run: RunState, argv: readonly string[]) {
   const masters = run.processes.flatMap(({ kind, name, status, state }) => {
     const cluster = kind === 'node' && status === 'up' ? (state as NodeState).cluster : null;
     return cluster && iAmMaster(cluster) ? [{ name, isEmpty: cluster.table.slots[cluster.id] === 0 }] : [];
   });
   const isNamed = argv[1] !== undefined && !argv[1].startsWith('-');
+  if (argv[0] === SCALE_IN) {
+    const last = masters.findLast(({ isEmpty }) => !isEmpty)?.name ?? '';
+    const given = isNamed ? argv : argv.toSpliced(1, 0, last);
+    return { told: given.filter(Boolean), given };
+  }
   const target = (isNamed ? argv[1] : masters.findLast(({ isEmpty }) => isEmpty)?.name) ?? '';
   const entry = masters.find(({ isEmpty }) => !isEmpty)?.name ?? '';
   const rest = argv.slice(isNamed ? 2 : 1);

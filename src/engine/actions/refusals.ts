@@ -26,7 +26,17 @@ export type RefusalReason =
   | 'noServer'
   | 'keepsPort'
   | 'mixedProducts'
-  | 'cannotStart';
+  | 'cannotStart'
+  | 'isCluster'
+  | 'growsByHand'
+  | 'hasPrograms'
+  | 'isCut'
+  | 'notRunning'
+  | 'unsettled'
+  | 'mixedVersions'
+  | 'otherDatabase'
+  | 'otherMaster'
+  | 'hasPassword';
 
 export interface ActionRefusal {
   readonly why: RefusalReason;
@@ -64,6 +74,16 @@ const words: Readonly<Record<RefusalReason, (about: string, allowed: string) => 
   keepsPort: (about) =>
     `${about} keeps its address: in the lab, redis-server starts a server on another port`,
   mixedProducts: () => 'Redis 8 and Valkey in one cluster are not simulated',
+  isCluster: () => 'this is a cluster already',
+  growsByHand: () => 'in the lab, you start sentinels and cluster nodes yourself, in the terminal',
+  hasPrograms: () => 'real programs cannot be reconfigured from here: serve the other deployment instead',
+  isCut: () => 'the network is cut: heal it first',
+  notRunning: (about) => `${about} does not run: bring it back first`,
+  unsettled: (about) => `clients cannot write to ${about}, or a failover is not finished`,
+  mixedVersions: (about) => `${about} has another version than its master`,
+  otherDatabase: (about) => `${about} has keys outside database 0, and a cluster has only that one`,
+  otherMaster: (about) => `${about} does not copy the master, so its keys would be lost`,
+  hasPassword: (about) => `${about} needs a password, which make-cluster does not send`,
   cannotStart: (about) => `the server does not start: ${about}`,
 };
 

@@ -21,7 +21,7 @@ import { noOutages, record } from './outages';
 import type { Outages } from './outages';
 
 export interface Monitor {
-  readonly isCluster: boolean;
+  isCluster: boolean;
   /** L1. False in a lab until it has served for the first time. The time before is no outage. */
   isSetUp: boolean;
   readonly timeout: number;

@@ -21,7 +21,7 @@ export interface ClientGroup {
   master: number;
   replicas: number[];
   /** Empty if the master never changes. */
-  readonly sentinels: readonly Sentinel[];
+  sentinels: readonly Sentinel[];
   /** The name by which they know the master. */
   readonly name: string;
   /** Index of the sentinel to ask next. */

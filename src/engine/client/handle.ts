@@ -3,6 +3,7 @@
 import { NO_NOTE } from '../kernel/process';
 import type { Input, NoteNumber, Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
+import { SLOTS } from '../server/keyspace/slot';
 import type { Reply } from '../server/reply';
 import type { ReplyMessage, ServerMessage } from '../server/messages';
 import {
@@ -39,12 +40,13 @@ import {
   onRole,
   onSearchTimer,
   replacedMaster,
+  leaveSentinels,
 } from './sentinels';
 import { TRANSACTION, nodeAt } from './sessions';
 import type { Duration } from '../kernel/time';
 import type { ReadFrom } from '../actions/ranges';
 import { MOVED_PAUSE, TROUBLE_PAUSE, onSlots, refreshTable } from './slotTable';
-import { SESSIONS, exchangeOf, forgetExchange } from './state';
+import { SESSIONS, exchangeOf, forgetExchange, type Reconfiguration } from './state';
 import type { ClientState, Exchange, KnownNode, Link } from './state';
 import { HELD_TIMER, onHeldTimer } from './transaction';
 import { changeWorkload, onRequestDue, startWorkload } from './workload';
@@ -80,6 +82,7 @@ function reuse(client: ClientState, index: number, out: Outbox): void {
 }
 
 type Asked =
+  | Reconfiguration
   | { readonly type: 'repoint'; readonly to: KnownNode }
   | {
       readonly type: 'command';
@@ -109,6 +112,7 @@ function onAction(
     if (client.kind === 'plain') ask(client, exchange, 0, out);
     else askByTable(client, exchange, out);
   } else if (asked.type === 'repoint') repoint(client, asked.to, cause, out);
+  else if (asked.type === 'reconfigure') reconfigure(client, asked, cause, out);
   else if (client.workload) {
     changeWorkload(client.workload, asked, out);
     client.readFrom = asked.readFrom ?? client.readFrom;
@@ -135,6 +139,19 @@ function repoint(client: ClientState, to: KnownNode, cause: NoteNumber, out: Out
   group.replicas = group.replicas.map((node) => (node === master ? old : node));
   client.why = cause;
   leaveNode(client, old, cause, out);
+}
+
+/** C95. Counters, write numbers and open requests go on. */
+function reconfigure(client: ClientState, order: Reconfiguration, cause: NoteNumber, out: Outbox): void {
+  for (const server of order.servers) learnNode(client, server);
+  client.why = cause;
+  if (client.group && order.sentinels.length > 0) {
+    client.group.sentinels = order.sentinels;
+    return findMaster(client, client.group, out);
+  }
+  client.group = null;
+  client.table = new Int16Array(SLOTS).fill(learnNode(client, order.master));
+  leaveSentinels(client, out);
 }
 
 /** Closes all connections to a former master. What waits for it goes to the new one. */

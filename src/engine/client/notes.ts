@@ -5,7 +5,9 @@ import type { Reply } from '../server/reply';
 
 export type ClientNote = NoteBody &
   /** The final reply to a person's command. Replies to a workload are counted, not noted. */
+  /** C95. Noted at the master. Without sentinels, the clients now speak to a cluster. */
   (
+    | { readonly type: 'clientsReconfigured'; readonly sentinels: number }
     | { readonly type: 'reply'; readonly from: string; readonly reply: Reply }
     /** A push: a published message, a further reply to SUBSCRIBE, an invalidation. */
     | { readonly type: 'pushed'; readonly from: string; readonly reply: Reply }

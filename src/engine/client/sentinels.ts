@@ -161,3 +161,8 @@ export function replacedMaster(client: ClientState, group: ClientGroup, reply: R
   const { ip: oldIp, port: oldPort } = linkAt(client, group.master);
   return name === group.name && (ip !== oldIp || Number(port) !== oldPort) ? group.master : -1;
 }
+
+/** C95. */
+export function leaveSentinels({ sessions }: ClientState, out: Outbox): void {
+  for (const [index, link] of sessions) if (index >= QUESTIONS && index <= LISTENING) closeLink(link, out);
+}

@@ -145,7 +145,7 @@ export interface ClientState {
   transaction: ClientTransaction | null;
   readonly listening: Listening;
   /** Slot -> index in `nodes`, or -1. Empty in a plain client and without a cluster. */
-  readonly table: Int16Array;
+  table: Int16Array;
   /** V12. The table before its last correction. Only for a picture. */
   oldTable: OldTable | null;
   /** In the order of their deadlines, because all have the same timeout. */
@@ -156,7 +156,7 @@ export interface ClientState {
   refreshing: number;
   refreshedAt: Instant | null;
   /** Only without a cluster, and not in a plain client. */
-  readonly group: ClientGroup | null;
+  group: ClientGroup | null;
   readFrom: ReadFrom;
   /** In a cluster: the replicas of each master, as indexes in `nodes`. */
   replicas: Map<number, readonly number[]>;
@@ -191,6 +191,14 @@ export interface FailedWrite {
   readonly key: string;
   readonly sentAt: Instant;
   readonly why: string;
+}
+
+/** C95. The order for another deployment. Without sentinels, that is a cluster. */
+export interface Reconfiguration {
+  readonly type: 'reconfigure';
+  readonly master: KnownNode;
+  readonly servers: readonly KnownNode[];
+  readonly sentinels: readonly KnownNode[];
 }
 
 export interface ClientOptions {

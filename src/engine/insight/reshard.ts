@@ -6,7 +6,7 @@ import { serverNamed } from '../checkers/world';
 import { parseRange } from '../operator/nodes';
 import type { MigrateRanges, MoveSlots, ProgramName } from '../operator/program';
 import { start } from '../operator/programs';
-import { MOVE_SLOTS, SCALE_OUT, ownProgram } from '../operator/state';
+import { ECHO, MAKE_CLUSTER, MOVE_SLOTS, SCALE_OUT, ownProgram } from '../operator/state';
 import type { Job, OperatorState } from '../operator/state';
 import type { Note } from '../record';
 import { SLOTS, keySlot } from '../server/keyspace/slot';
@@ -39,6 +39,10 @@ export interface ReshardProgress {
   readonly migrated: Migrated | null;
   /** Only of a scale-out. */
   readonly sent?: Sent;
+  /** Of make-cluster and scale-in: the commands that they have printed. */
+  readonly echoed?: readonly string[];
+  /** Of a move key by key: the time that the rest takes at its speed so far, µs. */
+  readonly timeLeft?: number;
 }
 
 /** What the operator has asked for so far. */
@@ -115,11 +119,20 @@ function movedAtomically(since: readonly Note[], n: number): { slots: number; ke
 }
 
 function tally(since: readonly Note[], n: number) {
-  const counted = { slots: 0, keys: [] as string[], error: '', end: null as Note | null };
+  const counted = {
+    slots: 0,
+    keys: [] as string[],
+    error: '',
+    end: null as Note | null,
+    from: null as number | null,
+  };
+  let isAssigning = false; // make-cluster first hands out slots that have no owner
   for (const note of since) {
+    if (note.type === 'conversionStep') isAssigning = note.step === 'joining';
     if (note.type === 'killed' && note.process === OPERATOR) counted.end ??= note;
     if (note.causes[0] !== n) continue;
-    if (note.type === 'slotsAssigned' && note.owner === note.process) counted.slots++;
+    if (note.type === 'slotOpened') counted.from ??= note.at;
+    if (note.type === 'slotsAssigned' && note.owner === note.process && !isAssigning) counted.slots++;
     else if (note.type === 'keyMigrated') counted.keys.push(note.key);
     else if (note.type === 'operatorSaid') counted.error = errorIn(note.text) ?? counted.error;
     else if (note.type === 'operatorDone') counted.end = note;
@@ -192,6 +205,16 @@ function sentBy(since: readonly Note[], n: Note['n'], migrated: Migrated | null)
   };
 }
 
+const totalIn = (since: readonly Note[]): number | null =>
+  since.findLast((note) => note.type === 'conversionStep')?.slots ?? null;
+
+const echoedIn = (since: readonly Note[], n: Note['n']): string[] =>
+  since.flatMap((note) =>
+    note.type === 'operatorSaid' && note.causes[0] === n && note.text.startsWith(ECHO)
+      ? note.text.slice(ECHO.length)
+      : [],
+  );
+
 export function readReshard(looked: Looked, withFixes = false): ReshardProgress | null {
   const { run, notes } = looked;
   const operator = run.processes.find(({ name }) => name === OPERATOR);
@@ -201,7 +224,7 @@ export function readReshard(looked: Looked, withFixes = false): ReshardProgress 
   const at = notes.findLastIndex((note) => isCommand(note) && !isFix(note));
   const command = notes[at];
   if (command?.type !== 'command' || !moves(command.argv)) return null;
-  const { slots, keys, error, end } = tally(notes.slice(at), command.n);
+  const { slots, keys, error, end, from } = tally(notes.slice(at), command.n);
   const atomic = movedAtomically(notes.slice(at), command.n);
   const fixes = notes.slice(at + 1).filter(isCommand);
   const fixed = fixes.reduce((sum, { n }) => sum + tally(notes.slice(at), n).slots, 0);
@@ -210,6 +233,9 @@ export function readReshard(looked: Looked, withFixes = false): ReshardProgress 
   const isByHand = argv[0] === MOVE_SLOTS;
   const coming = isByHand && !end ? comingMigrate(argv, looked) : null;
   const migrated = ownProgram(argv[0]) ? firstMigrate(keys, argv, coming) : null;
+  const { jobs } = operator.state as OperatorState;
+  const total = argv[0] === MAKE_CLUSTER ? (end ? null : totalIn(notes.slice(at))) : totalOf(jobs);
+  const echoed = echoedIn(notes.slice(at), command.n);
   return {
     kind: 'reshard',
     n: command.n,
@@ -218,7 +244,11 @@ export function readReshard(looked: Looked, withFixes = false): ReshardProgress 
     endedAt: end?.at ?? null,
     slots: slots + atomic.slots + fixed,
     keys: keys.length + atomic.keys,
-    total: totalOf((operator.state as OperatorState).jobs),
+    total,
+    ...(total !== null &&
+      from !== null &&
+      slots > 0 && { timeLeft: ((run.now - from) * (total - slots)) / slots }),
+    ...(echoed.length > 0 && { echoed }),
     error: state === 'failed' ? error : '',
     down: end && state === 'failed' ? downEnd(notes.slice(at, notes.indexOf(end)), command.n) : null,
     migrated,

@@ -5,7 +5,7 @@ import type { NoteBody } from './process';
 
 /** `by` says who did it if it was not a person. */
 export interface Done extends NoteBody {
-  readonly by?: 'chaos';
+  readonly by?: 'chaos' | 'operator';
 }
 
 export type KernelNote = DoneNote | SocketNote | BusNote;

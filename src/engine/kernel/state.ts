@@ -98,6 +98,8 @@ export interface RunState {
   endpoint: Endpoint | null;
   /** N23. The configuration, once an action has changed it. The kernel does not read it. */
   changed: { readonly immutable: true; readonly config: unknown } | null;
+  /** The plan and the progress of `make-cluster`: see actions/conversion.ts. */
+  conversion: unknown;
   /** N13. Chaos: actions that the run does by itself, or null. */
   chaos: Chaos | null;
   readonly chance: Stream;
@@ -128,6 +130,7 @@ export const createRunState = (seed: number, usual: Path): RunState => ({
   claims: new Map(),
   endpoint: null,
   changed: null,
+  conversion: undefined,
   chaos: null,
   chance: createStream(seed, 0xfffe, 'chaos'),
   observed: null,

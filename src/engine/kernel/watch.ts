@@ -14,7 +14,7 @@ export interface Watch {
   delivered?: ((to: ProcessIndex, message: Message) => void) | undefined;
   /** Before a handler with its input, and after it with null. */
   handling?: ((process: ProcessIndex, input: Input | null) => void) | undefined;
-  /** Makes the system calls for a process. Only the lab has any. */
+  /** Makes the system calls for a process. Only the lab and the operator have any. */
   system?: (caller: ProcessIndex) => unknown;
 }
 

@@ -4,6 +4,7 @@ import type { Address, Behaviour, ConnectionId, Input, NoteNumber, Outbox } from
 import { after, seconds } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
+import type { ConversionOrder, Host } from './host';
 import { note } from './notes';
 import type { Ending, ProgramName, Step } from './program';
 import { start } from './programs';
@@ -19,6 +20,7 @@ type Order =
       readonly ahead?: readonly string[];
       readonly version: Version;
       readonly answers?: readonly string[];
+      readonly conversion?: ConversionOrder;
       /** Somebody is there to be asked. */
       readonly interactive?: true;
     }
@@ -66,7 +68,7 @@ function onOrder(state: OperatorState, order: Order, cause: NoteNumber, out: Out
   state.interactive = order.interactive === true;
   const own = state.interactive ? null : ownProgram(order.argv[0]);
   const { argv, ahead = [], version } = order;
-  begin(state, own ?? 'main', { argv, ahead, version });
+  begin(state, own ?? 'main', order.conversion ?? { argv, ahead, version });
   proceed(state, out);
 }
 
@@ -156,6 +158,12 @@ function fulfil(
       return { outcome: draw(state, out) % step.below };
     case 'read':
       return readLine(state, step.most);
+    case 'hasSaved':
+    case 'startNodes':
+      return { outcome: (out.system() as Host)[step.type]() };
+    case 'report':
+      (out.system() as Host).report(step.step, step.slots);
+      return { outcome: null };
     case 'exit':
       finish(state, false, out);
       return 'wait';

@@ -9,7 +9,7 @@ import { connect, loadCluster, textOf } from './load';
 import { coveredSlots, isMaster, nameOf, nodeById, slotCount } from './nodes';
 import type { FoundNode } from './nodes';
 import { ask, expectReply, run, say, sleep } from './program';
-import type { LoadedNode, Program, Programs, ScaleOutPlan } from './program';
+import type { LoadedNode, Program, Programs, ScaleOutPlan, SlotMove } from './program';
 import { planShares } from './shares';
 
 /** Null if it cannot work, which has been said. Nothing is changed before all checks have passed. */
@@ -40,16 +40,21 @@ export function* planScaleOut({
   if (!(yield* introduce(newcomer, others))) return null;
   const own = yield* versionOf(target);
   const moves = [];
-  for (const share of shares) {
-    const version = yield* versionOf(share.source);
-    const isAtomic =
-      own !== undefined && version !== undefined && migratesAtomically({ version }, { version: own });
-    moves.push({ ...share, starter: isAtomic ? traitsOf({ version }).migrationStarter : null });
-  }
+  for (const share of shares)
+    moves.push({ ...share, starter: starterBetween(yield* versionOf(share.source), own) });
   return { target, others, moves };
 }
 
-function objectionToCluster(masters: readonly FoundNode[]): string | null {
+/** The end that begins an atomic migration, or null if slots have to move key by key. */
+export const starterBetween = (
+  source: Version | undefined,
+  target: Version | undefined,
+): SlotMove['starter'] =>
+  source && target && migratesAtomically({ version: source }, { version: target })
+    ? traitsOf({ version: source }).migrationStarter
+    : null;
+
+export function objectionToCluster(masters: readonly FoundNode[]): string | null {
   const [open] = masters.flatMap(({ migrating, importing }) => [...migrating, ...importing]);
   if (open) return `Slot ${open.slot} is still open. Run --cluster fix first.`;
   if (coveredSlots(masters).includes(0)) return 'Some slots have no master that answers.';
@@ -81,7 +86,7 @@ function* introduce({ node, friends }: LoadedNode, others: readonly FoundNode[])
   return (yield* expectReply(node, 'FUNCTION', 'RESTORE', textOf(functions), 'REPLACE')) !== null;
 }
 
-function* versionOf(node: Address): Program<Version | undefined> {
+export function* versionOf(node: Address): Program<Version | undefined> {
   const info = textOf(yield* ask(node, 'INFO', 'server'));
   return versions.find((version) => {
     const { programPrefix, release } = traitsOf({ version });

@@ -136,6 +136,8 @@ const presets: Omit<Options, 'version'> = {
   verbose: false,
 };
 
+export const defaultOptions = (version: Version): Options => ({ ...presets, version });
+
 /** Number of arguments; negative: at least that many. */
 const arities: Readonly<Record<string, number>> = {
   check: -1,

@@ -3,6 +3,7 @@
 // holds only those. Whatever it is handed is read-only. Source: the shape of redis-cli's cluster manager, one command at a time.
 import type { Address } from '../kernel/process';
 import type { Reply } from '../server/reply';
+import type { ConversionOrder, ConversionStep, ShardPlan } from './host';
 import type { FoundNode, ReshardItem, SlotChange } from './nodes';
 import type { CommandLine, Options } from './options';
 import type { Share } from './shares';
@@ -25,6 +26,9 @@ export type Step =
   | { readonly type: 'read'; readonly most: number }
   /** redis-cli ends here, with exit code 1. */
   | { readonly type: 'exit' }
+  /** The calls of host.ts → their results. */
+  | { readonly type: 'hasSaved' | 'startNodes' }
+  | { readonly type: 'report'; readonly step: ConversionStep; readonly slots: number }
   /** A part of the work that is remembered by its result alone → that result. */
   | { readonly type: 'run'; readonly program: ProgramName; readonly input: unknown };
 
@@ -35,6 +39,22 @@ export interface Programs {
   main: { input: CommandLine; result: Ending };
   moveRange: { input: CommandLine; result: Ending };
   scaleOut: { input: CommandLine; result: Ending };
+  scaleIn: { input: CommandLine; result: Ending };
+  /** A text says why it cannot work. */
+  planScaleIn: { input: { readonly at: Address; readonly options: Options }; result: ScaleInPlan | string };
+  removeNodes: { input: { readonly plan: ScaleInPlan; readonly version: Version }; result: null };
+  makeCluster: { input: ConversionOrder; result: Ending };
+  joinNodes: { input: { readonly plan: ShardPlan; readonly version: Version }; result: null };
+  closeSlots: Programs['joinNodes'];
+  awaitReply: {
+    input: {
+      readonly at: Address;
+      readonly argv: readonly string[];
+      readonly signs: readonly string[];
+      readonly lack: string;
+    };
+    result: null;
+  };
   planScaleOut: {
     input: { readonly at: Address; readonly entry: Address; readonly options: Options };
     result: ScaleOutPlan | null;
@@ -100,8 +120,19 @@ export interface ScaleOutPlan {
   readonly target: FoundNode;
   /** All other nodes that answer. */
   readonly others: readonly FoundNode[];
-  /** `starter` is the end that begins an atomic migration. With null, the slots move key by key. */
-  readonly moves: readonly (Share & { readonly starter: 'source' | 'target' | null })[];
+  readonly moves: readonly SlotMove[];
+}
+
+export interface SlotMove extends Share {
+  /** The end that begins an atomic migration. With null, the slots move key by key. */
+  readonly starter: 'source' | 'target' | null;
+}
+
+export interface ScaleInPlan {
+  /** The replicas, then their master. */
+  readonly leaving: readonly FoundNode[];
+  readonly staying: readonly FoundNode[];
+  readonly moves: readonly (SlotMove & { readonly target: FoundNode })[];
 }
 
 export interface LoadNode {

@@ -5,12 +5,15 @@ import { importRanges, watchImport } from './importRanges';
 import { awaitJoin } from './join';
 import { loadNode, signature } from './load';
 import { main } from './main';
+import { closeSlots, joinNodes, makeCluster } from './makeCluster';
 import { moveBatch, moveSlot } from './move';
 import { moveRange } from './moveRange';
 import { awaitNewMaster, planScaleOut } from './newMaster';
 import { searchOwners } from './owners';
 import { migrateRanges, watchMigration } from './ranges';
+import { planScaleIn, removeNodes, scaleIn } from './scaleIn';
 import { scaleOut } from './scaleOut';
+import { awaitReply } from './script';
 import { tableOrder } from './table';
 import { improveAffinity } from './affinity';
 import type { Program, ProgramName, Programs } from './program';
@@ -24,6 +27,13 @@ const programs: All = {
   main,
   moveRange,
   scaleOut,
+  scaleIn,
+  planScaleIn,
+  removeNodes,
+  makeCluster,
+  joinNodes,
+  closeSlots,
+  awaitReply,
   planScaleOut,
   awaitNewMaster,
   loadNode,

@@ -1,12 +1,16 @@
 // `scale-out`: one more master, with its share of the slots. Source: SPEC O16.
 // Boundary: no subcommand of redis-cli, and not to be typed as one. newMaster.ts prepares the move.
+import type { Version } from '../versions';
 import { moveInBatches } from './move';
-import { isMaster, nameOf, slotCount, slotsOf } from './nodes';
+import { starterBetween } from './newMaster';
+import { isMaster, nameOf, slotCount, slotsOf, type FoundNode } from './nodes';
 import { parseOptions, readHost } from './options';
 import type { CommandLine, Options } from './options';
 import { run, say } from './program';
-import type { Program, ScaleOutPlan } from './program';
+import type { Program, ScaleOutPlan, SlotMove } from './program';
+import { echo } from './script';
 import { sizeOf } from './shares';
+import { ECHO } from './state';
 
 /** `scale-out NEW EXISTING`, with the options of redis-cli. An address is empty if the run has no such node. */
 export function* scaleOut({ argv, version }: CommandLine): Program<boolean> {
@@ -28,19 +32,27 @@ export function* scaleOut({ argv, version }: CommandLine): Program<boolean> {
   return true;
 }
 
-function* fail(line: string): Program<false> {
+export function* fail(line: string): Program<false> {
   yield* say(`${line}\n`);
   return false;
 }
 
-type Move = ScaleOutPlan['moves'][number];
+const MOST_RANGES = 100;
 
-const countOf = ({ ranges }: Move): number => ranges.reduce((sum, range) => sum + sizeOf(range), 0);
+export const starterIn = (version: Version): SlotMove['starter'] => starterBetween(version, version);
 
-function* moveShare(move: Move, { target, others }: ScaleOutPlan, options: Options): Program<boolean> {
+export const countOf = ({ ranges }: SlotMove): number =>
+  ranges.reduce((sum, range) => sum + sizeOf(range), 0);
+
+export function* moveShare(
+  move: SlotMove,
+  { target, others }: Omit<ScaleOutPlan, 'moves'>,
+  options: Options,
+): Program<boolean> {
   const { source, ranges, starter } = move;
   const [count, text] = [countOf(move), ranges.map((range) => range.join('-')).join(' ')];
-  yield* say(`Moving slots ${text} from ${nameOf(source)}, ${starter ? 'atomically' : 'key by key'}.\n`);
+  const slots = ranges.length > MOST_RANGES ? `${count} slots` : `slots ${text}`;
+  yield* say(`Moving ${slots} from ${nameOf(source)}, ${starter ? 'atomically' : 'key by key'}.\n`);
   if (starter === null) {
     const items = [...slotsOf({ ...source, slots: ranges })].map((slot) => ({ source, slot }));
     const masters = others.filter(isMaster);
@@ -49,4 +61,20 @@ function* moveShare(move: Move, { target, others }: ScaleOutPlan, options: Optio
   const program = starter === 'target' ? 'importRanges' : 'migrateRanges';
   const ended = yield* run(program, { source, target, text, count, dots: false });
   return ended === true || (yield* fail(`Atomic slot migration failed: ${ended.trimEnd()}`));
+}
+
+/** Prints the commands of a move. Key by key, those for its first slot stand for all. */
+export function* echoMove(move: SlotMove, target: FoundNode, version: Version): Program<void> {
+  const { source, ranges, starter } = move;
+  const ends = ranges.flat().map(String);
+  if (starter === 'target') return yield* echo(version, target, 'CLUSTER MIGRATION IMPORT', ...ends);
+  if (starter === 'source')
+    return yield* echo(version, source, 'CLUSTER MIGRATESLOTS SLOTSRANGE', ...ends, 'NODE', target.id);
+  const [slot] = ends;
+  yield* say(`${ECHO}# for each of ${countOf(move)} slots:\n`);
+  yield* echo(version, target, `CLUSTER SETSLOT ${slot} IMPORTING`, source.id);
+  yield* echo(version, source, `CLUSTER SETSLOT ${slot} MIGRATING`, target.id);
+  yield* echo(version, source, `CLUSTER GETKEYSINSLOT ${slot} 10`);
+  yield* echo(version, source, `MIGRATE ${target.ip} ${target.port} "" 0 60000 KEYS ...`);
+  for (const end of [target, source]) yield* echo(version, end, `CLUSTER SETSLOT ${slot} NODE`, target.id);
 }

@@ -1,6 +1,6 @@
-// Which slots each master gives to a new one. Source: SPEC O16. Boundary: plain data in and out.
+// Which slots each master gives to a new one, or gets from one that leaves. Source: SPEC O16, O18. Boundary: plain data in and out.
 import type { Range } from '../server/keyspace/dataset';
-import { slotCount } from './nodes';
+import { slotCount, runsOf, slotsOf } from './nodes';
 import type { FoundNode } from './nodes';
 
 export interface Share {
@@ -49,4 +49,22 @@ function cut(owned: readonly Range[], count: number, taken: readonly Range[]): R
   const [first, last] = follows ?? precedes ?? larger.at(-1) ?? [0, 0];
   if (left > 0) ranges.push(follows ? [first, first + left - 1] : [last - left + 1, last]);
   return ranges.toSorted(([a], [b]) => a - b);
+}
+
+/** O18. The source's slots go, in order, to the masters that are below the new average. That undoes a scale-out. */
+export function planReturns(
+  source: FoundNode,
+  targets: readonly FoundNode[],
+): (Share & { target: FoundNode })[] {
+  const slots = [...slotsOf(source)];
+  const counts = targets.map(slotCount);
+  for (let left = slots.length; left > 0; left--) {
+    const least = Math.min(...counts);
+    counts[counts.indexOf(least)] = least + 1;
+  }
+  return targets
+    .map((target, index) => ({ target, count: (counts[index] ?? 0) - slotCount(target) }))
+    .filter(({ count }) => count > 0)
+    .toSorted((a, b) => (a.target.slots[0]?.[0] ?? 0) - (b.target.slots[0]?.[0] ?? 0))
+    .map(({ target, count }) => ({ source, target, ranges: runsOf(slots.splice(0, count)) }));
 }

@@ -8,9 +8,22 @@ export const MOVE_SLOTS = 'move-slots';
 /** O16. */
 export const SCALE_OUT = 'scale-out';
 
+/** O17. */
+export const MAKE_CLUSTER = 'make-cluster';
+/** O18. */
+export const SCALE_IN = 'scale-in';
+/** A printed line that begins so is a command, as a person would type it. */
+export const ECHO = '$ ';
+
+const ownPrograms = new Map<string | undefined, ProgramName>([
+  [MOVE_SLOTS, 'moveRange'],
+  [SCALE_OUT, 'scaleOut'],
+  [SCALE_IN, 'scaleIn'],
+  [MAKE_CLUSTER, 'makeCluster'],
+]);
+
 /** The program for a word that is ours, and no subcommand of redis-cli. */
-export const ownProgram = (word: string | undefined): ProgramName | null =>
-  word === MOVE_SLOTS ? 'moveRange' : word === SCALE_OUT ? 'scaleOut' : null;
+export const ownProgram = (word: string | undefined): ProgramName | null => ownPrograms.get(word) ?? null;
 
 export interface Job {
   readonly program: ProgramName;

@@ -30,6 +30,7 @@ import { firstAfter, totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
 import { turns } from '../availability/turns';
 import { EVERYBODY, namesOf } from '../world/zones';
+import { followDeployment } from './redeployment';
 import { followCopies } from './replication/copyLoops';
 import type { CopyLoops } from './replication/copyLoops';
 import {
@@ -183,7 +184,7 @@ export function createObservers(
     onAct(action, isRefused) {
       if (!isRefused && (action.type === 'cut' || action.type === 'heal'))
         followCuts(held.run, first, action);
-      if (!isRefused && action.type === 'add') followAdd(scalingsOf(held.run), held.run);
+      if (!isRefused && action.type === 'add' && !action.sentinels) followAdd(scalingsOf(held.run), held.run);
       if (!isRefused && action.type === 'workload' && action.connections !== undefined)
         monitorOf(held.run).hasPool = action.connections > 0;
       lookAtAll(!isRefused);
@@ -215,6 +216,7 @@ function followNote(
 ): void {
   const state = stateOf(run);
   const { writes } = state.monitor;
+  if (body.type === 'clientsReconfigured') followDeployment(state, run, process);
   if (turns.has(body.type)) markChange(state.monitor, run.now);
   updateIncident(run);
   followIncident(state.incident, run, writes, { type: body.type, process });

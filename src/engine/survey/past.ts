@@ -20,6 +20,10 @@ export interface Past {
   readonly caughtUp: Set<string>;
   /** Processes whose last exit was a crash. */
   readonly crashed: Set<string>;
+  /** Processes that have ended since one was last added. */
+  readonly ended: Set<string>;
+  /** Processes whose last end was a SHUTDOWN. */
+  readonly shutDown: Set<string>;
   /** Replicas whose master has ended since they were told to copy it. */
   readonly outlived: Set<string>;
   /** Only of processes that have ended once, since no other one can have moved. */
@@ -33,6 +37,8 @@ export const createPast = (): Past => ({
   promoted: new Set(),
   caughtUp: new Set(),
   crashed: new Set(),
+  ended: new Set(),
+  shutDown: new Set(),
   outlived: new Set(),
   firstAddresses: new Map(),
   writtenAt: new Map(),
@@ -48,7 +54,7 @@ const newRoles: ReadonlySet<string> = new Set([
 ]);
 
 export function followPast(
-  { replaced, promoted, caughtUp, crashed, outlived, firstAddresses, writtenAt }: Past,
+  { replaced, promoted, caughtUp, crashed, ended, shutDown, outlived, firstAddresses, writtenAt }: Past,
   run: RunState,
   name: string,
   note: NoteBody,
@@ -65,7 +71,10 @@ export function followPast(
   if (type === 'manualFailoverStarted' || (type === 'electionStarted' && !hasAttempt(run, name)))
     caughtUp.delete(name);
   if (type === 'exited') crashed['how' in note && note.how === 'crash' ? 'add' : 'delete'](name);
+  if (type === 'added') ended.clear();
   if (isProcessEnd(note)) {
+    ended.add(name);
+    shutDown['how' in note && note.how === 'shutdown' ? 'add' : 'delete'](name);
     promoted.delete(name);
     for (const replica of replicasOf(run, name)) outlived.add(replica);
   }

@@ -1,5 +1,7 @@
 // What an observer reads off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: reads every node and changes nothing; no process ever sees the result.
+import { conversionOf, isConverting } from '../actions/conversion';
+import { growthOf } from './growth';
 import { awaitedBy } from './lab';
 import { headOf } from '../checkers/staleness';
 import type { Leaders } from '../checkers/staleness';
@@ -96,7 +98,7 @@ function observe(run: RunState, config: Config): Survey {
       cuts: cutsOf(run),
       clients: clients(run),
       totals: totals(run),
-      operating: false,
+      operating: isConverting(run),
       ...settling(run),
     };
   }
@@ -142,6 +144,7 @@ function serverViews(run: RunState, config: Config, master: number): ServerAlone
     ...ownView(run, seen, masterOf(seen), { head: headOf(seen, masterOf), acting }),
     ...lastRole(rolesOf(run), seen),
     ...(config.lab && awaitedBy(run, seen)),
+    ...(seen.index === master && { growth: growthOf(run, config) }),
     spare: rolesOf(run).spares.has(seen.name),
     sentinelOutlook: seen.index === master ? sentinelOutlook(run) : null,
     prospects: prospectsOf(run, seen, masterOf(seen), master),
@@ -303,12 +306,15 @@ function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
   const doubt = whole.doubts.get(cluster.id);
   const held = whole.byId.get(cluster.id) === each ? whole.claims.slots.get(cluster.id) : undefined;
   const own = whole.claimsOf(each);
+  const conversion = conversionOf(run);
   const master = copiedBy(each, whole.nodes, whole.byId);
   const state = doubt?.failed ? 'failed' : doubt ? 'suspected' : status;
   return {
     ...blank,
     ...ownView(run, each, master, { head: master, acting: actingFor(run, master, whole) }),
     ...placementOf(whole.config, each.name),
+    ...(conversion?.master === index &&
+      conversion.step !== 'done' && { growth: growthOf(run, whole.config) }),
     id: run.texts[cluster.id] ?? '',
     shard: shardOf(run, index),
     ...rowIn(rowsOf(run), shardOf(run, index), index),

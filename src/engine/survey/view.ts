@@ -4,6 +4,7 @@ import type { ClientView, ProgramView } from './views/clientView';
 import type { Why as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
+import type { GrowthView } from './views/growthView';
 import type { MigrationView, Range, Relations } from './views/relationsView';
 import type { LoadView, Strain } from './views/loadView';
 import type { MessagesView } from './views/messageView';
@@ -144,6 +145,8 @@ export interface ServerView extends ProcessView {
   /** Without a cluster: it was added, and has had nothing to do with the other servers or the clients. */
   readonly spare: boolean;
   readonly scaling?: Scaling | null;
+  /** Only one server has it: see growth.ts. */
+  readonly growth?: GrowthView;
   /** Absent in a cluster. */
   readonly prospects?: Prospects;
   /** C78. Clients are configured with its present address. Absent where a cluster or sentinels tell them the master. */

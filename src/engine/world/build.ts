@@ -33,7 +33,7 @@ const IP = '127.0.0.1'; // of clients
 const BUS_OFFSET = 10_000; // the bus port when cluster-port is 0
 const CLIENT_PORTS = 60_000; // clients accept no connections; they only need addresses of their own
 
-const BOOT = milliseconds(1); // initServer sets the first cron one millisecond ahead
+export const BOOT = milliseconds(1); // initServer sets the first cron one millisecond ahead
 
 const nodeName = ({ servers }: Config, index: number): string => servers[index]?.name ?? `n${index + 1}`;
 
@@ -235,6 +235,7 @@ export function clientFor(run: RunState, loop: Loop, config: Config, id: string)
     return addClient(run, loop, id, { ...knownBy(run, config), kind: 'cluster' });
   }
   const { kind } = processAtIndex(run, target);
+  if (kind === 'removed') return null;
   if (!isServer(kind) && kind !== 'sentinel') return target;
   const name = /^n\d/.test(id) ? `p${id.slice(1)}` : isSentinelName(wanted) ? `p${id}` : `p:${id}`;
   const found = run.processes.findIndex((process) => process.name === name);

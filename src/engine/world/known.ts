@@ -16,7 +16,9 @@ export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kin
   const members = config.masters * (1 + config.replicas);
   const places = config.lab
     ? placesInLab(run)
-    : Array.from({ length: members }, (_, index) => placeOf(processAtIndex(run, index)));
+    : config.atStart?.deployment
+      ? serversOf(run).map(({ index }) => placeOf(processAtIndex(run, index)))
+      : Array.from({ length: members }, (_, index) => placeOf(processAtIndex(run, index)));
   const servers = masterFirst(places, config);
   const { endpoint } = run;
   const seeds = endpoint ? [endpoint, ...servers.filter(({ name }) => name !== endpoint.name)] : servers;

@@ -14,7 +14,9 @@ export const EVERYBODY = '*';
 const idOf = (zone: string): string => (isZoneName(zone) ? zone : `zone-${zone}`);
 
 /** N10. Distributed in turn, replicas from the zone after their master's on: with enough zones no two copies share one. */
-export function zoneOf({ zones, masters, replicas, servers }: Config, name: string): string | null {
+export function zoneOf(config: Config, name: string): string | null {
+  const { zones, servers } = config;
+  const { masters = config.masters, replicas = config.replicas } = config.atStart ?? {};
   if (servers.length > 0) {
     const zone = servers.find((server) => server.name === name)?.zone ?? null;
     return zone && idOf(zone);
@@ -53,7 +55,7 @@ export function namesOf(
     names.flatMap((name) => (isZoneName(name) ? orName(membersOf(run, config, name), name) : [name]));
   const taken = new Set(named(other));
   const all = run.processes
-    .filter(({ kind }) => kind !== 'plain' && kind !== 'operator' && kind !== 'terminal')
+    .filter(({ kind }) => !['plain', 'operator', 'terminal', 'removed'].includes(kind))
     .map(({ name }) => name);
   return named(side).flatMap((name) => (name === EVERYBODY ? all.filter((one) => !taken.has(one)) : [name]));
 }

@@ -1,5 +1,6 @@
 // What each chapter of the story says, in English. e2e/judges/claims/chapters checks every clause.
 import { isBrokenOff } from '../format';
+import { growth } from './growth';
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
@@ -175,6 +176,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   ...failoverChapters,
   ...loadChapters,
+  growth: { title: (of) => growth.steps(of).headline, line: (of) => growth.steps(of).line },
   cleared,
   oldAddress: {
     title: ({ by }) => `${some(by)} tried an old address`,

@@ -1,7 +1,7 @@
 // The story in English: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
 import { at, count, number } from './format';
-import { loadOpenings, split } from './load';
+import { loadOpenings } from './load';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -120,7 +120,6 @@ export const chapters: ChapterTexts = {
       line: 'Kill it and bring it back: only the data on its disk returns.',
     },
   },
-  split,
   openings: {
     ...loadOpenings,
     'alone-rdb': {

@@ -39,6 +39,8 @@ export const gestures: GestureTexts = {
   },
   progress: 'Progress',
   reading: 'Reading the cluster',
+  converting: 'Making it a cluster',
+  timeLeft: (seconds) => `about ${number(seconds)} simulated seconds left`,
   running: (slots, total, keys) => `${number(slots)} of ${slotCount(total)}, ${keyCount(keys)} moved`,
   ended: {
     done: (slots, keys) => `Done: ${slotCount(slots)} and ${keyCount(keys)} moved`,

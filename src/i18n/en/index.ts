@@ -1,6 +1,7 @@
 // English.
 import type { Catalogue } from '../catalogue';
 import { count, length, list, number } from './format';
+import { growth } from './growth';
 import { initialKeys } from './initialKeys';
 import { lab } from './lab';
 import { labels } from './labels';
@@ -58,6 +59,7 @@ export const catalogue: Catalogue = {
   trouble,
   offers,
   gestures,
+  growth,
   menus,
   stage,
   chapters,

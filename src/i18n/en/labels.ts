@@ -105,6 +105,7 @@ export const labels: Labels = {
     'too-busy': 'Too many requests',
     'too-big': 'Too much data',
     'scale-out': 'Scale out',
+    grow: 'Start with one server',
     'hot-key': 'A hot key',
     'sentinel-zones': 'Sentinels in zones',
   },

@@ -77,7 +77,6 @@ export const loadSituations = {
   },
   balanced(of: Of<'balanced'>): Said {
     const { headline, line } = sharing(of);
-    if (of.isNewRun) return { headline, line: 'This is a new run, with the same workload.' };
     return { headline, line: of.cured ? cures[of.cured] : line };
   },
 };
@@ -123,12 +122,8 @@ export const loadOpenings: ChapterTexts['openings'] = {
     line: `Each key takes 32 kB. The server is ${slowed}`,
   },
   'scale-out': { title: 'Three masters, before a rush', line: `Each is ${slowed}` },
+  grow: { title: 'One server, to begin with', line: `Store a key, and let the server grow. It is ${slowed}` },
   'hot-key': { title: 'Three masters, each with a replica', line: `Each server is ${slowed}` },
-};
-
-export const split: ChapterTexts['split'] = {
-  title: 'A new run: a cluster of three masters',
-  line: 'Each is like your single server, and the workload is the same. It begins again with the first keys.',
 };
 
 const servers = (who: string, amount: number): string => (amount > 1 ? `${few(amount)} servers` : who);

@@ -16,6 +16,7 @@ import {
 } from '../wire';
 import { say, term } from '../text';
 import { count, length, list, namedSlots, number } from './format';
+import { conversionSteps } from './growth';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
 import { isVersion, versionName } from '../../engine/versions';
@@ -129,6 +130,9 @@ export const notes: NoteTexts = {
     const move = slotMove(process, argv);
     if (move)
       return say`asked to move ${move.isOne ? 'slot' : 'slots'} ${move.slots} from ${move.from} to ${move.to}`;
+    if (process === 'op' && argv[0] === 'make-cluster') return say`asked to make it a cluster`;
+    if (process === 'op' && argv[0] === 'scale-in' && argv[1])
+      return say`asked to move the slots of ${readable(argv[1])} away, and to remove it`;
     const master = newMaster(process, argv);
     if (master) return say`asked to give ${master} its share of the slots`;
     const tool = toolText(process, argv);
@@ -245,6 +249,9 @@ export const notes: NoteTexts = {
   replicasCounted: ({ replicas, offset }) =>
     say`counts ${count(replicas, 'replica', 'replicas')} that acknowledged ${term('offset', 'offset')} ${offset}`,
   operatorSaid: ({ text }) => say`prints: ${readable(text)}`,
+  conversionStep: ({ step }) => say`${conversionSteps[step]}`,
+  clientsReconfigured: ({ sentinels }) =>
+    sentinels > 0 ? say`is now found through the sentinels` : say`is now used as a cluster node`,
   operatorDone: ({ ok }) => (ok ? say`is done` : say`stops: something went wrong`),
   typed: ({ process, line }) => say`typed ${readable(line)} in terminal ${process}`,
   prompted: ({ prompt }) => say`waits for input: ${readable(prompt)}`,

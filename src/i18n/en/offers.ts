@@ -93,6 +93,10 @@ export const offers: OfferTexts = {
       amount > 1 ? `Move ${count(amount, 'slot', 'slots')} to ${whom}` : `Move its slot to ${whom}`,
     newReplica: ({ who }) => `Add a replica of ${who}`,
     newMaster: () => 'Add a master, with its share of the slots',
+    newSentinels: () => 'Add three sentinels',
+    makeCluster: ({ amount }) => (amount > 0 ? 'Continue making it a cluster' : 'Make it a cluster'),
+    scaleIn: ({ who, amount }) =>
+      `Scale in: remove ${who}${amount > 1 ? ' and its replicas' : amount > 0 ? ' and its replica' : ''}`,
     newClient: () => 'Add a client',
     healAll: () => 'Heal the network',
     add: () => 'Start an empty server',

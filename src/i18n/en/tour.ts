@@ -4,7 +4,7 @@ import type { TourTexts } from '../tour';
 export const tour: TourTexts = {
   door: 'New to Redis? A 3-minute tour',
   skip: 'Skip',
-  playground: 'Try it in the playground',
+  playground: 'Try it: start with one server',
   app: 'your app',
   server: 'Redis server',
   yes: 'yes',

@@ -1,5 +1,6 @@
 // What each chapter of the story says, in Korean. e2e/judges/claims/chapters checks every clause.
 import { isBrokenOff } from '../format';
+import { growth } from './growth';
 import { added } from './lab';
 import { MOST_NAMES } from '../chapters';
 import { sentences } from '../sentences';
@@ -163,6 +164,7 @@ export const summaries: ChapterTexts['summaries'] = {
   },
   ...failoverChapters,
   ...loadChapters,
+  growth: { title: (of) => growth.steps(of).headline, line: (of) => growth.steps(of).line },
   cleared: {
     title: ({ node, by, was }) =>
       `${by.length > 2 ? '다른 노드가' : subject(by)} ${node} ${was === 'suspected' ? '장애 의심을' : was === 'failed' ? '장애 판정을' : '다운 판단을'} 해제했습니다`,

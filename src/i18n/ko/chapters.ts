@@ -1,7 +1,7 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
 import { at, number } from './format';
-import { loadOpenings, split } from './load';
+import { loadOpenings } from './load';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -124,7 +124,6 @@ export const chapters: ChapterTexts = {
       line: '종료하면 디스크에 남긴 데이터만 돌아옵니다.',
     },
   },
-  split,
   openings: {
     ...loadOpenings,
     'alone-rdb': {

@@ -2,6 +2,7 @@
 import type { Catalogue } from '../catalogue';
 import { josa } from '../josa';
 import { length, list, number } from './format';
+import { growth } from './growth';
 import { slotless } from './slotless';
 import { initialKeys } from './initialKeys';
 import { lab } from './lab';
@@ -52,6 +53,7 @@ export const catalogue: Catalogue = {
   trouble,
   offers,
   gestures,
+  growth,
   menus,
   stage,
   chapters,

@@ -106,6 +106,7 @@ export const labels: Labels = {
     'too-busy': '요청 과다',
     'too-big': '메모리 부족',
     'scale-out': '스케일 아웃',
+    grow: '서버 1대로 시작하기',
     'hot-key': '핫 키',
     'sentinel-zones': '존별 센티널',
   },

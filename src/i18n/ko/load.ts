@@ -79,7 +79,6 @@ export const loadSituations = {
   },
   balanced(of: Of<'balanced'>): Said {
     const { headline, line } = sharing(of);
-    if (of.isNewRun) return { headline, line: '같은 워크로드로 새로 시작한 실행입니다.' };
     return { headline, line: of.cured ? cures[of.cured] : line };
   },
 };
@@ -122,12 +121,8 @@ export const loadOpenings: ChapterTexts['openings'] = {
   'too-busy': { title: '요청이 몰리기 전의 서버 1대', line: slowed },
   'too-big': { title: '메모리가 7MB인 서버 1대', line: `키 하나가 32kB를 차지합니다. ${slowed}` },
   'scale-out': { title: '요청이 몰리기 전의 마스터 3대', line: slowed },
+  grow: { title: '서버 1대로 시작', line: `키를 저장한 뒤 구성을 키워 보세요. ${slowed}` },
   'hot-key': { title: '레플리카가 1대씩 있는 마스터 3대', line: slowed },
-};
-
-export const split: ChapterTexts['split'] = {
-  title: '마스터 3대 클러스터로 새로 실행',
-  line: '서버 사양과 워크로드는 단일 서버 때와 같습니다. 데이터는 초기 상태에서 다시 시작합니다.',
 };
 
 const servers = (who: string, amount: number): string => (amount > 1 ? `서버 ${number(amount)}대` : who);

@@ -16,6 +16,7 @@ import {
 import { josa } from '../josa';
 import { say, term } from '../text';
 import { length, list, number } from './format';
+import { conversionSteps } from './growth';
 import { operations } from './operations';
 import { sentinelNotes } from './sentinel';
 import { isVersion, versionName } from '../../engine/versions';
@@ -124,6 +125,9 @@ export const notes: NoteTexts = {
       return say`모든 ${isForSentinels(argv) ? '센티널' : '서버'}에 명령을 보냈습니다: ${commandText(argv)}`;
     const move = slotMove(process, argv);
     if (move) return say`슬롯 ${move.slots} 이동을 요청했습니다(${move.from} → ${move.to})`;
+    if (process === 'op' && argv[0] === 'make-cluster') return say`클러스터 전환을 요청했습니다`;
+    if (process === 'op' && argv[0] === 'scale-in' && argv[1])
+      return say`${readable(argv[1])}의 슬롯을 옮긴 뒤 제거하도록 요청했습니다`;
     const master = newMaster(process, argv);
     if (master) return say`${master}에 슬롯을 균등하게 나눠 주도록 요청했습니다`;
     const tool = toolText(process, argv);
@@ -252,6 +256,9 @@ export const notes: NoteTexts = {
       ? say`${term('offset', '오프셋')} ${offset}까지 복제한 레플리카가 없었습니다`
       : say`${term('offset', '오프셋')} ${offset}까지 복제한 레플리카 ${number(replicas)}대를 확인했습니다`,
   operatorSaid: ({ text }) => say`출력했습니다: ${readable(text)}`,
+  conversionStep: ({ step }) => say`${conversionSteps[step]}`,
+  clientsReconfigured: ({ sentinels }) =>
+    sentinels > 0 ? say`센티널을 통해 접속받기 시작했습니다` : say`클러스터 노드로 접속받기 시작했습니다`,
   operatorDone: ({ ok }) => (ok ? say`작업을 마쳤습니다` : say`오류로 작업을 중단했습니다`),
   typed: ({ process, line }) => say`터미널 ${process}에 입력했습니다: ${readable(line)}`,
   prompted: ({ prompt }) => say`입력을 기다렸습니다: ${readable(prompt)}`,

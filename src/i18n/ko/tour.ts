@@ -4,7 +4,7 @@ import type { TourTexts } from '../tour';
 export const tour: TourTexts = {
   door: 'Redis가 처음이라면 3분 투어',
   skip: '건너뛰기',
-  playground: '시뮬레이터에서 직접 해 보기',
+  playground: '서버 1대로 직접 시작해 보기',
   app: '내 앱',
   server: 'Redis 서버',
   yes: '있음',

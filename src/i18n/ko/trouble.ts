@@ -49,6 +49,18 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   mixedProducts: () => 'Redis 8.8과 Valkey 9.1이 섞인 클러스터는 시뮬레이션하지 않습니다.',
   keepsPort: (about) =>
     `${about}의 주소는 바꿀 수 없습니다. 실습실에서는 redis-server로 다른 포트에 서버를 띄우세요`,
+  isCluster: () => '이미 클러스터입니다',
+  growsByHand: () => '실습실에서는 터미널에서 센티널과 클러스터 노드를 직접 시작하세요',
+  hasPrograms: () =>
+    '실제 프로그램의 설정은 여기서 바꿀 수 없습니다. 원하는 구성으로 serve를 다시 실행하세요',
+  isCut: () => '네트워크 차단을 먼저 해제하세요',
+  notRunning: (about) => `실행 중이 아닌 ${about}부터 복구하세요`,
+  unsettled: (about) => `${about}에 쓸 수 없거나 페일오버가 끝나지 않았습니다`,
+  mixedVersions: (about) => `${about}의 버전이 마스터와 다릅니다`,
+  otherDatabase: (about) =>
+    `클러스터는 0번 데이터베이스만 쓰는데, ${about}의 다른 데이터베이스에 키가 있습니다`,
+  otherMaster: (about) => `${about}에만 있는 키가 유실됩니다`,
+  hasPassword: (about) => `${about}에 비밀번호가 있지만 make-cluster는 인증을 지원하지 않습니다`,
   cannotStart: (about) => `서버가 시작되지 않습니다: ${about}`,
 };
 

@@ -5,10 +5,12 @@ import type { AddressInfo } from 'node:net';
 import { emitWarning } from 'node:process';
 import { create, promises } from '../../engine';
 import type { Config, Service, Simulation } from '../../engine';
+import { refusalText } from '../../engine/actions/refusals';
 import { CLIENTS } from '../../engine/names';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record';
 import type { ClientTotals, NodeView, Survey } from '../../engine/survey/view';
 import { totalsOf } from '../../runs/share/totals';
+import { changesDeployment } from '../../runs/timeline/growth';
 import { copyRun, printTimed } from '../../runs/transcript';
 import { EVERYBODY } from '../../runs/transcript/processes';
 import { closeBus, createBuses, onBusNote, openBus, shutBuses } from './bus';
@@ -229,6 +231,7 @@ function bridgeOf(
     ended,
     addresses: () => addressesOf(simulation),
     act(action) {
+      if (changesDeployment(action)) return { error: refusalText({ why: 'hasPrograms', about: '' }) };
       catchUp(clock);
       const { now } = simulation;
       const next = notes.last() + 1;

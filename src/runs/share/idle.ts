@@ -1,5 +1,6 @@
 // An action of a saved run that does nothing, because somebody wrote a name into it that no process has.
 // Boundary: servers and sentinels only; clients and terminals begin with their first command.
+import { countsAfter, countsAtStart } from '../timeline/growth';
 import { printTimed, processesIn } from '../transcript';
 import type { SharedRun } from './run';
 
@@ -11,18 +12,15 @@ export interface Idle {
   readonly missing: string;
 }
 
-/** The first one, or null. Servers are added one by one. */
+/** The first one, or null. */
 export function idleAction({ config, timeline }: SharedRun): Idle | null {
-  const { masters, replicas, spares, sentinels } = config;
-  const counts = new Map([
-    ['n', masters * (1 + replicas) + spares],
-    ['s', config.deployment === 'sentinel' ? sentinels : 0],
-  ]);
+  let counts = countsAtStart(config);
   for (const [index, timed] of timeline.entries()) {
-    if (timed.action.type === 'add') counts.set('n', (counts.get('n') ?? 0) + 1);
+    counts = countsAfter(counts, timed.action);
+    const { servers, sentinels } = counts;
     const missing = processesIn(timed.action).find((name) => {
       const [, kind = '', number] = /^([ns])(\d+)/.exec(name) ?? [];
-      return Number(number) > (counts.get(kind) ?? Infinity);
+      return Number(number) > (kind === 's' ? sentinels : servers);
     });
     if (missing !== undefined) return { number: index + 1, text: printTimed(timed), missing };
   }

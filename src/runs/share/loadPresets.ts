@@ -42,4 +42,17 @@ export const loadPresets: readonly Preset[] = [
   rush('scale-out', { masters: 3, replicas: 0, rate: 180, reads: 0.5 }, { rate: 330 }),
   // The hot key alone is too much for one server.
   rush('hot-key', { masters: 3, replicas: 1, rate: 210, reads: 0.9 }, { distribution: 'hot' }),
+  {
+    name: 'grow', // with an append-only file, a person's keys outlive each kill
+    config: {
+      ...slowed,
+      ...alone,
+      rate: 70,
+      reads: 0.5,
+      parameters: { ...slowed.parameters, appendonly: 'yes' },
+    },
+    seed: 7,
+    timeline: [],
+    from: at(2),
+  },
 ];

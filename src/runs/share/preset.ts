@@ -31,6 +31,7 @@ export const presetNames = [
   'too-big',
   'scale-out',
   'hot-key',
+  'grow',
 ] as const;
 /** The lab has a name like the others. It shows nothing by itself, so it is in no list of presets. */
 export const scenarioNames = [...presetNames, 'lab'] as const;

@@ -198,6 +198,8 @@ const declared: {
 
   replicasCounted: { replicas: 'number', offset: 'number' },
   operatorSaid: { text: 'text' },
+  conversionStep: { step: 'word', node: 'word', slots: 'number', isAtomic: 'flag' },
+  clientsReconfigured: { sentinels: 'number' },
   operatorDone: { ok: 'flag', exit: 'number' },
 
   typed: { line: 'word' },

@@ -1,4 +1,5 @@
 // The offers in the menu of each thing that is no node, in a steady order. Pure. Boundary: offers/safety.ts says which may lose data.
+import { deploymentOffers, growthIn, replicaOffer, scaleInOffers } from '../offers/growth';
 import { nodeMenuOffers } from '../offers/nodeMenu';
 import { checkVolume } from '../../engine/actions/ranges';
 import { isClientName, isTrafficName } from '../../engine/names';
@@ -11,17 +12,7 @@ import { reshardOf, whyNoMove } from '../offers/gestures';
 import { recruit } from '../offers/loadOffers';
 import { healLink } from '../offers/networkOffers';
 import { nextOffers } from '../offers/next';
-import {
-  isMaster,
-  micros,
-  obeys,
-  offer,
-  operate,
-  placeOf,
-  replicasOf,
-  say,
-  serverNamed,
-} from '../offers/offer';
+import { isMaster, micros, obeys, offer, operate, replicasOf, say, serverNamed } from '../offers/offer';
 import type { Offer, OfferContext } from '../offers/offer';
 import { lifeOffers, offersFor, offersForAll, zoneOffers } from '../offers/offers';
 import { isUp } from '../run';
@@ -192,19 +183,20 @@ function worldOffers(context: MenuContext): Offer[] {
 /** A server joins only a deployment that works. In the lab, its name is not known in advance. */
 function memberOffers(context: MenuContext): Offer[] {
   const isCluster = context.deployment === 'cluster';
-  if (context.config?.lab || (isCluster && (context.blockers.length > 0 || !canReshard(context)))) return [];
+  if (
+    context.config?.lab ||
+    growthIn(context)?.step ||
+    (isCluster && (context.blockers.length > 0 || !canReshard(context)))
+  )
+    return [];
   const { name, start } = recruit(context);
   const countOf = (node: ServerView): number => replicasOf(node, context).filter(isUp).length;
-  const joining = (master: ServerView): Action =>
-    isCluster
-      ? operate('add-node', name, master.name, '--cluster-slave', '--cluster-master-id', master.name)
-      : { type: 'command', id: name, argv: ['REPLICAOF', ...placeOf(master)] };
   return [
     ...mastersIn(context)
       .filter(({ cutOff }) => !cutOff)
       .toSorted((a, b) => countOf(a) - countOf(b))
       .slice(0, FEW)
-      .map((master) => offer('newReplica', { who: master, whom: name }, ...start, joining(master))),
+      .map((master) => replicaOffer(master, context)),
     ...(isCluster ? [offer('newMaster', { whom: name }, ...start, operate('scale-out', name))] : []),
   ];
 }
@@ -217,6 +209,8 @@ function addOffers(context: MenuContext): Offer[] {
   const argv = ['CLIENT', 'SETNAME', clientNames[number - 2] ?? `app${number}`];
   return [
     ...memberOffers(context),
+    ...deploymentOffers(context),
+    ...scaleInOffers(context).slice(0, 1),
     ...(context.blockers.length === 0
       ? [offer('newClient', { who: id }, { type: 'command', id, argv })]
       : []),

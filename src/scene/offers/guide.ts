@@ -52,6 +52,7 @@ export const guides: Readonly<Record<PresetName, Guide>> = {
   'too-big': { steps: [{ kind: 'larger', who: 'n1' }], shows: 'remedy' },
   'scale-out': { steps: [{ kind: 'scaleOut', who: 'n1' }], shows: 'remedy' },
   'hot-key': { steps: [{ kind: 'readReplicas', who: 'n2' }], shows: 'remedy' },
+  grow: { steps: [kill('n1'), restart('n1')], shows: 'loaded' },
   upgrade: { steps: [{ kind: 'upgrade', who: 'n1' }], shows: 'copied' },
 };
 

@@ -96,6 +96,9 @@ export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
   moveSlots: { group: 'members' },
   newReplica: { group: 'members', isInert: true },
   newMaster: { group: 'members' },
+  newSentinels: { group: 'members', isInert: true },
+  makeCluster: { group: 'members', isInert: true },
+  scaleIn: { group: 'members' },
   newClient: { group: 'machine', isInert: true },
 };
 

@@ -1,4 +1,5 @@
 // The remedies for a server that is overloaded or full, and more traffic or data for a calm world with a pool. Pure.
+import { MAKE_CLUSTER } from '../../runs/timeline/growth';
 import { hasSlots } from '../diagram/servers';
 import { bytesIn, bytesText } from '../memorySize';
 import { hasPool, isAboutMemory, isUp, strainOn } from '../run';
@@ -87,14 +88,15 @@ function replicaOffers(
   return [offer('readReplicas', { who: bare, whom: name }, ...start, follow, reading)];
 }
 
-/** "Split it" has no actions: the page opens another run. */
 function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd: boolean): readonly Offer[] {
   const who = nodes.find(hasSlots);
   if (!who) return [];
-  if (context.deployment === 'standalone')
-    return context.compared || context.hasPrograms || !context.rate ? [] : [offer('split', { who })];
+  if (context.deployment !== 'cluster')
+    return who.growth?.noCluster === null && context.rate
+      ? [offer('split', { who }, { type: 'operate', argv: [MAKE_CLUSTER] })]
+      : [];
   // A server that is full without any keys has none to give away.
-  if (context.deployment !== 'cluster' || !mayAdd || (isFull(who) && who.keys === 0)) return [];
+  if (!mayAdd || (isFull(who) && who.keys === 0)) return [];
   const { name, start } = recruit(context);
   return [offer('scaleOut', { who, whom: name }, ...start, operate('scale-out', name))];
 }

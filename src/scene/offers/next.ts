@@ -6,6 +6,7 @@ import { hasPool, isAllServed, isUp } from '../run';
 import type { NodeView, ServerView } from '../run';
 import { hasSlots } from '../diagram/servers';
 import { isBystander } from './disputes';
+import { deploymentOffers, growthIn, nextGrowth, scaleInOffers } from './growth';
 import { guideOf, healsItself, isWatched } from './guide';
 import type { Suggestion } from './guide';
 import { remedies, growthOffers } from './loadOffers';
@@ -147,6 +148,35 @@ function loadSteps(context: OfferContext, isScripted: boolean): readonly Offer[]
   return [...remedies(context), ...(isCalm && !isJoining ? growthOffers(context) : [])];
 }
 
+/** While `make-cluster` is unfinished: what it waits for, or its continuation. */
+function conversionSteps(context: OfferContext): readonly Offer[] | null {
+  const step = growthIn(context)?.step;
+  if (!step) return null;
+  const away = context.nodes.filter(({ process }) => step !== 'stopping' || process === 'frozen');
+  return firstFew([...away.flatMap(reviveOffers), ...networkRepairs(context), ...deploymentOffers(context)]);
+}
+
+/** The scenario `grow`, while nothing is broken: first the problem of each stage, then its remedy. */
+function growSteps(context: OfferContext): readonly Offer[] {
+  const [master, ofLoad, remedy] = [actingMaster(context), loadSteps(context, false), nextGrowth(context)];
+  if (!master || context.blockers.length > 0 || isScaling(context)) return ofLoad;
+  const kill = lifeOffers(master).filter(({ kind }) => kind === 'kill');
+  if (remedies(context).length > 0)
+    return firstFew([
+      ...deploymentOffers(context).slice(-1),
+      ...ofLoad.filter(({ kind }) => kind !== 'split'),
+    ]);
+  if (context.deployment === 'cluster')
+    return [
+      ...(isReplaceable(master, context) ? kill : []),
+      ...ofLoad,
+      ...scaleInOffers(context).slice(0, 1),
+    ];
+  if (remedy.length === 0) return [];
+  const problem = !master.growth?.hasHadFailure ? kill : context.deployment === 'sentinel' ? ofLoad : [];
+  return [...problem, ...remedy];
+}
+
 /** `isScripted`: the scenario has actions of its own ahead, which a fault would spoil. */
 export function nextOffers(
   context: OfferContext,
@@ -154,7 +184,7 @@ export function nextOffers(
   isScripted = false,
 ): readonly Offer[] {
   if (isScripted && healsItself(preset)) return [];
-  const ends = preset === 'spare-replica' ? spareOffers(context) : handoverEnds(context);
+  const ends = conversionSteps(context) ?? (preset === 'spare-replica' ? spareOffers : handoverEnds)(context);
   if (ends) return ends;
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);
@@ -165,7 +195,7 @@ export function nextOffers(
     ...offers,
   ];
   const broken = guided(allRepairs(context));
-  const ofLoad = broken.length === 0 ? loadSteps(context, isScripted) : [];
+  const ofLoad = broken.length > 0 ? [] : (preset === 'grow' ? growSteps : loadSteps)(context, isScripted);
   if (ofLoad.length > 0) return ofLoad;
   const isServed = isAllServed(context);
   const repairs = withoutIdleSentinels(

@@ -1,5 +1,6 @@
 // A node's menu in the playground: the story's repairs that concern it, then its usual entries, then its way out. Pure.
 import type { NodeView } from '../run';
+import { scaleInOffers } from './growth';
 import { nextOffers } from './next';
 import { isAboutLoad, isIn } from './offer';
 import type { Offer, OfferContext } from './offer';
@@ -24,6 +25,8 @@ export function nodeMenuOffers(
     );
   const usual = distinct([...repairs, ...mostWanted(node, context, count)]).slice(0, count);
   if (count < MENU_ENTRIES) return usual;
+  const leaving = scaleInOffers(context).filter(({ who }) => who === node.name);
+  if (leaving.length > 0) return [...usual, ...leaving];
   return distinct([
     ...usual,
     ...offersFor(node, context).filter(({ kind }) => kind === 'empty' || kind === 'remove'),

@@ -29,7 +29,11 @@ function warnsInOther(
   if (offerKinds[offer.kind].isFault || isIdleIn(offer, own, compared.context)) return false;
   const [same, other] = [counterpartOf(offer, compared), compared.context];
   // These actions mean the same in every world.
-  if (!same && ['faster', 'moreTraffic', 'moreData'].includes(offer.kind)) return !isSafe(offer, other);
+  if (
+    !same &&
+    ['faster', 'moreTraffic', 'moreData', 'split', 'makeCluster', 'newSentinels'].includes(offer.kind)
+  )
+    return !isSafe(offer, other);
   if (!same) return !isOwnFault;
   return !(isOwnFault && isFault(same, other)) && !isSafe(same, other);
 }

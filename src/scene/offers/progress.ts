@@ -2,6 +2,7 @@
 import type { AnswerTo } from '../../engine';
 import { versionName } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
+import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { ServerView } from '../run';
 import { openSlotAt } from './gestures';
 import { migrationLines, rangeOf } from './migrated';
@@ -12,10 +13,18 @@ import { unreadableMoves } from './versionOffers';
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
-export function reshardText({ state, slots, total, keys, argv }: Reshard, texts: GestureTexts): string {
+/** So many slots have to move before the time for the rest is told. */
+const SAMPLE = 20;
+
+export function reshardText(
+  { state, slots, total, keys, argv, timeLeft = 0 }: Reshard,
+  texts: GestureTexts,
+): string {
   if (state === 'stopped' && isAtomicMove(argv)) return texts.unwatched(slots, keys);
   if (state !== 'running') return texts.ended[state](slots, keys);
-  return total === null ? texts.reading : texts.running(slots, total, keys);
+  if (total === null) return argv[0] === MAKE_CLUSTER ? texts.converting : texts.reading;
+  const seconds = slots < SAMPLE ? 0 : Math.round(timeLeft / 10_000_000) * 10;
+  return texts.running(slots, total, keys) + (seconds > 10 ? ` · ${texts.timeLeft(seconds)}` : '');
 }
 
 /** Below the line of a reshard that waits for Play to begin. A later pause adds no line, which would take room from the ring. */
@@ -44,6 +53,7 @@ export function reshardNotes(
 /** The real commands behind the operator's line. A scale-out shows those that it has sent so far. */
 export function reshardCommands(seen: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
   const { argv, sent, migrated } = seen;
+  if (argv[0] === MAKE_CLUSTER || argv[0] === SCALE_IN) return { slot: null, lines: seen.echoed ?? [] };
   if (!sent) return typedMove(seen, context, texts);
   const meetings = sent.met.map((address) =>
     typedLine(

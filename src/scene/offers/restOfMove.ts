@@ -1,6 +1,7 @@
 // What is left of a move of slots that a fault or a person has interrupted. Pure.
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
+import { SCALE_IN } from '../../runs/timeline/growth';
 import type { SlotMove } from '../diagram/boundaries';
 import { SLOTS } from '../diagram/geometry';
 import { hasSlots } from '../diagram/servers';
@@ -56,6 +57,8 @@ export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | nul
 /** A rebalance and a scale-out plan from the slots as they are, so the same command finishes them. */
 export function restOfRebalance(seen: Reshard, context: OfferContext): Action | null {
   if (seen.argv[0] === SCALE_OUT) return restOfScaleOut(seen, context);
+  if (seen.argv[0] === SCALE_IN)
+    return isInterrupted(seen) && !whyNoMove(seen.argv.slice(1, 2), context) ? operate(...seen.argv) : null;
   const [subcommand, , ...options] = seen.argv.slice(2);
   if (subcommand !== 'rebalance' || !isInterrupted(seen) || whyNoMove([], context)) return null;
   // Its weights may name a master that has been replaced.

@@ -320,7 +320,8 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   ...safe('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
   // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
   ...safe('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
-  ...safe('moveSlots', 'newReplica', 'newMaster'),
+  ...safe('moveSlots', 'newReplica', 'newMaster', 'newSentinels', 'scaleIn'),
+  makeCluster: ({ amount }, { servers }) => amount === 0 || servers.every((one) => !one.movesSlotsTo),
   faster: about((node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null)),
   larger: isSafeToAllowWrites,
   remove: isSpared,

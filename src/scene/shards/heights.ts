@@ -180,13 +180,13 @@ function usualHeights(room: Room, rows: number): Heights {
   };
 }
 
-/** Requests fly above the bar, and queue below it. The first row has a line for keys that are evicted. */
+/** Requests fly above the bar, and queue below it. The first row has a line for keys, also for those that are evicted. */
 function heavyHeights(room: Room, rows: number): Heights {
   const [pins, evicts] = [aboveBar(room), room.gauges.includes('memory') ? 1 : 0];
   const wishes: Wish[] = [
-    { pins: pins + 1.5, funnel: 4.2, gauges: ['full', 'full'], lines: evicts },
-    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: evicts },
-    { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: evicts },
+    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 2 },
+    { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
+    ...(evicts ? [] : [{ ...least, pins, funnel: 2.6, lines: 1 }]),
     { pins, funnel: 2.6, gauges: ['full', 'thin'], lines: 0 },
     { ...least, pins, funnel: 2.6 },
     { ...least, pins },

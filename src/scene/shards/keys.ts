@@ -143,10 +143,10 @@ function namedKeys(
   { input, layout }: ShardsRequest,
 ): readonly PlacedKey[] {
   const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
-  // Under heavy traffic no squares cross, so names do.
+  // Where no squares cross, names do.
   const isMoveNamed = (key: PlacedKey): boolean =>
     node.role === 'master' &&
-    (layout.isHeavy || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
+    (!hasSquares(layout) || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
   const named = held.keys.filter(
     (key) => !hasManyKeys || (key.reason === 'migration' ? isMoveNamed(key) : key.reason !== undefined),
   );
@@ -224,3 +224,7 @@ export function contentsOf(
       : [],
   };
 }
+
+/** Under heavy traffic, a gauge of the memory shows the amount instead. */
+export const hasSquares = ({ isHeavy, cards }: ShardsRequest['layout']): boolean =>
+  !isHeavy || !cards.some(({ gauges }) => gauges.some(({ kind }) => kind === 'memory'));

@@ -4,7 +4,7 @@ import type { Box } from '../diagram/geometry';
 import { isServer } from '../diagram/servers';
 import type { NodeShape } from '../diagram/shapes';
 import { PAD } from './heights';
-import type { Contents } from './keys';
+import { type Contents, hasSquares } from './keys';
 import type { Card, ShardsRequest, SquaresShape } from './shapes';
 
 /** From one square to the next, em: the largest that keeps the scale, first. */
@@ -57,8 +57,7 @@ function sourceOf(name: string, { input: { nodes, data } }: ShardsRequest): stri
 export function squareShapes(filled: readonly FilledCard[], request: ShardsRequest): SquaresShape[] {
   const { input, layout } = request;
   const placement = input.data?.placement;
-  // Under heavy traffic they would pass for the queues, and the container shows the amount.
-  if (!placement?.hasManyKeys || layout.isHeavy) return [];
+  if (!placement?.hasManyKeys || !hasSquares(layout)) return [];
   const movedFrom = (server: string): number =>
     layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
   const pitches = PITCHES.map((pitch) => pitch * request.type.facts);

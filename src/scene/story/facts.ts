@@ -16,8 +16,6 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly justFrom: number;
   /** The same for the answer to a person's command, which stays a little longer. */
   readonly recentFrom: number;
-  /** "Split it" has opened the run. */
-  readonly isSplit?: boolean;
 } & Figures;
 
 /** The present settings of the workload, if there is one. */

@@ -2,6 +2,7 @@
 import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from './chapters/gather';
+import { growthSituationOf, sinceConversion } from './growth';
 import { clusterKinds, slotlessKinds } from './kinds';
 import type { HeadlineRow } from './kinds';
 import { labSituationOf, labSubjects } from './lab';
@@ -11,7 +12,7 @@ import { withLostZone } from './lostZone';
 import { withMissingKeys } from './missingKeys';
 import { slotlessSituationOf } from './slotlessSituation';
 import { situationOf } from './situation';
-import type { Tone } from './tone';
+import { type Tone, toneOfSummary } from './tone';
 import { clusterSubjects } from './subjects/cluster';
 import { subjectFrom } from './subjects/shared';
 import type { Told } from './subjects/shared';
@@ -22,9 +23,11 @@ export interface Headline extends Told {
 }
 
 export const headlineKindOf = (known: Known): HeadlineRow =>
-  known.run.config.deployment === 'cluster'
-    ? clusterKinds[situationOf(known).type]
-    : slotlessKinds[slotlessSituationOf(known).type];
+  growthSituationOf(known)
+    ? { tone: 'ink' }
+    : known.run.config.deployment === 'cluster'
+      ? clusterKinds[situationOf(known).type]
+      : slotlessKinds[slotlessSituationOf(known).type];
 
 export function headlineOf(known: Known, words: Catalogue): Headline {
   const said = newsOf(withoutIdleHeals(known), words);
@@ -45,7 +48,13 @@ function stuckLine(known: Known, words: Catalogue, how: 'stalled' | 'refused'): 
 const withoutIdleHeals = (known: Known): Known =>
   known.notes.some(isIdleHeal) ? { ...known, notes: known.notes.filter((note) => !isIdleHeal(note)) } : known;
 
-function newsOf(known: Known, words: Catalogue): Headline {
+function newsOf(whole: Known, words: Catalogue): Headline {
+  const growth = growthSituationOf(whole);
+  if (growth) {
+    const nodes = growth.step === 'stopped' ? (growth.away ?? []) : [growth.node];
+    return { ...words.growth.steps(growth), tone: toneOfSummary(growth), subject: { nodes } };
+  }
+  const known = sinceConversion(whole);
   const stage = labSituationOf(known);
   if (stage) {
     const tone = stage.type === 'sharedId' && !stage.isStopped ? 'failed' : 'ink';

@@ -1,5 +1,5 @@
 // The headlines about load and memory, in any deployment. Pure; the engine says when a strain begins and ends.
-import { isAction, isLoss } from '../../engine/actions/notes';
+import { isLoss } from '../../engine/actions/notes';
 import type { Strain } from '../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
@@ -42,7 +42,7 @@ function massEviction(known: Known): LoadSituation | null {
 
 export const overloaded = (known: Known): LoadSituation | null => strained(known, 'overload');
 
-function balanced({ nodes, notes, run, readFrom = 'master', isSplit = false }: Known): LoadSituation {
+function balanced({ nodes, notes, run, readFrom = 'master' }: Known): LoadSituation {
   const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
   const fed = nodes.filter((node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''));
   const changedAt = notes.findLast((note) => note.type === 'workloadChanged' && !note.readFrom)?.at ?? 0;
@@ -53,7 +53,6 @@ function balanced({ nodes, notes, run, readFrom = 'master', isSplit = false }: K
     isAboutMemory: isAboutMemory(run.config, nodes),
     readers: readFrom === 'master' ? 0 : fed.length,
     cured: ended?.isCured && (ended.to ?? 0) > changedAt ? ended.kind : null,
-    isNewRun: isSplit && !notes.some(isAction),
   };
 }
 

@@ -10,12 +10,15 @@ import { outcome, returning, switchover } from './cluster/outcome';
 import { clusterDown } from './cluster/service';
 import { repeatedCopyOf } from './copyLoop';
 import type { Known } from './facts';
+import { sinceConversion } from './growth';
 import { overloaded, unlessAboutLoad } from './load';
 import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';
 import { newsIn } from './cluster/nodes';
 
-export const situationOf = (known: Known): Situation =>
+export const situationOf = (known: Known): Situation => firstThatHolds(sinceConversion(known));
+
+const firstThatHolds = (known: Known): Situation =>
   withoutCluster(known) ??
   manualFailover(known) ??
   failover(known) ??

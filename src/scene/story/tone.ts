@@ -14,6 +14,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   condition: 'suspected',
   traffic: 'quiet',
   strain: 'failed',
+  growth: 'ink',
   remedy: 'asking',
   relief: 'agreed',
   keysLost: 'failed',
@@ -71,7 +72,11 @@ export function toneOfSummary(summary: {
   readonly did?: string;
   readonly isRefused?: boolean;
   readonly isPlanned?: boolean;
+  readonly step?: string;
+  readonly hasLost?: boolean;
 }): Tone {
+  if (summary.type === 'growth' && (summary.step === 'stopped' || summary.hasLost)) return 'failed';
+  if (summary.type === 'growth' && summary.step === 'done') return 'agreed';
   if (summary.isPlanned) return 'quiet';
   if (summary.isRefused) return 'suspected';
   if (summary.did !== undefined && mending.has(summary.did)) return 'agreed';

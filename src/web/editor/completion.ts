@@ -62,7 +62,7 @@ const notes = {
   standalone: [],
 };
 const commands = words('SET GET MSET MGET DEL INCR HSET LPUSH SADD WAIT CLUSTER REPLICAOF CONFIG', true);
-const programs = words('scale-out add-node del-node reshard rebalance check');
+const programs = words('make-cluster scale-out scale-in add-node del-node reshard rebalance check');
 
 type Rule = Parameters<typeof allowed>[0];
 

@@ -31,8 +31,6 @@ export interface Opening extends Authored {
   readonly served?: ServedRun;
   /** The address asked for that run, but no servers run there. */
   readonly isStandIn?: true;
-  /** "Split it" has made this cluster of a single server. */
-  readonly isSplit?: true;
 }
 
 /** A picture that is so much older than the servers is not their present, µs. */

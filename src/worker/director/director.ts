@@ -1,17 +1,17 @@
 // The director sets the pace: it runs through waiting fast and slows down where something happens, so that one action tells its
 // whole story in about a quarter of a minute. Pure: wall time is handed in, so that tests drive it by hand.
-import { isLoss } from '../../engine/actions/notes';
+import { isLoss, isAction } from '../../engine/actions/notes';
 import { isLabName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 import { hasteAfter, isExchange, isNews } from './haste';
 import type { Brief } from './haste';
-import { isTurnComing } from './situation';
+import { isTurnComing, KEY_BY_KEY_PACE } from './situation';
 import type { Situation } from './situation';
 import { FLIGHT_PACE, STILL_PACE, VOTE_PACE } from './weight';
 import { weightOf } from './weights';
 
 export interface Director {
-  readonly nodeTimeoutMs: number;
+  nodeTimeoutMs: number;
   /** The pace while nothing happens. */
   usual: number;
   situation: Situation;
@@ -128,7 +128,7 @@ export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Direct
 /** Takes a note in; true when it has weight, so that the slice of virtual time ends here. */
 export function hear(director: Director, note: Note): boolean {
   const { opens, from, still } = weightOf(note.type);
-  if (opens) openStory(director);
+  if (opens && !('by' in note && note.by === 'operator')) openStory(director);
   if (note.type === 'promoted') director.promoted = note.process;
   if (note.type === 'command') director.commanded = true;
   if (director.brief?.even || !isMeant(director, note)) return false;
@@ -161,6 +161,8 @@ const isOfFailover = ({ situation }: Director, note: Note): boolean =>
 
 /** Some notes matter only in some stories: redirects, answers to clients, votes refused by a node that has none. */
 function isMeant(director: Director, note: Note): boolean {
+  if (note.type === 'conversionStep') return true;
+  if ('pace' in director.situation && !isAction(note)) return false;
   if (director.isRealTime && !isOfFailover(director, note)) return false;
   switch (note.type) {
     case 'redirected':
@@ -212,6 +214,7 @@ function holdFor(director: Director, note: Note): number {
     director.redirects.set(note.how, director.wall);
     return hold; // a redirect is a story of its own, however late it comes
   }
+  if (note.type === 'conversionStep') return note.step === 'stopping' ? hold : 1;
   const subject = `${note.type} ${'about' in note ? note.about : ''} ${'epoch' in note ? note.epoch : ''}`;
   if (held.has(subject)) return 0;
   const share = held.has(note.type) ? ANOTHER : 1;
@@ -319,7 +322,10 @@ function usualPace(director: Director): number {
   const isVoting = director.start === VOTE_PACE;
   if (director.left > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
   if (isVoting && director.quiet < VOTE_FLIES_MS) return VOTE_PACE;
-  if (director.isRealTime && !isTurnComing(director.situation)) return director.usual;
+  const { situation } = director;
+  if ('pace' in situation && situation.pace) return situation.pace;
+  if (director.isRealTime && !isTurnComing(situation))
+    return 'isKeyByKey' in situation ? KEY_BY_KEY_PACE : director.usual;
   const operating = director.situation.waiting === 'operation';
   const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * leisure(director);
   const start = operating ? Math.max(director.start, CALM_PACE) : director.start;

@@ -1,6 +1,7 @@
 // The two cases in which the director is short of time: a scenario's script, and an event of a tour. Pure.
 // Boundary: director.ts keeps the wall time, and applies these.
 import type { Action, Note, TimedAction } from '../../engine/record';
+import { makesCluster } from '../../runs/timeline/growth';
 
 /** A script's headline gets so many wall ms at the usual pace. Then all goes twice as fast, again and again. */
 const READING_MS = 2800;
@@ -44,8 +45,10 @@ export interface Brief {
 const isOperation = (action: Action): boolean =>
   action.type === 'operate' || (action.type === 'command' && /^cluster$/i.test(action.argv[0] ?? ''));
 
-/** An operator's work passes evenly from the start, since the director would dwell on its first commands. */
+/** An operator's work passes evenly from the start, since the director would dwell on its first commands. `make-cluster` has its own pace. */
 export const briefFor = (timeline: readonly TimedAction[], from: number): Brief =>
-  timeline.some(({ at, action }) => at >= from && isOperation(action))
-    ? { directedMs: 0, restMs: 3000 }
-    : { directedMs: 4000, restMs: 1000 };
+  timeline.some(({ at, action }) => at >= from && makesCluster(action))
+    ? { directedMs: 7500, restMs: 1000 }
+    : timeline.some(({ at, action }) => at >= from && isOperation(action))
+      ? { directedMs: 0, restMs: 3000 }
+      : { directedMs: 4000, restMs: 1000 };

@@ -2,6 +2,7 @@
 // Source: the outlook that the engine derives from its rules. Pure.
 import type { Config } from '../../engine/config';
 import type { NodeView, Survey } from '../../engine/survey/view';
+import { traitsOf } from '../../engine/versions';
 
 export type Situation =
   /** Nothing is expected to happen. */
@@ -15,7 +16,7 @@ export type Situation =
   /** Votes are on the wire. */
   | { readonly waiting: 'votes' }
   /** A redis-cli --cluster is at work: hundreds of slots, one after the other. */
-  | { readonly waiting: 'operation' }
+  | { readonly waiting: 'operation'; readonly isKeyByKey?: true; readonly pace?: number }
   /** A queue grows or drains, or memory fills up, after a change. */
   | { readonly waiting: 'load' }
   /** A new master is not yet known to all, or not yet ready. */
@@ -53,7 +54,22 @@ type Seen = Pick<Survey, 'outlook' | 'nodes' | 'isSettling'> & {
   readonly operating?: boolean;
 };
 
+/** Virtual seconds per wall second for thousands of slots that move key by key on slowed servers. */
+export const KEY_BY_KEY_PACE = 40;
+
+/** O17. The outage passes in real time. An atomic migration would be over before it is seen. */
+function conversionPace({ nodes }: Seen): number | null {
+  const master = nodes.find(({ growth }) => growth?.isRunning);
+  const step = master?.growth?.step;
+  if (!master || (step !== 'stopping' && nodes.some(({ process, cutOff }) => process !== 'up' || cutOff)))
+    return null;
+  if (step !== 'moving') return step === 'copying' ? 2 : 1;
+  return traitsOf(master).migrationStarter ? 0.2 : Math.min(KEY_BY_KEY_PACE, 1 + master.commandTime / 500);
+}
+
 export function situationOf(seen: Seen, deployment: Config['deployment'] = 'cluster'): Situation {
+  const pace = conversionPace(seen);
+  if (pace !== null) return { waiting: 'operation', pace };
   const wait = deployment === 'cluster' ? clusterWait(seen) : groupWait(seen);
   return wait.waiting === 'nothing' && seen.isSettling ? { waiting: 'load' } : wait;
 }
@@ -71,7 +87,11 @@ function clusterWait(seen: Seen): Situation {
     waits.push({ waiting: 'copy' });
   if (nodes.some(isReturning)) waits.push({ waiting: 'return' });
   if (newcomerIn(nodes)) waits.push({ waiting: 'gossip' });
-  if (operating) waits.push({ waiting: 'operation' });
+  if (operating)
+    waits.push({
+      waiting: 'operation',
+      ...(nodes.some(({ isResharded }) => isResharded) && { isKeyByKey: true }),
+    });
   return mostUrgent(waits);
 }
 

@@ -142,6 +142,8 @@ export const weights: Readonly<
   writeAcknowledged: { hold: 0, maxShown: NEVER }, // the counter shows it
   replicasCounted: { hold: 0, maxShown: NEVER }, // the reply says it
   operatorSaid: { hold: 0, maxShown: NEVER }, // it is shown in the terminal
+  conversionStep: { hold: 1600 },
+  clientsReconfigured: { hold: 0 },
   operatorDone: { hold: 600, from: 0.05 },
   typed: { hold: 0 }, // a person at a terminal is answered at once: answering.ts
   prompted: { hold: 0, maxShown: NEVER },

@@ -3,7 +3,7 @@
 import { failureIn } from '../../engine';
 import type { Note, NoteType } from '../../engine/record';
 import { weightOf } from '../director/weights';
-import { isClientName } from '../../engine/names';
+import { isClientName, isWorkloadName } from '../../engine/names';
 
 /** Notes that change the world. After one of them, everything is news again. */
 const changes: ReadonlySet<NoteType> = new Set([
@@ -25,11 +25,54 @@ const COMMAND = 'latest command';
 /** A person's command and a node's refusal may end after a change, so they stay known. */
 function forgetTopics(before: Map<string, number>): void {
   for (const key of before.keys())
-    if (!/^(?:asked \d+|(?:refusing|unanswered) .+)$/.test(key)) before.delete(key);
+    if (!/^(?:converting|asked \d+|(?:refusing|unanswered) .+)$/.test(key)) before.delete(key);
+}
+
+/** O17. Its steps are told in place of these. */
+const routine: ReadonlySet<NoteType> = new Set([
+  'exited',
+  'loaded',
+  'slotsFound',
+  'slotsAssigned',
+  'slotsUpdated',
+  'configEpochSet',
+  'epochBumped',
+  'epochCollision',
+  'meetStarted',
+  'met',
+  'replicates',
+  'becameReplica',
+  'clusterUp',
+  'fullResync',
+  'replicaLinkUp',
+  'replicaLinkDown',
+  'slotOpened',
+  'slotClosed',
+  'keyMigrated',
+  'slotMigrationStarted',
+  'slotSnapshotBegun',
+  'slotMigrationPaused',
+  'slotsTakenOver',
+  'slotsTrimmed',
+  'slotTableUpdated',
+]);
+
+function isPartOfConversion(note: Note, before: Map<string, number>): boolean {
+  const { type, process, causes } = note;
+  if (type === 'conversionStep') before.set('converting', 1);
+  else if (process === 'op' && (type === 'operatorDone' || type === 'killed')) before.delete('converting');
+  if (!before.has('converting')) return false;
+  if (type === 'redirected') return !causes.some((cause) => before.has(`asked ${cause}`));
+  return (
+    routine.has(type) ||
+    (isWorkloadName(process) && type !== 'workloadChanged') ||
+    ('by' in note && note.by === 'operator')
+  );
 }
 
 /** `before` counts the notes shown since the world last changed; it is updated here. */
 export function isShown(note: Note, before: Map<string, number>): boolean {
+  if (isPartOfConversion(note, before)) return false;
   if (changes.has(note.type)) forgetTopics(before);
   if (isLateVote(note, before)) return false;
   if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);

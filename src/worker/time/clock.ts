@@ -265,7 +265,9 @@ function flow(clock: Clock, elapsedMs: number): boolean {
   const { sides, director, moving } = clock;
   const now = nowOf(clock);
   const last = now > moving.last ? Infinity : moving.last;
-  followPool(director, (sides[0]?.player.simulation.config.connections ?? 0) > 0);
+  const config = sides[0]?.player.simulation.config;
+  followPool(director, (config?.connections ?? 0) > 0);
+  if (config?.atStart?.deployment) director.nodeTimeoutMs = silenceOf(config);
   if (moving.directed) look(director, mostUrgent(sides.map(waitOf)), now, last);
   if (moving.directed && isStill(director) && clock.answering.size === 0) {
     spend(director, elapsedMs);

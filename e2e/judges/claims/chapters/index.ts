@@ -7,6 +7,7 @@ import { chapterText } from '../../../../src/scene/story/chapters/text';
 import type { RandomRun } from '../../randomRun';
 import type { Screen } from '../../screens';
 import type { ClaimJudge } from '../claim';
+import { growthClauses } from '../growth';
 import { firstFalse, processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { hasData } from '../initialKeys/truth';
@@ -78,6 +79,7 @@ const claims: Claims = {
   ...sentinelClaims,
   ...loadChapterClaims,
   condition,
+  growth: growthClauses,
   keysLost,
   migration,
 };

@@ -1,4 +1,5 @@
 // The judge of headlines and quiet lines in clusters.
+import { growthSituationOf } from '../../../../src/scene/story/growth';
 import { labSituationOf } from '../../../../src/scene/story/lab';
 import type { Said, Situation } from '../../../../src/i18n';
 import { situationOf } from '../../../../src/scene/story/situation';
@@ -42,6 +43,8 @@ export const clusterJudge: ClaimJudge = {
   statements(screen) {
     rememberService(screen);
     rememberLoad(screen);
-    return labSituationOf(screen.look) ? [] : [statementOf(situationOf(screen.look), screen)];
+    return (labSituationOf(screen.look) ?? growthSituationOf(screen.look))
+      ? []
+      : [statementOf(situationOf(screen.look), screen)];
   },
 };

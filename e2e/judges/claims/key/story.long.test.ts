@@ -48,8 +48,9 @@ test('in a split brain, a person writes where the clients do, and loses that wri
 test('a SET is told alike from the key field and from the terminal', () => {
   function told(action: Action) {
     const page = open('three-masters', 1_000_000);
+    page.send(['GET', 'Mina'], 'c1'); // the client learns the slot table
     page.act(action);
-    page.press({ type: 'seek', at: 1_100_000 });
+    page.press({ type: 'seek', at: 1_200_000 });
     const { notes, keyView } = page.picture();
     return entriesOf(chaptersOf(notes, { preset: null }), keyView, notes).flatMap(({ set }) => set ?? []);
   }

@@ -35,6 +35,12 @@ export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
   newMaster: gainsSlots,
   newReplica: ({ who, whom }, after) =>
     serversOf(after).some(({ name, master, linkUp }) => name === whom && master === who && linkUp),
+  newSentinels: (_, { notes }) => notes.filter(({ type }) => type === '+sentinel').length >= 6,
+  makeCluster: (_, after) => serversOf(after).filter(({ slots }) => slots.length > 0).length === 3,
+  scaleIn: ({ who }, after) =>
+    serversOf(after).some(
+      ({ name, process, slots }) => name === who && process === 'dead' && slots.length === 0,
+    ),
   newClient: ({ who }, { notes }) =>
     notes.some((note) => note.type === 'reply' && note.process === who && note.reply.type === 'simple'),
 };

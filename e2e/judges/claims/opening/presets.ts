@@ -1,6 +1,7 @@
 // The claims of the presets' own first paragraphs: the fork does what the paragraph suggests, and the rest of the preset's script.
 import { create } from '../../../../src/engine';
 import type { Instant, Note } from '../../../../src/engine';
+import { configAtStart } from '../../../../src/engine/config';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import type { PresetName } from '../../../../src/runs/share/presets';
 import { actionOf } from '../../randomRun';
@@ -46,7 +47,7 @@ const detours = ({ notes }: Fork): string =>
 const isSlowed =
   (servers: number): Claim =>
   ({ simulation: { config, seed } }) => {
-    const flooded = create({ ...config, rate: 1000, distribution: 'uniform' }, seed);
+    const flooded = create({ ...configAtStart(config), rate: 1000, distribution: 'uniform' }, seed);
     flooded.runUntil(3_000_000 as Instant);
     const { nodes } = flooded.survey();
     return (
@@ -65,6 +66,7 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
     copy.simulation.config['value-size'] === 32_000 &&
     copy.simulation.config.parameters['maxmemory'] === '7mb',
   'scale-out': isSlowed(3),
+  grow: isSlowed(1),
   'hot-key': isSlowed(6),
   alone: null,
   replicas: null,

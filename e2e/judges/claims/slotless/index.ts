@@ -1,4 +1,5 @@
 // The judge of headlines and quiet lines in worlds without a cluster.
+import { growthSituationOf } from '../../../../src/scene/story/growth';
 import { labSituationOf } from '../../../../src/scene/story/lab';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Catalogue, Said, SlotlessSituation } from '../../../../src/i18n';
@@ -101,6 +102,8 @@ export const slotlessJudge: ClaimJudge = {
     rememberService(screen);
     rememberLoad(screen);
     rememberFirstMaster(screen);
-    return labSituationOf(screen.look) ? [] : [statementOf(slotlessSituationOf(screen.look), screen)];
+    return (labSituationOf(screen.look) ?? growthSituationOf(screen.look))
+      ? []
+      : [statementOf(slotlessSituationOf(screen.look), screen)];
   },
 };

@@ -29,7 +29,7 @@ import {
   routeOf,
 } from '../redisCli';
 import { keysEvictedIn } from '../load/load';
-import { ledgerOf, monitorOf, pastOf } from '../observers';
+import { ledgerOf, monitorOf, pastOf, totals } from '../observers';
 import { fullResync, partialResync } from './resyncContext';
 import { shortageAt } from '../load/shortage';
 import { isSettledOwner, outranked, rivalOf, sourceOf } from './slotRivals';
@@ -184,6 +184,10 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   }),
   operatorDone: (run, { ok }, previous) =>
     !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
+  conversionStep(run) {
+    const { unserved, writesLost, keysLost } = totals(run);
+    return { cost: { unserved, lost: writesLost + keysLost } };
+  },
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,
   fail: (run, note) => ({

@@ -74,6 +74,7 @@ export const labels: SlotlessLabels = {
     'too-busy': 'One server cannot keep up, and requests queue',
     'too-big': 'One server fills up, and evicts keys',
     'scale-out': 'Three masters are overloaded: add a fourth',
+    grow: 'Grow it into a cluster, with your keys',
     'hot-key': 'One key overloads its master, however many there are',
     'sentinel-zones': 'A sentinel and a server in each of three zones',
   },

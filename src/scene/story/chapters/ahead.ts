@@ -3,6 +3,7 @@ import type { Ahead } from '../../../i18n/chapters';
 import { guideOf, isWatched } from '../../offers/guide';
 import { hasPool, isAllWritable } from '../../run';
 import type { Note, NoteType } from '../../run';
+import { sinceConversion } from '../growth';
 import type { Chapter } from './chapter';
 import { inCluster, willClientsFollow } from './clusterAhead';
 import { nothing, serversOf, stepsFor } from './coming';
@@ -116,9 +117,10 @@ function isCommandPending({ notes, nodes }: Now): boolean {
   );
 }
 
-export function comingOf(chapters: readonly Chapter[], now: Now): Coming {
+export function comingOf(chapters: readonly Chapter[], whole: Now): Coming {
+  const now = sinceConversion(whole);
   const { deployment, lab, formed } = now.run.config;
-  if (lab && !formed) return nothing;
+  if ((lab && !formed) || serversOf(now.nodes).some(({ growth }) => growth?.step)) return nothing;
   const isUntouched =
     chapters.every(({ summary }) => summary.type === 'redirected') &&
     !now.notes.some((note) => note.type === 'typed' && reconfigures.test(note.line));

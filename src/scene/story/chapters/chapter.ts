@@ -14,7 +14,7 @@ export interface Chapter {
 }
 
 /** The kinds of chapter that are made of notes. */
-export type NotedType = Exclude<SummaryType, 'condition' | 'keysLost' | LoadSummary['type']>;
+export type NotedType = Exclude<SummaryType, 'condition' | 'keysLost' | 'growth' | LoadSummary['type']>;
 
 /** A chapter while its notes are gathered. */
 export interface Gathered {

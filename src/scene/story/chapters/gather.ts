@@ -3,6 +3,7 @@ import type { NoteOf } from '../../../i18n/catalogue';
 import { secondsAndTenths } from '../../../i18n/format';
 import { OPERATOR } from '../../../i18n/wire';
 import type { Note } from '../../run';
+import { isConversion } from '../growth';
 import { all, has } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 import { isAnotherMove, isLate, toldIn } from './late';
@@ -205,10 +206,11 @@ const withoutBystander = (note: Note, { byHand }: Known): Note =>
 export const isIdleHeal = (note: Note): boolean => note.type === 'healed' && note.idle === true;
 
 export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
-  const known = beginning(scripted);
+  let known = beginning(scripted);
   const chapters: Gathered[] = [];
   for (const given of notes) {
     if (isIdleHeal(given)) continue;
+    if (isConversion(given)) known = { ...beginning(scripted), asked: known.asked, open: known.open };
     const note = withoutBystander(given, known);
     if (isSetUp(known, note)) known.setUp.add(note.n);
     else placesOf(note, known).some((place) => add(chapters, note, place, known));

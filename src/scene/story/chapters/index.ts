@@ -1,4 +1,5 @@
 // The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
+import { growthEvents } from '../growth';
 import { terminalChapters } from './terminal';
 import { hasPool } from '../../run';
 import type { NodeView, Note, RunInfo } from '../../run';
@@ -26,12 +27,24 @@ export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly C
       : [];
   });
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
-  const told = [...typed, ...withCourses(chapters, notes)]
+  const growth = growthChapters(notes);
+  const told = [...typed, ...withCourses(chapters, notes), ...growth]
+    .filter((chapter) => !isToldBy(growth, chapter))
     .filter((chapter) => !isUpkeep(chapter, notes))
     .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
   return withRemedies(told, { notes, config: run.config, scripted });
 }
+
+/** The wait for replicas is only a headline. */
+const growthChapters = (notes: readonly Note[]): Chapter[] =>
+  growthEvents(notes).flatMap(({ note, summary }) =>
+    summary.step === 'copying' ? [] : { key: `growth ${note.n}`, at: note.at, notes: [note], summary },
+  );
+
+/** New sentinels are told together. */
+const isToldBy = (growth: readonly Chapter[], { summary, notes: [own] }: Chapter): boolean =>
+  summary.type === 'added' && growth.some(({ notes: [note] }) => own && note?.causes.includes(own.n));
 
 /** The page rewrites a setting, and repeats it for a server that starts. Neither is a step of the story. */
 function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
@@ -117,7 +130,15 @@ export function withConditions(
         summary: { type: 'condition', node: node.name, ...past },
       })),
   );
-  const more = [...conditions, ...strainChapters(nodes.filter((node) => node.role !== 'sentinel'))];
+  const [from, until] = ['stopping', 'joining'].map(
+    (step) => chapters.findLast(({ summary }) => summary.type === 'growth' && summary.step === step)?.at,
+  );
+  const isOfRestart = ({ at }: Chapter): boolean =>
+    from !== undefined && at >= from && at <= (until ?? from + 1_000_000);
+  const more = [
+    ...conditions.filter((chapter) => !isOfRestart(chapter)),
+    ...strainChapters(nodes.filter((node) => node.role !== 'sentinel')),
+  ];
   return more.length === 0 ? chapters : [...chapters, ...more].toSorted(byTime);
 }
 

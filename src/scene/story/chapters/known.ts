@@ -71,7 +71,9 @@ const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] a
 /** So are its failovers, its moves of slots, and the reads that meet them. */
 const isTold = (note: Note): boolean =>
   note.type === 'command' &&
-  /^(?:M?GET|move-slots|scale-out|CLUSTER (?:MIGRATION|FAILOVER))\b/.test(note.argv.join(' '));
+  /^(?:M?GET|move-slots|scale-out|scale-in|make-cluster|CLUSTER (?:MIGRATION|FAILOVER))\b/.test(
+    note.argv.join(' '),
+  );
 
 export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
   (settings.has(note.type) && scripted.has(note.at) && !isTold(note)) ||

@@ -214,6 +214,8 @@ const places: Places = {
   slotsReleased: did,
   command: (note) => ([OPERATOR, '*'].includes(note.process) ? did() : begins('asked', `${note.n}`)),
   operatorDone: operatorEndPlace,
+  conversionStep: null, // growth.ts tells these two
+  clientsReconfigured: null,
   loaded: (note) => begins('loaded', note.process),
   exited: (note) => begins('ended', note.process),
   pfail: (note, known) => (isOldNews(note, known) ? null : pfailPlace(note, known)),

@@ -1,6 +1,7 @@
 // Actions right at their node: its menu after a click on it, else the page's suggestion.
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
+import { growthIn } from '../../../scene/offers/growth';
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { offLabels, promptSpot } from '../../../scene/diagram/promptSpot';
@@ -49,12 +50,10 @@ const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Pl
   shown: [...(layout.shown ?? []), ...(layout.cards ?? []).map(({ name, box }) => ({ node: name, box }))],
 });
 
-/** A figure stays with its world, so it offers no new run. */
 function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undefined {
+  if (growthIn(context)?.step) return nextOffers(context, null)[0];
   if (isSettling && hasPool(context.config)) return undefined;
-  const remedy =
-    hasPool(context.config) &&
-    nextOffers(context, null).find((each) => isAboutLoad(each) && each.kind !== 'split');
+  const remedy = hasPool(context.config) && nextOffers(context, null).find(isAboutLoad);
   if (remedy) return remedy.kind === 'moreTraffic' || remedy.kind === 'moreData' ? undefined : remedy;
   return nextSteps(context).find((each) => !isUndoing(each, context));
 }

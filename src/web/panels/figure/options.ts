@@ -6,6 +6,7 @@ import type { Options } from '../../../export/reader';
 import type { Language } from '../../../i18n';
 import { MAX_START_US, NO_HEADLINE, parseKey, parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
+import { countsAfter, countsAtStart } from '../../../runs/timeline/growth';
 import { markNamed, parseTime } from '../../../runs/transcript';
 import { defaultView } from '../../../runs/share/defaultView';
 
@@ -67,14 +68,11 @@ const numbered = (letter: string, count: number): string[] =>
 
 /** Servers and sentinels. In the lab they are not known before the run. */
 export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'timeline'>): readonly string[] {
-  const { masters, replicas, spares, sentinels, servers, deployment, lab }: Config = config;
+  const { servers, lab }: Config = config;
   if (lab) return [];
   if (servers.length > 0) return servers.map(({ name }) => name);
-  const added = timeline.filter(({ action }) => action.type === 'add').length;
-  return [
-    ...numbered('n', masters * (1 + replicas) + spares + added),
-    ...numbered('s', deployment === 'sentinel' ? sentinels : 0),
-  ];
+  const counts = timeline.map(({ action }) => action).reduce(countsAfter, countsAtStart(config));
+  return [...numbered('n', counts.servers), ...numbered('s', counts.sentinels)];
 }
 
 /** Commands that only set a figure up take no longer, µs. */

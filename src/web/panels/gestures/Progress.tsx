@@ -120,8 +120,8 @@ function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
   const commands = (
     <>
       {slot !== null && <p>{texts.byHand(slot)}</p>}
-      {lines.map((line) => (
-        <Command key={line} line={line} />
+      {lines.map((line, at) => (
+        <Command key={at} line={line} />
       ))}
     </>
   );

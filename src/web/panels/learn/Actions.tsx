@@ -59,7 +59,7 @@ function useButtons({ located, place, state }: StepProps): Buttons {
       }),
     ],
     handIn: [classTexts.handIn.open, finishing(() => dialogs.open('handIn'))],
-    playground: [tour.playground, finishing(leave)],
+    playground: [tour.playground, finishing(() => leave('?scenario=grow'))],
     lessons: [learn.lessons, finishing(() => controls.show('learn'))],
     puzzles: [learn.groups.puzzles, finishing(() => open(puzzleNames[0]))],
   };

@@ -1,5 +1,6 @@
 // The picture of a tour: Flow, Shards or the ring with few words. Nothing in it can be pressed.
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { configAtStart } from '../../../engine/config';
 import { stageKeyOf } from '../../../scene/key/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
@@ -23,17 +24,18 @@ interface Props {
   readonly view: StageViewName;
 }
 
-function usePlainWords(deployment: string) {
-  const words = useWords();
-  return useMemo(
-    () =>
-      plainWords(
-        deployment === 'cluster' ? words.stage : words.slotless.stage,
-        words.tour,
-        deployment === 'standalone',
-      ),
-    [words, deployment],
-  );
+/** By deployment, since a world may become a cluster while it is drawn. */
+function usePlainWords() {
+  const { stage, slotless, tour } = useWords();
+  return useMemo(() => {
+    const group = plainWords(slotless.stage, tour, false);
+    return {
+      standalone: plainWords(slotless.stage, tour, true),
+      replication: group,
+      sentinel: group,
+      cluster: plainWords(stage, tour, false),
+    };
+  }, [stage, slotless, tour]);
 }
 
 /** The picture from the HTML stands in once, until the first frame is drawn. */
@@ -41,7 +43,7 @@ const stills = [firstStill];
 
 export function TourStage({ deployment, view }: Props) {
   const words = useWords();
-  const texts = usePlainWords(deployment);
+  const texts = usePlainWords();
   const [bend] = useState(createBend);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -59,9 +61,9 @@ export function TourStage({ deployment, view }: Props) {
       if (!latest) return;
       const now = useStore.getState();
       const isOnItsWay = latest.at < (now.opened?.world.from ?? 0); // it would not fit the text
-      if (isOnItsWay || now.run?.config.deployment !== deployment) return;
+      if (isOnItsWay || !now.run || configAtStart(now.run.config).deployment !== deployment) return;
       const input = stageInputOf(now, latest, {
-        texts,
+        texts: texts[now.run.config.deployment],
         generation,
         reducedMotion: isReduced(now.settings.motion),
       });

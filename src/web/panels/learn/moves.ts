@@ -228,7 +228,7 @@ export async function resume(place: LessonPlace): Promise<void> {
 }
 
 /** Leaves the lessons for the first screen's own world, whatever version the lesson's world has. */
-export async function leave(): Promise<void> {
-  const { opening } = await firstRunOf(parseQuery(''), 'one');
+export async function leave(query = ''): Promise<void> {
+  const { opening } = await firstRunOf(parseQuery(query), 'one');
   controls.openAt({ playing: true, speed: 1, director: true }, opening);
 }

@@ -7,6 +7,7 @@ import type { Target } from '../../../scene/diagram/targets';
 import { keyText } from '../../../scene/key/text';
 import { menuOffers } from '../../../scene/menus/entries';
 import type { MenuContext } from '../../../scene/menus/entries';
+import { growthIn } from '../../../scene/offers/growth';
 import { isGrave, isIn } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
@@ -150,6 +151,13 @@ function take(offer: Offer): void {
     controls.play();
 }
 
+function NoCluster({ context }: { readonly context: MenuContext }) {
+  const words = useWords();
+  const refusal = growthIn(context)?.noCluster;
+  if (!refusal || refusal.why === 'busy') return null;
+  return <p className="menu-hint">{words.growth.refused(words.trouble.actionRefused(refusal))}</p>;
+}
+
 function Menu({ target, at, opener }: OpenMenu) {
   const words = useWords();
   const context = useMenuContext();
@@ -190,6 +198,7 @@ function Menu({ target, at, opener }: OpenMenu) {
         {!presenting && <PanelItems target={target} />}
       </MenuKeys>
       {target.kind === 'world' && <p className="menu-hint for-mouse">{words.menus.dragHint}</p>}
+      {target.kind === 'add' && <NoCluster context={context} />}
       {cannotJoin && <p className="menu-hint">{words.menus.cannotJoin}</p>}
     </div>
   );

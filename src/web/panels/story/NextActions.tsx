@@ -1,4 +1,5 @@
 // The next suggestions, below the story, as soon as it has come to rest.
+import { nextGrowth } from '../../../scene/offers/growth';
 import { carryOut, takeStep } from '../act/carryOut';
 import { offerText } from '../../../scene/offers/offerText';
 import { scriptOf } from '../../../scene/offers/guide';
@@ -10,7 +11,7 @@ import { isUndoing } from '../../../scene/offers/scaling';
 import { useOfferContext } from '../act/useOfferContext';
 import { markCutChildren } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
-import { useIsOver } from '../../ui/served';
+import { useIsOver, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { replay } from '../time/runs';
 import type { Chapter } from '../../../scene/story/chapters';
@@ -58,7 +59,10 @@ function useIsScriptAhead(preset: string | null): boolean {
 /** With a pool, the next change of load or members waits until the last one has shown its effect. */
 function useIsDue({ config }: OfferContext): (offer: Offer) => boolean {
   const isSettling = useRunState((state) => state.isWaiting) && hasPool(config);
-  return (offer) => !isSettling || !(isAboutLoad(offer) || isIn('members', offer));
+  return (offer) =>
+    !isSettling ||
+    (offer.kind === 'makeCluster' && offer.amount > 0) ||
+    !(isAboutLoad(offer) || isIn('members', offer));
 }
 
 export function NextActions({
@@ -74,7 +78,7 @@ export function NextActions({
   const view = useRunState((state) => state.keyView);
   const notes = useRunState((state) => state.notes);
   const isScripted = useIsScriptAhead(preset);
-  const isOver = useIsOver();
+  const [isOver, isServed] = [useIsOver(), useIsServed()];
   const isWaiting = useRunState((state) => state.isWaiting && state.playing);
   const isDue = useIsDue(context);
   const isResting =
@@ -86,7 +90,11 @@ export function NextActions({
     </button>
   );
   if (isOver) return <div className="next-acts">{again}</div>;
-  const next = withKeyKill(nextOffers(context, preset, isScripted), view, context, notes).filter(isDue);
+  const ranked = nextOffers(context, preset, isScripted);
+  const own = preset === 'grow' ? ranked : withKeyKill(ranked, view, context, notes);
+  const mayGrow =
+    !isScripted && !isServed && !hasPool(context.config) && own.every(({ kind }) => kind === 'kill');
+  const next = [...own, ...(mayGrow ? nextGrowth(context) : [])].filter(isDue);
   const unset = view && maySet(view, context, notes) ? view.key : null;
   const read = view && replicaRead(view, context);
   const move = view && keyMove(view, context);

@@ -13,7 +13,6 @@ import { withoutFirstRedirects } from '../../../scene/story/entries';
 import { startOf, startText } from '../../../scene/story/opening';
 import type { Opening } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
-import { useIsSplit } from './useKnown';
 
 export function useChapters(): readonly Chapter[] {
   const run = useRunState((state) => state.run);
@@ -58,7 +57,5 @@ export function useComing(chapters: readonly Chapter[]): Coming | null {
 export function useStart(chapters: readonly Chapter[], coming: Coming | null): Opening | null {
   const [now, words] = [useNow(), useWords()];
   const actions = useRunState(({ strip }) => strip.actions);
-  const isSplit = useIsSplit();
-  if (isSplit) return words.chapters.split;
   return now && coming && startText(startOf(chapters, coming, { ...now, actions }), words.chapters);
 }

@@ -3,11 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../scene/diagram/servers';
 import { figuresOf, justFrom, recentFrom } from '../../../scene/story/facts';
 import type { Known } from '../../../scene/story/facts';
-import { useStore } from '../../store';
 import { useRunLive, useRunState } from '../../ui/runStores';
-
-export const useIsSplit = (): boolean =>
-  useStore(({ opened, comparing }) => opened?.world.isSplit === true && !comparing);
 
 /** Null until the first frame. */
 export function useKnown(): Known | null {
@@ -20,7 +16,6 @@ export function useKnown(): Known | null {
   const figures = useRunLive(useShallow(({ totals, clients }) => figuresOf(totals, clients)));
   const now = useRunLive(({ at }) => justFrom(notes, at));
   const recent = useRunLive(({ at }) => recentFrom(notes, at));
-  const isSplit = useIsSplit();
   if (!run || (nodes.length === 0 && !run.config.lab)) return null;
   const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
   return {
@@ -34,6 +29,5 @@ export function useKnown(): Known | null {
     ...figures,
     justFrom: now,
     recentFrom: recent,
-    isSplit,
   };
 }

@@ -1,6 +1,7 @@
 // Actions and branches in a few words. Pure.
 import type { Catalogue, OfferKind, TimeTexts } from '../../../i18n';
 import { OPERATOR, slotMove } from '../../../i18n/wire';
+import { isOwnProgram } from '../../../runs/timeline/growth';
 import type { BranchList } from '../../store';
 import { revive } from '../../../runs/timeline/branches';
 import type { Branch, Branches } from '../../../runs/timeline/branches';
@@ -59,7 +60,7 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'type':
       return toText(action.line) ?? action.type;
     case 'operate': {
-      if (action.argv[0] === 'scale-out') return line(action.argv);
+      if (isOwnProgram(action.argv)) return line(action.argv);
       const move = slotMove(OPERATOR, action.argv);
       return move ? `${move.slots}: ${move.from} → ${move.to}` : `--cluster ${line(action.argv)}`;
     }

@@ -64,13 +64,6 @@ function forget(run: KeptRun | null): void {
   offer.setState(null, true);
 }
 
-/** Opens another run, and offers the present one again even if a person has done nothing in it. */
-export function leaveFor(open: () => void): void {
-  const run = keptRunOf(useStore.getState(), frames);
-  open();
-  if (run) remember(run);
-}
-
 /** A world that starts over is offered its own run rather than the latest one. */
 function offerOwnRun({ run, opened }: State): void {
   const own = run && !opened?.world.branches && left.runs.find((other) => isSameWorld(other, run));
@@ -189,8 +182,7 @@ export function keepRuns(): () => void {
     if (state.opened !== before.opened) offerServed(state, before);
     if (state.run?.number === before.run?.number) {
       const isNews = state.branches !== before.branches && isAct(state, before);
-      // "Split it" promises the way back.
-      if (isNews && !state.opened?.world.isSplit) offer.setState(null, true);
+      if (isNews) offer.setState(null, true);
       return;
     }
     const run = leftRunOf(before);

@@ -13,6 +13,7 @@ import { VersionChoice } from './VersionChoice';
 /** For each deployment, the usual world and one that shows its main risk or remedy. The others are behind "More". */
 const featured: readonly PresetName[] = [
   'alone',
+  'grow',
   'too-busy',
   'replicas',
   'stale-reads',

@@ -1,0 +1,68 @@
+// Adds sentinels to a running world, and gives the clients the configuration for a new deployment. Source: SPEC N24, C95.
+import { isServer } from '../checkers/world';
+import type { Reconfiguration } from '../client/state';
+import { configFields } from '../config';
+import type { ChangedConfig, Config } from '../config';
+import type { NoteNumber } from '../kernel/process';
+import { endpointAt, processAtIndex } from '../kernel/state';
+import { addSentinel } from '../world/growth';
+import { changeConfig, noteAction } from './context';
+import type { Context } from './context';
+import type { Refusal } from './refusals';
+
+/** C95. Without sentinels, the new deployment is a cluster. */
+export function reconfigureClients({ run, loop }: Context, master: number, ...causes: NoteNumber[]): void {
+  const those = (isWanted: (kind: string) => boolean) =>
+    run.processes.flatMap(({ kind }, index) => (isWanted(kind) ? endpointAt(run, index) : []));
+  const action: Reconfiguration = {
+    type: 'reconfigure',
+    master: endpointAt(run, master),
+    servers: those(isServer),
+    sentinels: those((kind) => kind === 'sentinel'),
+  };
+  run.endpoint = null;
+  const note = { type: 'clientsReconfigured', sentinels: action.sentinels.length, causes };
+  const cause = loop.note(processAtIndex(run, master).name, note);
+  run.processes.forEach(({ kind }, index) => {
+    if (kind === 'client' || kind === 'workload') loop.give(index, { type: 'action', action, cause });
+  });
+}
+
+/** A majority is the quorum. The timeouts are short enough to watch, unless the world has its own. */
+function firstSettings(config: Config, sentinels: number): ChangedConfig {
+  const unlessSet = (field: 'quorum' | 'down-after-milliseconds' | 'failover-timeout', value: number) => ({
+    [field]: config[field] === configFields[field].preset ? value : config[field],
+  });
+  return {
+    ...unlessSet('quorum', Math.floor(sentinels / 2) + 1),
+    ...unlessSet('down-after-milliseconds', 5000),
+    ...unlessSet('failover-timeout', 20_000),
+  };
+}
+
+const MOST_SENTINELS = 99;
+
+/** N24. */
+export function addSentinels(context: Context, count: number, version?: Config['version']): Refusal {
+  const { run, loop, config } = context;
+  const master = context.masterToGrow('sentinel');
+  if ('why' in master) return master;
+  const before = config.deployment === 'sentinel' ? config.sentinels : 0;
+  if (before + count > MOST_SENTINELS)
+    return { why: 'outOfRange', about: 'sentinels', allowed: `0 to ${MOST_SENTINELS - before}` };
+  const change: ChangedConfig = {
+    deployment: 'sentinel',
+    sentinels: before + count,
+    ...(before === 0 && firstSettings(config, count)),
+  };
+  changeConfig(context, change);
+  const own = { ...config, ...change, version: version ?? master.server.version };
+  const causes = Array.from({ length: count }, () => {
+    const index = addSentinel(run, own, master.server);
+    const cause = noteAction(context, processAtIndex(run, index).name, { type: 'added' });
+    loop.give(index, { type: 'boot', cause });
+    return cause;
+  });
+  reconfigureClients(context, master.index, ...causes);
+  return null;
+}

@@ -1,0 +1,72 @@
+// Steps that our own programs share: a command that is echoed as in a shell, and a wait for a report. Source: SPEC O17, O18.
+import type { Address } from '../kernel/process';
+import type { Reply } from '../server/reply';
+import type { Version } from '../versions';
+import { textOf } from './load';
+import { nameOf } from './nodes';
+import { ask, exit, run, say, sleep } from './program';
+import type { Program, Programs } from './program';
+import { ECHO } from './state';
+import { cliName } from './words';
+
+const MOST_WORDS = 12;
+
+export function echo(version: Version, { ip, port }: Address, ...argv: readonly string[]): Program<void> {
+  const words = argv.length > MOST_WORDS ? [...argv.slice(0, MOST_WORDS), '...'] : argv;
+  const host = ip === '127.0.0.1' ? '' : ` -h ${ip}`;
+  return say(`${ECHO}${cliName({ version })}${host} -p ${port} ${words.join(' ')}\n`);
+}
+
+export function* abort(why: string): Program<void> {
+  yield* say(`*** ${why}\n`);
+  yield* exit();
+}
+
+export const lostConnection = (at: Address): string => `The connection to ${nameOf(at)} is lost.`;
+
+export function* tryCommand(
+  version: Version,
+  at: Address,
+  ...argv: readonly string[]
+): Program<Reply | null> {
+  yield* echo(version, at, ...argv);
+  return yield* ask(at, ...argv);
+}
+
+/** An error ends the program. */
+export function* command(version: Version, at: Address, ...argv: readonly string[]): Program<void> {
+  const reply = yield* tryCommand(version, at, ...argv);
+  if (reply === null) yield* abort(lostConnection(at));
+  else if (reply.type === 'error') yield* abort(`${nameOf(at)} replied: ${reply.text}`);
+}
+
+/** A server that shuts down closes the connection without a reply. */
+export function* shutDown(version: Version, at: Address, ...words: readonly string[]): Program<void> {
+  const reply = yield* tryCommand(version, at, 'SHUTDOWN', ...words);
+  if (reply !== null) yield* abort(`${nameOf(at)} replied: ${textOf(reply)}`);
+}
+
+const POLL_SECONDS = 0.1;
+const POLLS = 300;
+
+export function* awaitReply({ at, argv, signs, lack }: Programs['awaitReply']['input']): Program<null> {
+  for (let polls = 0; ; polls++) {
+    const reply = yield* ask(at, ...argv);
+    if (reply === null) yield* abort(lostConnection(at));
+    const text = `\n${reply?.type === 'integer' ? reply.value : textOf(reply)}`;
+    if (signs.every((sign) => text.includes(`\n${sign}`))) return null;
+    if (polls === POLLS) yield* abort(`${nameOf(at)} still ${lack}.`);
+    yield* sleep(POLL_SECONDS);
+  }
+}
+
+/** Repeats the command at each server until lines of its reply begin with all the signs. */
+export function* awaitAll(
+  all: readonly Address[],
+  line: string,
+  signs: readonly string[],
+  lack: string,
+): Program<void> {
+  for (const { ip, port } of all)
+    yield* run('awaitReply', { at: { ip, port }, argv: line.split(' '), signs, lack });
+}

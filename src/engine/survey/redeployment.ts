@@ -1,0 +1,44 @@
+// The observers follow a world into its next deployment, and keep their history. Source: SPEC N24, O17.
+import { indexOf } from '../actions/context';
+import { conversionOf } from '../actions/conversion';
+import type { Monitor } from '../availability/monitor';
+import { endpointAt } from '../kernel/state';
+import type { RunState } from '../kernel/state';
+import type { Past } from './past';
+import type { Rows } from './rows';
+import type { Scalings } from './scaling';
+import type { Shards } from './shards';
+
+interface Memory {
+  readonly monitor: Monitor;
+  readonly past: Past;
+  readonly scalings: Scalings;
+  readonly shards: Shards;
+  readonly rows: Rows;
+}
+
+/** Each node has its seat from its start, before it has its role. */
+export function followDeployment(
+  { monitor, past, scalings, shards, rows }: Memory,
+  run: RunState,
+  master: string,
+): void {
+  monitor.master = endpointAt(run, indexOf(run, master));
+  const planned = conversionOf(run)?.shards ?? [];
+  if (planned.length === 0) return;
+  monitor.isCluster = true;
+  for (const old of [
+    past.replaced,
+    past.promoted,
+    past.outlived,
+    past.firstAddresses,
+    scalings,
+    shards,
+    rows,
+  ])
+    old.clear();
+  planned.forEach((members, shard) => {
+    rows.set(shard, [...members]);
+    for (const index of members) shards.set(index, shard);
+  });
+}

@@ -1,0 +1,71 @@
+// Growing, in English.
+import type { ConversionStep, GrowthSummary, GrowthTexts } from '../growth';
+import type { Said } from '../situation';
+import { length, number } from './format';
+import { capital, few, names } from './said';
+
+const said = (headline: string, line: string): Said => ({ headline, line });
+
+function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>): Said {
+  if (!away) return said('The change has stopped halfway', '');
+  const next = away.length > 0 ? `Bring ${names(away)} back to continue, or undo.` : 'Continue, or undo.';
+  return said(
+    'The cluster is not finished',
+    `${isServed ? 'Clients are served.' : 'Requests fail.'} ${next}`,
+  );
+}
+
+function steps(of: GrowthSummary): Said {
+  const { node } = of;
+  switch (of.step) {
+    case 'watched':
+      return said(
+        of.sentinels === 1
+          ? `A sentinel now watches ${node}`
+          : `${capital(few(of.sentinels))} sentinels now watch ${node}`,
+        'The application was reconfigured to ask a sentinel for the master.',
+      );
+    case 'stopping':
+      return said(
+        `${node} saves its keys and stops`,
+        'Cluster mode needs a restart, so there is a short outage.',
+      );
+    case 'joining':
+      return said(
+        'The servers start in cluster mode',
+        `${node} keeps its keys. The application was reconfigured for a cluster.`,
+      );
+    case 'resumed':
+      return said('The change continues', 'What is done already stays.');
+    case 'copying':
+      return said('The replicas copy their masters', 'The slots move once each replica has its copy.');
+    case 'moving':
+      return said(
+        'The keys spread over three masters',
+        of.isAtomic
+          ? `${number(of.slots)} slots move by atomic migration. Key by key would be far slower.`
+          : `${number(of.slots)} slots move key by key, far slower than Redis 8.8’s atomic migration.`,
+      );
+    case 'done':
+      return said(
+        of.hasLost ? 'It is a cluster now, but data was lost' : 'The same keys, on three masters',
+        `The change took ${length(of.unserved)} without service.${of.hasLost ? '' : ' It lost no write.'}`,
+      );
+    case 'stopped':
+      return stopped(of);
+  }
+}
+
+export const growth: GrowthTexts = {
+  steps,
+  refused: (why) => `It cannot become a cluster now (${why}).`,
+};
+
+/** What the operator does, in the list of all notes. */
+export const conversionSteps: Readonly<Record<ConversionStep, string>> = {
+  stopping: 'stops the servers',
+  joining: 'joins the nodes',
+  copying: 'waits for the replicas',
+  moving: 'moves the slots',
+  done: 'has made the cluster',
+};

@@ -1,0 +1,23 @@
+// What is said of a world that gets sentinels or becomes a cluster. Boundary: types only.
+import type { Note } from '../engine';
+import type { Said } from './situation';
+
+export type ConversionStep = Extract<Note, { readonly type: 'conversionStep' }>['step'];
+
+/** `node` is the master of the world without slots. */
+export type GrowthSummary = { readonly type: 'growth'; readonly node: string } & (
+  | { readonly step: 'watched'; readonly sentinels: number }
+  | { readonly step: 'stopping' | 'joining' | 'copying' | 'resumed' }
+  | { readonly step: 'moving'; readonly slots: number; readonly isAtomic: boolean }
+  /** Since `make-cluster` began: µs without service, and whether data was lost. */
+  | { readonly step: 'done'; readonly unserved: number; readonly hasLost: boolean }
+  /** In a headline, `away` has the servers that it lacks now. */
+  | { readonly step: 'stopped'; readonly away?: readonly string[]; readonly isServed?: boolean }
+);
+
+export interface GrowthTexts {
+  /** For the headline and for the story. */
+  readonly steps: (of: GrowthSummary) => Said;
+  /** In the menu of the "+": why a step is missing. */
+  readonly refused: (why: string) => string;
+}

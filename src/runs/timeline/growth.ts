@@ -1,0 +1,42 @@
+// The actions that change a world's deployment, and the processes that a timeline adds. Source: SPEC N24, O17. Pure.
+import type { Action, Config } from '../../engine';
+
+export const MAKE_CLUSTER = 'make-cluster';
+export const SCALE_IN = 'scale-in';
+
+export const makesCluster = (action: Action): boolean =>
+  action.type === 'operate' && action.argv[0] === MAKE_CLUSTER;
+
+export const changesDeployment = (action: Action): boolean =>
+  makesCluster(action) || (action.type === 'add' && action.sentinels !== undefined);
+
+export interface ProcessCounts {
+  readonly servers: number;
+  readonly sentinels: number;
+}
+
+export const countsAtStart = ({
+  masters,
+  replicas,
+  spares,
+  sentinels,
+  deployment,
+}: Config): ProcessCounts => ({
+  servers: masters * (1 + replicas) + spares,
+  sentinels: deployment === 'sentinel' ? sentinels : 0,
+});
+
+/** If the action is not refused. Sentinels that have left still count. */
+export function countsAfter({ servers, sentinels }: ProcessCounts, action: Action): ProcessCounts {
+  if (action.type === 'add')
+    return action.sentinels
+      ? { servers, sentinels: sentinels + action.sentinels }
+      : { servers: servers + 1, sentinels };
+  if (action.type !== 'operate' || !makesCluster(action)) return { servers, sentinels };
+  const replicas = Number(action.argv.find((word) => /^\d$/.test(word)) ?? servers > 1);
+  return { servers: Math.max(servers, 3 * (1 + replicas)), sentinels };
+}
+
+/** The line is no subcommand of redis-cli. */
+export const isOwnProgram = ([word = '']: readonly string[]): boolean =>
+  [MAKE_CLUSTER, SCALE_IN, 'scale-out'].includes(word);
