@@ -4,10 +4,11 @@ import type { Said } from './situation';
 
 export type ConversionStep = Extract<Note, { readonly type: 'conversionStep' }>['step'];
 
-/** `node` is the master of the world without slots. */
+/** `node` is the master of the world without slots, or the one that has `left`. */
 export type GrowthSummary = { readonly type: 'growth'; readonly node: string } & (
+  | { readonly step: 'replicated'; readonly replica: string }
   | { readonly step: 'watched'; readonly sentinels: number }
-  | { readonly step: 'stopping' | 'joining' | 'copying' | 'resumed' }
+  | { readonly step: 'stopping' | 'joining' | 'copying' | 'resumed' | 'left' }
   | { readonly step: 'moving'; readonly slots: number; readonly isAtomic: boolean }
   /** Since `make-cluster` began: µs without service, and whether data was lost. */
   | { readonly step: 'done'; readonly unserved: number; readonly hasLost: boolean }

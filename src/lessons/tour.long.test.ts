@@ -90,13 +90,13 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   ],
   moved: [
     ["A key's name decides", 'n2 owns name, n2 has name = Ada'],
-    ['So n3 answers MOVED', 'redirected = 1'],
+    ['So n3 answers MOVED', 'redirected > 0, n2 owns name'],
   ],
   found: [
-    ['n2 has the value', 'n2 has name = Ada, redirected = 1'],
+    ['n2 has the value', 'n2 has name = Ada'],
     [
       'In a real app',
-      'redirectFollowed = 1, n1 has name = Lin',
+      'redirectFollowed > 0, n1 has name = Lin',
       'client c2 GET name\nnode n1 CLUSTER MIGRATION IMPORT 5461 5860\nrun for=1s\nclient c2 SET name Lin',
     ],
   ],
@@ -191,4 +191,15 @@ test('the card ticks what each deployment does', () => {
     return [name, ...has.map((each) => (each ? '✓' : '–'))];
   });
   expect(rows).toEqual(seen);
+});
+
+test('n3 answers the question for name with MOVED', () => {
+  const script = parseTranscript(steps.find(({ name }) => name === 'moved')?.lines.join('\n') ?? '');
+  const notes: Note[] = [];
+  if (!isMistake(script)) runTranscript(script, { onNote: (note) => notes.push(note) });
+  expect(notes.findLast(({ type }) => type === 'redirected')).toMatchObject({
+    process: 'n3',
+    how: 'MOVED',
+    to: 'n2',
+  });
 });

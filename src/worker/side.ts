@@ -185,7 +185,7 @@ export const waitOf = ({ player, framing }: Side): Situation =>
 export const openedAs = ({
   player: { simulation },
 }: Side): { readonly config: Config; readonly seed: number; readonly processes: readonly string[] } => ({
-  config: simulation.config,
+  config: simulation.config.atStart ? configAtStart(simulation.config) : simulation.config,
   seed: simulation.seed,
   processes: simulation.processes,
 });

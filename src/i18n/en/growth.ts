@@ -18,6 +18,11 @@ function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>
 function steps(of: GrowthSummary): Said {
   const { node } = of;
   switch (of.step) {
+    case 'replicated':
+      return said(
+        `${of.replica} keeps a copy of ${node}`,
+        `It has copied all keys, and ${node} passes each write on to it.`,
+      );
     case 'watched':
       return said(
         of.sentinels === 1
@@ -35,6 +40,8 @@ function steps(of: GrowthSummary): Said {
         'The servers start in cluster mode',
         `${node} keeps its keys. The application was reconfigured for a cluster.`,
       );
+    case 'left':
+      return said(`${node} has left the cluster`, 'The other masters have taken its slots, with their keys.');
     case 'resumed':
       return said('The change continues', 'What is done already stays.');
     case 'copying':

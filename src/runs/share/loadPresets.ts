@@ -47,7 +47,7 @@ export const loadPresets: readonly Preset[] = [
     config: {
       ...slowed,
       ...alone,
-      rate: 70,
+      rate: 30,
       reads: 0.5,
       parameters: { ...slowed.parameters, appendonly: 'yes' },
     },

@@ -1,7 +1,15 @@
 // The first line of a transcript: the world, configured by name. Both ways.
 // Source: the transcript format; names and ranges are those of engine/config.
 import { isParameter, wrongInWorld } from '../../engine';
-import { configFields, fieldsIn, isConfigError, MAX_SEED, notInLab, parseConfig } from '../../engine/config';
+import {
+  configFields,
+  fieldsIn,
+  isConfigError,
+  MAX_SEED,
+  notInLab,
+  parseConfig,
+  configAtStart,
+} from '../../engine/config';
 import type { Config, ConfigError, ConfigField as Field } from '../../engine/config';
 import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EXAMPLE } from './quantities';
 import type { GivenServer } from '../../engine/servers';
@@ -145,7 +153,8 @@ const always: { readonly [D in Config['deployment']]: readonly string[] } = {
 const counts: readonly string[] = ['masters', 'replicas', 'spares', 'sentinels', 'zones'];
 
 /** A world that lists its servers takes a line for each of them. */
-export function printWorld({ config, seed }: SeededWorld): string {
+export function printWorld({ config: present, seed }: SeededWorld): string {
+  const config = present.atStart ? configAtStart(present) : present;
   const { deployment, parameters, servers } = config;
   const follows = config.lab ? notInLab : servers.length > 0 ? counts : [];
   const pairs = Object.entries(fieldsIn(deployment))

@@ -5,7 +5,7 @@ import type { BaseType, Selection } from 'd3';
 import { rounded } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { TypeScale } from '../diagram/type';
-import { between, stopTween, tween } from './tween';
+import { between, stopTween, tween, arriving, isTweening } from './tween';
 
 export type Layer = Selection<SVGGElement, unknown, null, undefined>;
 
@@ -56,9 +56,11 @@ export function settle<E extends Element, D>(
     const place = (share: number): void => {
       for (const { name, step } of steps) element.setAttribute(name, step(share));
     };
+    // An aim that changes in every frame would never get past a slow start.
+    const tempo = { duration: moveMs, ...(isTweening(element, 'settle') && { ease: arriving }) };
     stopTween(element, 'settle');
     if (still || (first && element.getAttribute(steps[0]?.name ?? '') === null)) place(1);
-    else tween(element, 'settle', { duration: moveMs }, place);
+    else tween(element, 'settle', tempo, place);
   });
 }
 

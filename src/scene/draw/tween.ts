@@ -25,6 +25,9 @@ function eachFrame(delay: number, step: (elapsed: number) => void): () => void {
   return () => cancelAnimationFrame(request);
 }
 
+export const isTweening = (element: Element, name: string): boolean =>
+  running.get(element)?.has(name) === true;
+
 export function stopTween(element: Element, name: string): void {
   running.get(element)?.get(name)?.();
   running.get(element)?.delete(name);

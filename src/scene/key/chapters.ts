@@ -34,7 +34,7 @@ export function setChapterOf(chapter: Chapter, view: KeyView, all: readonly Note
     key: keyText(view.key),
     value: valueText({ type: 'string', elements: [[command.argv[2] ?? '']], count: 1 }),
     node: reply.from,
-    slot: view.slot,
+    slot: command.context?.slot ?? null,
     sentTo: distinct(sentTo),
     notSentTo: distinct(notSentTo),
     ...(summary.otherClient !== undefined && { otherClient: summary.otherClient }),

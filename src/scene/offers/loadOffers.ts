@@ -1,6 +1,6 @@
 // The remedies for a server that is overloaded or full, and more traffic or data for a calm world with a pool. Pure.
 import { MAKE_CLUSTER } from '../../runs/timeline/growth';
-import { hasSlots } from '../diagram/servers';
+import { hasSlots, isRetired } from '../diagram/servers';
 import { bytesIn, bytesText } from '../memorySize';
 import { hasPool, isAboutMemory, isUp, strainOn } from '../run';
 import type { ServerView } from '../run';
@@ -109,15 +109,17 @@ export function remedies(context: OfferContext): readonly Offer[] {
   if (nodes.length === 0 || config?.lab) return [];
   // A server cannot join while the others answer too late, or while redis-cli is at work.
   const mayAdd =
-    servers.every(
-      ({ condition, relations, state, knows }) =>
-        (condition ?? 'outOfMemory') === 'outOfMemory' &&
-        state === 'up' &&
-        !relations.operated &&
-        relations.takesCommands &&
-        relations.slowTo.length === 0 &&
-        (knows <= 1 || relations.lacks.length === 0),
-    ) && context.blockers.every(({ cause }) => cause === 'outOfMemory');
+    servers
+      .filter((node) => !isRetired(node, context))
+      .every(
+        ({ condition, relations, state, knows }) =>
+          (condition ?? 'outOfMemory') === 'outOfMemory' &&
+          state === 'up' &&
+          !relations.operated &&
+          relations.takesCommands &&
+          relations.slowTo.length === 0 &&
+          (knows <= 1 || relations.lacks.length === 0),
+      ) && context.blockers.every(({ cause }) => cause === 'outOfMemory');
   const [faster, larger] = [fasterOffers(nodes, context), largerOffers(nodes, context)];
   const [replicas, shards] = [
     rate > 0 ? replicaOffers(nodes, context, mayAdd) : [],

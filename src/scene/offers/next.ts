@@ -20,6 +20,7 @@ import {
   replicasOf,
   serverNamed,
   usedFirst,
+  offer as makeOffer,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, zoneOffers } from './offers';
@@ -144,7 +145,8 @@ function loadSteps(context: OfferContext, isScripted: boolean): readonly Offer[]
   if (blockers.some(({ cause }) => cause !== 'overloaded' && cause !== 'outOfMemory')) return [];
   const isCalm = hasPool(config) && !isScripted && isAllServed(context);
   const isJoining =
-    isScaling(context) || servers.some(({ spare, knows }) => spare || (knows === 1 && servers.length > 1));
+    isScaling(context) ||
+    servers.filter(isUp).some(({ spare, knows }) => spare || (knows === 1 && servers.length > 1));
   return [...remedies(context), ...(isCalm && !isJoining ? growthOffers(context) : [])];
 }
 
@@ -173,7 +175,10 @@ function growSteps(context: OfferContext): readonly Offer[] {
       ...scaleInOffers(context).slice(0, 1),
     ];
   if (remedy.length === 0) return [];
-  const problem = !master.growth?.hasHadFailure ? kill : context.deployment === 'sentinel' ? ofLoad : [];
+  const rate = Math.round(1_500_000 / master.commandTime); // half as many more as it can answer
+  const rush =
+    ofLoad.length > 0 ? [makeOffer('moreTraffic', { amount: rate }, { type: 'workload', rate })] : [];
+  const problem = !master.growth?.hasHadFailure ? kill : context.deployment === 'sentinel' ? rush : [];
   return [...problem, ...remedy];
 }
 

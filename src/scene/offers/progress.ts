@@ -28,8 +28,8 @@ export function reshardText(
 }
 
 /** Below the line of a reshard that waits for Play to begin. A later pause adds no line, which would take room from the ring. */
-export const pausedText = ({ total, slots }: Reshard, texts: GestureTexts): string | null =>
-  total === null && slots === 0 ? texts.paused : null;
+export const pausedText = ({ total, slots, echoed }: Reshard, texts: GestureTexts): string | null =>
+  total === null && slots === 0 && !echoed ? texts.paused : null;
 
 /** Below the line of a reshard that has ended. */
 export function reshardNotes(

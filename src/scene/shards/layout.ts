@@ -85,7 +85,7 @@ function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head,
 const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === true && !whatIf;
 
 const expectsSquares = (input: StageInput): boolean =>
-  !isHeavy(input) && input.data?.placement?.hasManyKeys === true;
+  !(isHeavy(input) && gaugesIn(input).includes('memory')) && input.data?.placement?.hasManyKeys === true;
 
 /** Those that have something to say. A student who looks for a fault gets none. */
 function gaugesIn(input: StageInput): GaugeKind[] {

@@ -2,7 +2,8 @@
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import type { GrowthSummary } from '../../i18n/growth';
-import { isAllServed } from '../run';
+import { SCALE_IN } from '../../runs/timeline/growth';
+import { isAllServed, isUp } from '../run';
 import type { Known } from './facts';
 
 type Step = Extract<Note, { readonly type: 'conversionStep' }>;
@@ -56,8 +57,42 @@ export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
 
+const isStrained = ({ nodes }: Known): boolean =>
+  nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
+
+/** With a pool, the usual headline is about load, and would not mention the replica that has just been added. */
+function newReplicaIn(known: Known): GrowthSummary | null {
+  const last = known.run.config.connections > 0 ? known.notes.findLast(isAction) : undefined;
+  if (last?.type !== 'command' || last.argv[0] !== 'REPLICAOF') return null;
+  const {
+    name: replica = '',
+    master,
+    linkUp,
+    scaling,
+  } = known.nodes.find(({ name }) => name === last.process) ?? {};
+  const isWell =
+    isAllServed(known) &&
+    !isStrained(known) &&
+    known.nodes.every(isUp) &&
+    known.cuts.length + known.atRisk === 0;
+  return master && linkUp && scaling?.isAdded && isWell
+    ? { type: 'growth', step: 'replicated', node: master, replica }
+    : null;
+}
+
+function removedMasterIn(known: Known): GrowthSummary | null {
+  const last = known.notes.findLast(isAction);
+  if (last?.type !== 'command' || last.argv[0] !== SCALE_IN || !isAllServed(known) || isStrained(known))
+    return null;
+  const isDone = known.notes.some((note) => note.type === 'operatorDone' && note.ok && note.n > last.n);
+  return isDone ? { type: 'growth', step: 'left', node: last.argv[1] ?? '' } : null;
+}
+
 /** Null where the sentences of the deployment say what there is to say. */
-export function growthSituationOf(known: Known): GrowthSummary | null {
+export const growthSituationOf = (known: Known): GrowthSummary | null =>
+  latestStepIn(known) ?? newReplicaIn(known) ?? removedMasterIn(known);
+
+function latestStepIn(known: Known): GrowthSummary | null {
   const { notes, nodes, run, recentFrom } = known;
   const growth = nodes.find((node) => node.growth)?.growth;
   const last = growth?.step || run.config.atStart?.deployment ? growthEvents(notes).at(-1) : undefined;
@@ -72,8 +107,7 @@ export function growthSituationOf(known: Known): GrowthSummary | null {
     return growth.isRunning || later.every(isRepair)
       ? { type: 'growth', node: summary.node, step: 'stopped', away, isServed }
       : null;
-  const isStrained = nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
   const isNews =
-    later.length === 0 && away.length === 0 && (note.n >= recentFrom || (isServed && !isStrained));
+    later.length === 0 && away.length === 0 && (note.n >= recentFrom || (isServed && !isStrained(known)));
   return isNews && summary.step !== 'stopped' && known.atRisk === 0 ? summary : null;
 }

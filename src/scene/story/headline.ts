@@ -51,7 +51,10 @@ const withoutIdleHeals = (known: Known): Known =>
 function newsOf(whole: Known, words: Catalogue): Headline {
   const growth = growthSituationOf(whole);
   if (growth) {
-    const nodes = growth.step === 'stopped' ? (growth.away ?? []) : [growth.node];
+    const nodes =
+      growth.step === 'stopped'
+        ? (growth.away ?? [])
+        : [growth.node, ...('replica' in growth ? [growth.replica] : [])];
     return { ...words.growth.steps(growth), tone: toneOfSummary(growth), subject: { nodes } };
   }
   const known = sinceConversion(whole);

@@ -120,6 +120,9 @@ function changes(frame: Frame, state: State): Partial<State> {
     changed.notes = appended(frame.reset ? [] : state.notes, frame.notes);
   if (frame.reset || frame.nodes.length > 0)
     changed.nodes = merged(frame.reset ? [] : state.nodes, frame.nodes);
+  if (frame.config?.deployment === 'cluster')
+    // its sentinels have left
+    changed.nodes = (changed.nodes ?? state.nodes).filter(({ role }) => role !== 'sentinel');
   if (frame.ring) changed.ring = frame.ring;
   if (frame.outlook) changed.outlook = frame.outlook;
   if (frame.cuts) changed.cuts = frame.cuts;

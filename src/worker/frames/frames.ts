@@ -119,6 +119,7 @@ function placeKeysSoon(framing: Framing): void {
 export function hearNote(framing: Framing, note: Note): boolean {
   framing.stale = true;
   framing.reset ||= beginsDeployment(note);
+  if (note.type === 'clientsReconfigured' || note.type === 'conversionStep') surveySoon(framing);
   markNote(framing.strip, note);
   onNote(framing.traffic, note);
   if (note.type === 'reply' || note.type === 'answered') placeKeysSoon(framing);

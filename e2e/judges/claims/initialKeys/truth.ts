@@ -43,10 +43,14 @@ const awaitsRewrite = ({ server }: SeenServer): boolean =>
 const isOfShard = ({ cluster }: SeenServer, key: string): boolean =>
   !cluster || ownerOf(cluster.ownership, keySlot(key)) === myShard(cluster);
 
+const isLoading = ({ server }: SeenServer): boolean =>
+  (server.persistence.loading?.source ?? 'master') !== 'master';
+
 /** Any other old file of a running server is a leftover if the slot is another shard's. */
 export const copiesFor = (seen: SeenServer, key: string) =>
   copiesOf(seen).filter(
-    ({ server }) => server || seen.status === 'dead' || isOfShard(seen, key) || awaitsRewrite(seen),
+    ({ server }) =>
+      server || seen.status === 'dead' || isOfShard(seen, key) || awaitsRewrite(seen) || isLoading(seen),
   );
 
 export const hasData = ({ run }: Screen, name: string): boolean =>

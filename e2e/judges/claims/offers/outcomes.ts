@@ -194,7 +194,7 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
     seated.some((name) => masterOf(name) === who && server(name).master?.state === 'connected'),
   scaleOut: ({ whom }, after) => slotCount(whom, after) > 0,
   // It opens another run: src/web/panels/worlds/split.test.ts.
-  split: menuOutcomes.makeCluster,
+  split: isDone,
   moreTraffic: ({ amount }, { state, before }) =>
     workloadIn(state)?.workload?.rate === (amount || 2 * (workloadIn(before.state)?.workload?.rate ?? 0)),
   moreData: (_, { state, before }) =>

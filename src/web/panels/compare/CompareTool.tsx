@@ -111,7 +111,7 @@ function Changed({ texts, run }: Props) {
         <h3>{texts.setting}</h3>
         <p className="muted">{texts.settingHelp}</p>
         <div className="compare-variants">
-          {variantsOf(run.config).map((variant) => (
+          {variantsOf(configAtStart(run.config)).map((variant) => (
             <button key={variant} type="button" onClick={() => openVariant(run, variant)}>
               {texts.variants[variant]}
             </button>

@@ -6,7 +6,7 @@ import { keepsRunning } from './lessons';
 import type { StepProps } from './lessons';
 
 export function Traffic({ located, state: { phase } }: StepProps) {
-  const runsOn = keepsRunning(located);
+  const runsOn = keepsRunning(located) && (phase === 'asked' || !located.step.does);
   const opened = useStore((state) => state.opened);
   useEffect(() => {
     if (runsOn) controls.play();

@@ -91,9 +91,11 @@ export const hidesStory = (located: LocatedStep): boolean => upTo(located).some(
 export const isInvestigation = (located: LocatedStep): boolean =>
   !located.step.challenge && !located.step.does && hidesStory(located);
 
-/** A step that has only text and the Traffic slider. */
-export const keepsRunning = ({ step: { hasSlider, question, does, challenge } }: LocatedStep): boolean =>
-  hasSlider === true && !question && !does && !challenge;
+/** A step that has only text and the Traffic slider. In a tour, it runs on until its button is pressed. */
+export const keepsRunning = ({
+  step: { hasSlider, question, does, challenge },
+  isTour,
+}: LocatedStep): boolean => hasSlider === true && !question && (!does || isTour === true) && !challenge;
 
 /** Whether the step's own event is typed in a terminal. */
 export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
