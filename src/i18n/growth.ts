@@ -8,7 +8,8 @@ export type ConversionStep = Extract<Note, { readonly type: 'conversionStep' }>[
 export type GrowthSummary = { readonly type: 'growth'; readonly node: string } & (
   | { readonly step: 'replicated'; readonly replica: string }
   | { readonly step: 'watched'; readonly sentinels: number }
-  | { readonly step: 'stopping' | 'joining' | 'copying' | 'resumed' | 'left' }
+  | { readonly step: 'joining'; readonly hadSentinels: boolean }
+  | { readonly step: 'stopping' | 'copying' | 'resumed' | 'left' }
   | { readonly step: 'moving'; readonly slots: number; readonly isAtomic: boolean }
   /** Since `make-cluster` began: µs without service, and whether data was lost. */
   | { readonly step: 'done'; readonly unserved: number; readonly hasLost: boolean }

@@ -50,6 +50,7 @@ export interface Programs {
     input: {
       readonly at: Address;
       readonly argv: readonly string[];
+      readonly all: readonly Address[];
       readonly signs: readonly string[];
       readonly lack: string;
     };

@@ -49,12 +49,15 @@ export function* shutDown(version: Version, at: Address, ...words: readonly stri
 const POLL_SECONDS = 0.1;
 const POLLS = 300;
 
-export function* awaitReply({ at, argv, signs, lack }: Programs['awaitReply']['input']): Program<null> {
+export function* awaitReply({ at, all, argv, signs, lack }: Programs['awaitReply']['input']): Program<null> {
   for (let polls = 0; ; polls++) {
     const reply = yield* ask(at, ...argv);
     if (reply === null) yield* abort(lostConnection(at));
     const text = `\n${reply?.type === 'integer' ? reply.value : textOf(reply)}`;
     if (signs.every((sign) => text.includes(`\n${sign}`))) return null;
+    // It may be waiting for a server that has died.
+    for (const other of polls % 10 === 9 ? all : [])
+      if ((yield* ask(other, 'PING')) === null) yield* abort(lostConnection(other));
     if (polls === POLLS) yield* abort(`${nameOf(at)} still ${lack}.`);
     yield* sleep(POLL_SECONDS);
   }
@@ -68,5 +71,5 @@ export function* awaitAll(
   lack: string,
 ): Program<void> {
   for (const { ip, port } of all)
-    yield* run('awaitReply', { at: { ip, port }, argv: line.split(' '), signs, lack });
+    yield* run('awaitReply', { at: { ip, port }, all, argv: line.split(' '), signs, lack });
 }

@@ -38,7 +38,7 @@ function steps(of: GrowthSummary): Said {
     case 'joining':
       return said(
         'The servers start in cluster mode',
-        `${node} keeps its keys. The application was reconfigured for a cluster.`,
+        `${of.hadSentinels ? 'A cluster needs no sentinels.' : `${node} keeps its keys.`} The application was reconfigured for a cluster.`,
       );
     case 'left':
       return said(`${node} has left the cluster`, 'The other masters have taken its slots, with their keys.');
@@ -51,7 +51,7 @@ function steps(of: GrowthSummary): Said {
         'The keys spread over three masters',
         of.isAtomic
           ? `${number(of.slots)} slots move by atomic migration. Key by key would be far slower.`
-          : `${number(of.slots)} slots move key by key, far slower than Redis 8.8’s atomic migration.`,
+          : `Only ${number(of.slots)} slots with keys move, but key by key: far slower than atomic migration.`,
       );
     case 'done':
       return said(

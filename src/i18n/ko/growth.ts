@@ -35,7 +35,7 @@ function steps(of: GrowthSummary): Said {
     case 'joining':
       return said(
         '서버를 클러스터 모드로 시작합니다',
-        `${node}의 키는 그대로입니다. 애플리케이션 설정도 클러스터용으로 바꿨습니다.`,
+        `${of.hadSentinels ? '클러스터에는 센티널이 필요 없습니다.' : `${node}의 키는 그대로입니다.`} 애플리케이션 설정도 클러스터용으로 바꿨습니다.`,
       );
     case 'left':
       return said(
@@ -51,7 +51,7 @@ function steps(of: GrowthSummary): Said {
         '키를 마스터 3대에 나눕니다',
         of.isAtomic
           ? `슬롯 ${number(of.slots)}개를 원자적 마이그레이션으로 옮깁니다. 키 단위 이동은 훨씬 느립니다.`
-          : `슬롯 ${number(of.slots)}개를 키 단위로 옮깁니다. Redis 8.8의 원자적 마이그레이션보다 훨씬 느립니다.`,
+          : `키가 있는 슬롯 ${number(of.slots)}개만 키 단위로 옮깁니다. 원자적 마이그레이션보다 훨씬 느립니다.`,
       );
     case 'done':
       return said(

@@ -203,7 +203,7 @@ describe('lines', () => {
     ['node n1#1 PING', 'expected a process such as n1 or s1, not n1#1'],
     ['client c1#2 PING', 'expected a process such as c1, not c1#2'],
     ['node n1 wait=no "a', 'line 2, column 9: expected balanced quotes'],
-    ['add n7', 'line 2, column 5: expected name=value with one of version, not n7'],
+    ['add n7', 'line 2, column 5: expected name=value with one of version, sentinels, not n7'],
     ['run', 'line 2, column 4: expected for=2s, until=6s or until=promoted within=60s'],
     ['run 2s', 'expected for=2s, until=6s or until=promoted within=60s, not 2s'],
     [

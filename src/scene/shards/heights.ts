@@ -186,7 +186,7 @@ function heavyHeights(room: Room, rows: number): Heights {
   const wishes: Wish[] = [
     { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 2 },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
-    ...(evicts ? [] : [{ ...least, pins, funnel: 2.6, lines: 1 }]),
+    ...(evicts ? [] : [{ ...least, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
     { pins, funnel: 2.6, gauges: ['full', 'thin'], lines: 0 },
     { ...least, pins, funnel: 2.6 },
     { ...least, pins },

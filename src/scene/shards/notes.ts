@@ -7,6 +7,7 @@ import { shortened } from '../diagram/type';
 import type { TypeScale } from '../diagram/type';
 import { wrap } from '../diagram/wrap';
 import { placeTitle } from '../diagram/zones';
+import { arrowsOf } from './lines';
 import { outline } from './routes';
 import type { AreaShape, ShardsRequest, SquaresShape } from './shapes';
 
@@ -66,7 +67,10 @@ export function captionOf(squares: readonly SquaresShape[], request: ShardsReque
   const { hidden, grid, width, height } = layout;
   const { shards } = input.texts;
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
-  const [scale] = squares;
+  // Below a single row, the arrows of a migration need the place.
+  const isTaken =
+    layout.isHeavy && layout.cards.every(({ row }) => row === 0) && arrowsOf(request).length > 0;
+  const [scale] = isTaken ? [] : squares;
   const moved = servers
     .filter(({ name }) => layout.modulo > 0 && layout.seats.get(name)?.front)
     .reduce((sum, { movedByModulo = 0 }) => sum + movedByModulo, 0);

@@ -27,6 +27,7 @@ function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
   const of = { type: 'growth', node } as const;
   if (step === 'moving') return { ...of, step, slots, isAtomic };
   if (step === 'joining' && earlier.at(-1)?.step !== 'stopping') return { ...of, step: 'resumed' };
+  if (step === 'joining') return { ...of, step, hadSentinels: Boolean(earlier.at(-1)?.context?.sentinels) };
   if (step !== 'done') return { ...of, step };
   const first = earlier.findLast((each) => each.step === 'stopping')?.context;
   const since = (what: 'unserved' | 'lost'): number =>

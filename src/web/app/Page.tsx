@@ -63,7 +63,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
-  const shown = useStore(shownView);
+  const [shown, scenario] = [useStore(shownView), useStore(({ run }) => run?.preset)];
   const panel = useShownPanel();
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
@@ -81,6 +81,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   return (
     <div
       className="page"
+      data-scenario={scenario}
       data-beside={panel}
       data-typing={panel === 'terminal'}
       data-behind={isBehind}

@@ -186,7 +186,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
   conversionStep(run) {
     const { unserved, writesLost, keysLost } = totals(run);
-    return { cost: { unserved, lost: writesLost + keysLost } };
+    return { ...census(run), cost: { unserved, lost: writesLost + keysLost } };
   },
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,

@@ -1,4 +1,5 @@
 // The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
+import { SCALE_IN } from '../../../runs/timeline/growth';
 import { growthEvents } from '../growth';
 import { terminalChapters } from './terminal';
 import { hasPool } from '../../run';
@@ -29,7 +30,7 @@ export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly C
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
   const growth = growthChapters(notes);
   const told = [...typed, ...withCourses(chapters, notes), ...growth]
-    .filter((chapter) => !isToldBy(growth, chapter))
+    .filter((chapter) => !isToldBy(growth, chapter) && !isStepOfScaleIn(chapter, notes))
     .filter((chapter) => !isUpkeep(chapter, notes))
     .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
@@ -41,6 +42,14 @@ const growthChapters = (notes: readonly Note[]): Chapter[] =>
   growthEvents(notes).flatMap(({ note, summary }) =>
     summary.step === 'copying' ? [] : { key: `growth ${note.n}`, at: note.at, notes: [note], summary },
   );
+
+/** What goes as planned is told by the command, and by the shutdown at its end. */
+function isStepOfScaleIn({ summary, notes: [own] }: Chapter, notes: readonly Note[]): boolean {
+  const isRoutine =
+    summary.type === 'migration' ? summary.step !== 'stopped' : ['forgotten', 'reset'].includes(summary.type);
+  const last = isRoutine && notes.findLast(({ n, process }) => process === 'op' && n < (own?.n ?? 0));
+  return !!last && last.type === 'command' && last.argv[0] === SCALE_IN;
+}
 
 /** New sentinels are told together. */
 const isToldBy = (growth: readonly Chapter[], { summary, notes: [own] }: Chapter): boolean =>
