@@ -13,6 +13,7 @@ import { listModules } from './scripts/vite/modules.ts';
 import { notStarted } from './scripts/vite/notStarted.ts';
 import { offerSingleFile, offline } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
+import { thumbnails } from './scripts/vite/thumbnails.ts';
 import { ASSET_MARK, SERVICE_WORKER } from './src/runs/share/siteFiles.ts';
 import { minimumVersions } from './src/web/player/support.ts';
 
@@ -40,6 +41,7 @@ const site = (): UserConfig => ({
     editor(),
     notStarted(),
     firstScreen(),
+    thumbnails(),
     contentSecurityPolicy(sitePolicy),
     licences(),
     articles(),
@@ -115,7 +117,14 @@ const written = (name: 'site' | 'manual') => (): UserConfig => ({
 const single = (): UserConfig => ({
   publicDir: false,
   resolve: { alias: [{ find: /\?worker$/, replacement: '?worker&inline' }] },
-  plugins: [react(), notStarted(), viteSingleFile(), contentSecurityPolicy(singlePolicy), offerSingleFile()],
+  plugins: [
+    react(),
+    notStarted(),
+    thumbnails(),
+    viteSingleFile(),
+    contentSecurityPolicy(singlePolicy),
+    offerSingleFile(),
+  ],
   worker: { rolldownOptions: { checks } },
   build: { target, outDir: 'dist/single', emptyOutDir: false, rolldownOptions: { checks } },
 });

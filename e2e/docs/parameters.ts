@@ -51,7 +51,7 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   mesh: ['lines between nodes that know each other, on a ring of up to 12', FLAG, 'figure'],
   bare: ['[no box and no bar](../articles.md#show-less)', FLAG, 'figure'],
   width: ['its greatest width, in px', `${MIN_WIDTH} to ${MAX_WIDTH}`, 'figure'],
-  present: ['opens as a slide', FLAG, 'page'],
+  present: ['large letters; it waits for [a clicker](element.md#in-slides)', FLAG],
   lesson: ['opens a built-in lesson', 'its name, such as `lost`', 'page'],
   step: ["the lesson's step", 'its number or name', 'page'],
   moves: [

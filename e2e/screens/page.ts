@@ -18,7 +18,7 @@ export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt butto
 
 export const TRAFFIC = '.traffic input';
 
-export const LESSON_LIST = '.lessons';
+export const LESSON_LIST = '.topics';
 export const GALLERY = '.gallery';
 /** The editor has drawn its figure. */
 export const PREVIEW = '.figure-preview[aria-busy="false"] img';

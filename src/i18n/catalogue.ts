@@ -20,6 +20,7 @@ import type { ClassTexts } from './class';
 import type { CompareTexts } from './compare';
 import type { DetailsTexts } from './details';
 import type { ChartTexts } from './charts';
+import type { TopicTexts } from './topics';
 import type { TrafficTexts } from './traffic';
 import type { LearnTexts } from './learn';
 import type { NetworkTexts } from './network';
@@ -107,6 +108,7 @@ export interface Catalogue {
   /** What can be done now. */
   readonly offers: OfferTexts;
   readonly growth: GrowthTexts;
+  readonly topics: TopicTexts;
   readonly menus: MenuTexts;
   readonly gestures: GestureTexts;
   readonly stage: StageTexts;

@@ -21,8 +21,4 @@ export interface DataTexts {
   /** Under the memory and under the disk. */
   unsaved(changes: number): string;
   unsynced(changes: number): string;
-  readonly legend: {
-    readonly title: string;
-    readonly marks: readonly (readonly [mark: string, meaning: string])[];
-  };
 }

@@ -20,7 +20,7 @@ export interface Labels {
     readonly search: string;
     readonly legend: string;
     readonly present: string;
-    readonly presentBar: Readonly<Record<'scenarios' | 'lessons' | 'key' | 'skip', string>>;
+    readonly presentBar: Readonly<Record<'topics' | 'key' | 'skip', string>>;
     readonly endPresent: string;
     readonly close: string;
     readonly keys: string;

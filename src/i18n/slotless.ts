@@ -32,8 +32,6 @@ export type FormField =
   | 'connections';
 
 export interface SlotlessLabels {
-  /** Title of the chooser. */
-  readonly worlds: string;
   readonly deployment: string;
   /** The name of each, and in one line what it survives. */
   readonly deployments: Readonly<Record<Deployment, { readonly name: string; readonly survives: string }>>;
@@ -45,11 +43,7 @@ export interface SlotlessLabels {
   > & {
     readonly changed: (actions: number, version: string) => string;
   };
-  readonly presets: string;
-  readonly topics: Readonly<Record<'load' | 'slots', string>>;
   readonly moreSettings: string;
-  readonly morePresets: string;
-  readonly fewerPresets: string;
   /** What each tool is for. */
   readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
   readonly purposes: Readonly<Record<PresetName, string>>;

@@ -54,6 +54,15 @@ export const termIds = [
   'maxmemory',
   'hotKey',
   'zone',
-  'director',
+  'hashTag',
+  'crossslot',
+  'resharding',
+  'ask',
+  'tryagain',
+  'readonly',
+  'backlog',
+  'partialResync',
+  'manualFailover',
+  'replicaMigration',
 ] as const;
 export type TermId = (typeof termIds)[number];

@@ -31,6 +31,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('rowheader')).toHaveText(['단일 서버', '복제', '센티널', '클러스터']);
     expect(await seriousViolations(page)).toEqual([]);
     await button(page, '레슨').tap();
+    await page.getByText('The course in order').tap();
     await expect(page.locator('.lessons li').first()).toContainText('✓');
     await expect(page.getByRole('link').first()).toHaveAttribute('href', '?lesson=alone');
     await page.locator('.lessons a').first().tap();

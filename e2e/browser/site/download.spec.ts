@@ -67,7 +67,7 @@ test('the tour loads no other lesson, until the list is opened', async ({ page }
   await expect(mainButton(page)).toBeVisible();
   expect(lessons()).toEqual(['tour']);
   await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.locator('.lessons li').first()).toBeVisible();
+  await expect(page.locator('.topic img').first()).toBeVisible();
   expect(lessons()).toContain('failover');
 });
 

@@ -137,7 +137,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
     await open(
-      page.locator('.lessons'),
+      page.locator('.topics'),
       () => button(page, 'Learn').click(),
       () => page.mouse.click(2, 2),
     );

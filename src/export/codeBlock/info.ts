@@ -4,7 +4,16 @@ import type { Mistake } from '../../runs/transcript';
 import { checkedFields } from '../../scene/figureMistakes';
 
 /** They may stand without a value. */
-const flags: readonly string[] = ['loop', 'autoplay', 'field', 'traffic', 'bare', 'mesh', 'animate'];
+const flags: readonly string[] = [
+  'loop',
+  'autoplay',
+  'field',
+  'traffic',
+  'bare',
+  'mesh',
+  'present',
+  'animate',
+];
 const loadings: readonly string[] = ['lazy', 'eager', 'click'];
 export const optionNames: readonly string[] = [
   ...'view until t from speed seed controls actions selected follow only headline width theme lang title loading id'.split(

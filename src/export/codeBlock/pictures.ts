@@ -88,7 +88,12 @@ export function movingSourcesOf(run: MarkedRun, query: Query): readonly Attribut
     return `view=${query.view} has no moving picture`;
   if (run.timeline.length === 0) return 'the transcript has no action';
   const draw = (width: number | undefined) =>
-    movingFigureOf(run, { ...optionsOf(run, query), from: query.t ?? query.from ?? undefined, width });
+    movingFigureOf(run, {
+      ...optionsOf(run, query),
+      at: typeof query.until === 'number' ? run.at : undefined,
+      from: query.t ?? query.from ?? undefined,
+      width,
+    });
   const source = (media: string, figure: Figure) => ({ media, srcset: escaped(figure), ...sizeOf(figure) });
   const wide = draw(widthOf(query));
   if (isTooMuch(wide)) return `a moving picture has at most ${movingLimits[wide.exceeds]} ${wide.exceeds}`;

@@ -70,6 +70,19 @@ function withMarks(beats: readonly Beat[], { from, until, marks = [] }: Span): r
   return [...durations].map(([at, ms]) => ({ at, ms })).toSorted((a, b) => a.at - b.at);
 }
 
+/** A frame counts as held from this length. */
+const HELD_MS = 1000;
+
+/** Moves each hold to where `restOf` says. The frames on the way stay. */
+export function restingOnResults(beats: readonly Beat[], restOf: (at: number) => number): readonly Beat[] {
+  const durations = new Map(beats.map(({ at, ms }) => [at, ms]));
+  for (const { at, ms } of beats.slice(1)) {
+    const rest = ms < HELD_MS ? at : restOf(at);
+    if (rest > at) durations.set(at, TICK_MS).set(rest, (durations.get(rest) ?? 0) + ms - TICK_MS);
+  }
+  return [...durations].map(([at, ms]) => ({ at, ms })).toSorted((a, b) => a.at - b.at);
+}
+
 /** Null if it would last longer than the limit. */
 export function* beatsOf(watcher: Watcher, span: Span): Work<readonly Beat[] | null> {
   const { from, until, hasDots = false, marks = [] } = span;

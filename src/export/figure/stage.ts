@@ -1,6 +1,7 @@
 // A view of the stage as a figure, still or moving. Each frame of a moving one is the still of its instant, but for its streams.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
+import { restAfter } from '../../runs/timeline/results';
 import type { StageView } from '../../scene/diagram/view';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
@@ -10,7 +11,7 @@ import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './
 import { createFlipbook } from './flipbook';
 import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
-import { beatsOf, startOf } from './pace';
+import { beatsOf, restingOnResults, startOf } from './pace';
 import { watch } from './watch';
 import type { Moment, Watcher } from './watch';
 import type { Work } from './work';
@@ -108,17 +109,21 @@ function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Wor
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
   // Queues and evictions change all the time anyway.
   const hasDots = view.moving !== undefined && end.data?.isHeavy === true;
-  const beats = yield* beatsOf(watcher, {
+  const paced = yield* beatsOf(watcher, {
     from,
     until,
     marks: options.marks,
     hasDots,
   });
-  if (!beats) return { exceeds: 'seconds' };
+  if (!paced) return { exceeds: 'seconds' };
+  const restOf = (at: number): number =>
+    restAfter(at, end.known.notes, [...run.timeline, ...(options.marks ?? [])]);
+  const lastAt = options.at ?? restOf(until);
+  const beats = restingOnResults(paced, (at) => Math.min(lastAt, restOf(at)));
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)
-    shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === until)), ms });
-  const last = yield* shoot(view.wants ? yield* watcher.momentAt(until) : end);
+    shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === lastAt)), ms });
+  const last = yield* shoot(view.wants || lastAt > until ? yield* watcher.momentAt(lastAt) : end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said, options))));
   const book = createFlipbook(beats.map(({ ms }) => ms));
   const turns = turnsIn(shots);
@@ -134,7 +139,7 @@ function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Wor
     svg,
     title: last.said.headline,
     alt: paragraphOf(...turns.map(({ said }) => said.headline), last.said.line),
-    hash: last.hash,
+    hash: end.hash,
     frames: shots.map((shot) => ({ at: shot.at, ms: shot.ms, svg: () => still(shot) })),
   };
 }

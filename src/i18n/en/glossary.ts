@@ -1,7 +1,9 @@
 // The glossary in English: what a term means everywhere, then in each deployment and version with a rule of its own.
 import type { Glossary } from '../reading';
+import { errorTerms } from './errorTerms';
 
 export const glossary: Glossary = {
+  ...errorTerms,
   redis: {
     word: 'Redis',
     meaning:
@@ -47,7 +49,7 @@ export const glossary: Glossary = {
   slot: {
     word: 'slot (hash slot)',
     meaning:
-      'A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one master. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot.',
+      'A cluster divides all keys into 16,384 groups, called hash slots, and each slot is owned by one master. A key’s name decides its slot: CRC16 modulo 16384. If the name contains {…}, only the part inside counts, so that related keys can share a slot. Why 16,384? Each heartbeat carries one bit for each slot: that is only 2 kB, and enough slots for about 1,000 masters.',
   },
   clusterBus: {
     word: 'cluster bus',
@@ -201,11 +203,6 @@ export const glossary: Glossary = {
     meaning:
       'A write that the master has answered without an error, such as with OK. The answer waits for no replica, and by default not for the disk. So a crash or a failover can lose writes that a client thinks are safe.',
   },
-  moved: {
-    word: 'MOVED',
-    meaning:
-      'The answer of a cluster node that does not own the slot: MOVED, the slot, and the owner’s address. A cluster client asks there at once and refreshes its slot table. A client without cluster support reports an error.',
-  },
   atomicMigration: {
     word: 'atomic slot migration',
     meaning:
@@ -215,11 +212,6 @@ export const glossary: Glossary = {
     word: 'slot table',
     meaning:
       'A cluster client’s own map from slots to nodes, so that most requests go to the right node at once. When it is out of date, MOVED corrects it.',
-  },
-  clusterdown: {
-    word: 'CLUSTERDOWN',
-    meaning:
-      'The answer of a node that considers the cluster down: some slot has no working owner, or it reaches only a minority of the masters. Every node decides this for itself, so nodes may disagree for a while.',
   },
   fullCoverage: {
     word: 'full coverage',
@@ -343,9 +335,34 @@ export const glossary: Glossary = {
     meaning:
       'A named group of machines that fail together: a rack, a data centre. A master and its replica are placed in different zones, and a zone can be killed or cut off as a whole.',
   },
-  director: {
-    word: 'slow down for events',
+  hashTag: {
+    word: 'hash tag',
     meaning:
-      'Events are milliseconds apart, with seconds of waiting between them. With this option, the waiting passes quickly and the events pass slowly. It changes only the speed of playback, never the run.',
+      'In a cluster: the part of a key’s name in braces. Only it is hashed, so {user1}:name and {user1}:cart share a slot, and one command can use both.',
+  },
+  resharding: {
+    word: 'resharding',
+    meaning:
+      'Moving slots with their keys from one master of a cluster to another, while clients go on working. A new master has no keys until it gets slots in this way.',
+  },
+  backlog: {
+    word: 'backlog',
+    meaning:
+      'The latest part of the replication stream, which a master keeps in memory (repl-backlog-size). A replica that has missed more than this needs a full resync.',
+  },
+  partialResync: {
+    word: 'partial resync',
+    meaning:
+      'After a short break, a replica gets only the writes that it has missed, from its master’s backlog. It keeps its data.',
+  },
+  manualFailover: {
+    word: 'manual failover',
+    meaning:
+      'A change of master that a person asks for, as before an upgrade. With CLUSTER FAILOVER, the master holds back writes until the replica has caught up, so none is lost.',
+  },
+  replicaMigration: {
+    word: 'replica migration',
+    meaning:
+      'In a cluster, a master that has lost its last replica gets one from a master that has a replica to spare.',
   },
 };

@@ -12,6 +12,7 @@ import { menus } from './menus';
 import { gestures } from './gestures';
 import { offers } from './offers';
 import { situations } from './situations';
+import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
 import { classTexts } from './class';
@@ -60,6 +61,7 @@ export const catalogue: Catalogue = {
   offers,
   gestures,
   growth,
+  topics,
   menus,
   stage,
   chapters,

@@ -15,7 +15,7 @@ export const labels: Labels = {
     language: 'Language',
     fullScreen: 'Full screen',
     present: 'Present',
-    presentBar: { scenarios: 'Scenarios', lessons: 'Lessons', key: 'Key', skip: 'Continue' },
+    presentBar: { topics: 'Topics', key: 'Key', skip: 'Continue' },
     endPresent: 'Stop presenting',
     close: 'Close',
     keys: 'Shortcut keys',

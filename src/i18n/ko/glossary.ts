@@ -1,7 +1,9 @@
 // The glossary in Korean: what a term means everywhere, then in each deployment and version with a rule of its own.
 import type { Glossary } from '../reading';
+import { errorTerms } from './errorTerms';
 
 export const glossary: Glossary = {
+  ...errorTerms,
   redis: {
     word: 'Redis(레디스)',
     meaning:
@@ -50,7 +52,7 @@ export const glossary: Glossary = {
   slot: {
     word: '슬롯(해시 슬롯, hash slot)',
     meaning:
-      '클러스터의 모든 키는 해시 슬롯 16,384개 중 하나에 속합니다. 슬롯 번호는 키의 CRC16을 16384로 나눈 나머지입니다. 키에 {…}가 있으면 그 안의 문자열만 계산하므로 관련된 키를 한 슬롯에 모을 수 있습니다. 슬롯마다 담당 마스터가 1대 있습니다.',
+      '클러스터의 모든 키는 해시 슬롯 16,384개 중 하나에 속합니다. 슬롯 번호는 키의 CRC16을 16384로 나눈 나머지입니다. 키에 {…}가 있으면 그 안의 문자열만 계산하므로 관련된 키를 한 슬롯에 모을 수 있습니다. 슬롯마다 담당 마스터가 1대 있습니다. 하트비트에는 슬롯마다 1비트가 실리는데, 16,384개면 2kB에 그치면서 마스터 약 1,000대에 나누기에도 충분합니다.',
   },
   clusterBus: {
     word: '클러스터 버스(cluster bus)',
@@ -205,11 +207,6 @@ export const glossary: Glossary = {
     meaning:
       '마스터가 오류 없이 OK나 숫자 등으로 응답한 쓰기입니다. Redis는 복제를 기다리지 않고, 기본 설정에서는 디스크 저장도 기다리지 않고 응답합니다. 그래서 OK 응답을 받은 쓰기도 비정상 종료나 페일오버로 유실될 수 있습니다.',
   },
-  moved: {
-    word: 'MOVED',
-    meaning:
-      '해당 슬롯을 맡지 않은 클러스터 노드의 응답으로, 슬롯 번호와 담당 노드의 주소를 알려 줍니다. 클러스터 클라이언트는 그 주소로 다시 요청하고 슬롯 테이블을 갱신합니다. 클러스터를 지원하지 않는 클라이언트는 오류로 처리합니다.',
-  },
   atomicMigration: {
     word: '원자적 슬롯 마이그레이션(atomic slot migration)',
     meaning:
@@ -219,11 +216,6 @@ export const glossary: Glossary = {
     word: '슬롯 테이블(slot table)',
     meaning:
       '클러스터 클라이언트가 저장하는 슬롯별 담당 노드 목록입니다. 이 목록 덕분에 대부분의 요청을 바로 담당 노드에 보냅니다. 목록이 오래되면 MOVED 응답을 받고 갱신합니다.',
-  },
-  clusterdown: {
-    word: 'CLUSTERDOWN',
-    meaning:
-      '클러스터를 다운으로 판단한 노드의 응답입니다. 정상 마스터가 없는 슬롯이 있거나 마스터 과반수와 통신할 수 없다는 뜻입니다. 노드마다 따로 판단하므로 한동안 결과가 다를 수 있습니다.',
   },
   fullCoverage: {
     word: '전체 커버리지(full coverage)',
@@ -347,9 +339,34 @@ export const glossary: Glossary = {
     meaning:
       '랙이나 데이터 센터처럼 함께 장애가 나는 장비의 묶음입니다. 마스터와 레플리카를 서로 다른 존에 배치하며, 존 전체를 강제 종료하거나 차단할 수 있습니다.',
   },
-  director: {
-    word: '이벤트 구간은 느리게',
+  hashTag: {
+    word: '해시 태그(hash tag)',
     meaning:
-      '이벤트는 몇 밀리초 간격으로 몰려 있고, 그 사이에는 몇 초씩 대기 구간이 있습니다. 이 옵션을 켜면 대기 구간은 빠르게, 이벤트 구간은 느리게 재생합니다. 재생 속도만 바뀌고 실행 결과는 달라지지 않습니다.',
+      '클러스터에서 키 이름 중 중괄호 안의 부분입니다. 이 부분만 해시하므로 {user1}:name과 {user1}:cart는 같은 슬롯에 속하고, 명령 하나로 함께 다룰 수 있습니다.',
+  },
+  resharding: {
+    word: '리샤딩(resharding)',
+    meaning:
+      '클러스터에서 서비스를 계속하면서 슬롯과 그 키를 다른 마스터로 옮기는 작업입니다. 새 마스터는 이렇게 슬롯을 받기 전까지 키가 없습니다.',
+  },
+  backlog: {
+    word: '백로그(backlog)',
+    meaning:
+      '마스터가 메모리에 보관하는 복제 스트림의 최근 부분입니다(repl-backlog-size). 이보다 많이 놓친 레플리카는 전체 재동기화가 필요합니다.',
+  },
+  partialResync: {
+    word: '부분 재동기화(partial resync)',
+    meaning:
+      '연결이 잠깐 끊겼던 레플리카가 놓친 쓰기만 마스터의 백로그에서 받습니다. 갖고 있던 데이터는 그대로 둡니다.',
+  },
+  manualFailover: {
+    word: '수동 페일오버(manual failover)',
+    meaning:
+      '업그레이드 등을 앞두고 사람이 요청하는 마스터 교체입니다. CLUSTER FAILOVER를 쓰면 레플리카가 따라잡을 때까지 마스터가 쓰기를 보류하므로 유실이 없습니다.',
+  },
+  replicaMigration: {
+    word: '레플리카 마이그레이션(replica migration)',
+    meaning:
+      '클러스터에서 마지막 레플리카를 잃은 마스터에게, 여분이 있는 다른 마스터의 레플리카가 옮겨 가는 동작입니다.',
   },
 };

@@ -13,6 +13,7 @@ import { gestures } from './gestures';
 import { offers } from './offers';
 import { situations } from './situations';
 import { process, role, slotsOf, stage, state, stateOf } from './stage';
+import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
 import { classTexts } from './class';
@@ -54,6 +55,7 @@ export const catalogue: Catalogue = {
   offers,
   gestures,
   growth,
+  topics,
   menus,
   stage,
   chapters,

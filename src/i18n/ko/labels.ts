@@ -17,7 +17,7 @@ export const labels: Labels = {
     fullScreen: '전체 화면',
     endPresent: '발표 끝내기',
     present: '발표',
-    presentBar: { scenarios: '시나리오', lessons: '레슨', key: '키 입력', skip: '계속' },
+    presentBar: { topics: '주제', key: '키 입력', skip: '계속' },
     close: '닫기',
     keys: '단축키',
     manual: '매뉴얼',

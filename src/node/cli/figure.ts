@@ -71,7 +71,10 @@ export async function figure(args: Arguments): Promise<number> {
   if ('outcomes' in input) return figureOfLogs(input, out, args);
   const options = await chosenIn(withChoices(args, input, isMermaid), input, isMermaid);
   warnOfUnused(args, options, isMermaid);
-  const made = args.flags.has('animate') ? movingFigureOf(input.run, options) : figureOf(input.run, options);
+  const isExact = args.values.has('at') || options.at !== input.run.at;
+  const made = args.flags.has('animate')
+    ? movingFigureOf(input.run, { ...options, at: isExact ? options.at : undefined })
+    : figureOf(input.run, options);
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
   if (made.isEmpty)
     warn(['the sequence diagram is empty, since it leaves out heartbeats; add a command or a fault']);

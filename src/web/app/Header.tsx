@@ -28,6 +28,9 @@ export function Header() {
             {labels.page.learn}
           </button>
         )}
+        <button type="button" className="plain present-door" onClick={() => controls.present(true)}>
+          {labels.page.present}
+        </button>
         <Yours />
         <PopoverButton label={labels.page.tools} className="tools-door">
           <ToolsMenu />

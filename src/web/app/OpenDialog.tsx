@@ -12,7 +12,7 @@ const dialog = (name: DialogName, load: () => Promise<ComponentType>) =>
   part(load, <NoDialog piece={name} />, FailedDialog);
 
 const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
-  legend: dialog('legend', () => explanations().then((help) => help.LegendDialog)),
+  legend: dialog('legend', () => import('../panels/catalogue/Legend').then((help) => help.LegendDialog)),
   keys: dialog('keys', () => explanations().then((help) => help.KeysDialog)),
   about: dialog('about', () => explanations().then((help) => help.AboutDialog)),
   worlds: dialog('worlds', () => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),

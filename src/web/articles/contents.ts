@@ -1,6 +1,8 @@
-// The table of contents: the groups, and every lesson with its title, length and summary. Pure.
+// The catalogue as a written page, and below it the course in order. Pure.
+import { SIZE } from '../../export/thumbnails/draw';
+import { contentsOf } from '../../i18n/topicContents';
+import { articlePath, topics, type Topic } from '../../runs/share/topics';
 import type { Article } from './article';
-import { blocksHtml } from '../../lessons/format/markupHtml';
 import { plainText } from '../../lessons/format/markdown';
 import { grouped, lessonGroups } from '../../lessons/order';
 import { folderOf, framed, pathTo } from './frame';
@@ -17,20 +19,42 @@ export const isWritten = (name: string): boolean =>
     ({ group, names }) => ['start', 'puzzles'].includes(group) && names.some((one) => one === name),
   );
 
-export function contentsPage(
-  { language, articles: texts, learn }: Catalogue,
-  entries: readonly Entry[],
-  site: Site,
-): string {
+export const thumbnailPath = (topic: string): string => `learn/topics/${topic}.svg`;
+
+export function contentsPage(words: Catalogue, entries: readonly Entry[], site: Site): string {
+  const { language, articles: texts, learn, labels } = words;
   const root = pathTo(folderOf(language, null), '');
-  const item = ({ name, lesson: { title, minutes, summary, definitions } }: Entry): string => {
-    const href = isWritten(name) ? `${name}/` : escapeHtml(root + playgroundPath(language, { lesson: name }));
-    return `<li><h3><a href="${href}">${escapeHtml(plainText(title))}</a></h3><p class="quiet">${texts.minutes(minutes)}</p>${blocksHtml([summary], { definitions, root })}</li>`;
-  };
-  const groups = grouped(entries).map(
-    (each) =>
-      `<h2>${learn.groups[each.group]}</h2>\n<ol class="contents">\n${each.entries.map(item).join('\n')}\n</ol>`,
-  );
-  const main = `<h1>${texts.lessons}</h1>\n<p class="lead">${texts.about}</p>\n${groups.join('\n')}`;
+  const played = (query: Record<string, string>): string =>
+    escapeHtml(root + playgroundPath(language, query));
+  const item = ({ name, lesson: { title, minutes } }: Entry): string =>
+    `<li><a href="${isWritten(name) ? `${name}/` : played({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span></li>`;
+  function card(topic: Topic): string {
+    const {
+      name,
+      lessons,
+      article,
+      scenarios: [scenario, ...variants],
+    } = topic;
+    const file = root + thumbnailPath(name);
+    const picture = `<picture><source media="screen and (prefers-color-scheme: dark)" srcset="${file}#dark" /><img src="${file}" width="${SIZE.width}" height="${SIZE.height}" alt="" /></picture>`;
+    const items = [
+      ...entries.filter((entry) => lessons.includes(entry.name)).map(item),
+      ...variants.map((one) => `<li><a href="${played({ scenario: one })}">${labels.presets[one]}</a></li>`),
+      article === undefined
+        ? ''
+        : `<li><a href="${root + articlePath(article, language)}">${words.topics.article}</a></li>`,
+    ];
+    return `<li><a href="${played({ scenario })}">${picture}${words.topics.questions[name]}</a><details><summary>${contentsOf(topic, words.topics)}</summary><ul>${items.join('')}</ul></details></li>`;
+  }
+  const main = [
+    `<h1>${words.topics.title}</h1>`,
+    `<p><a class="button" href="${played({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button" href="${played({ scenario: 'grow' })}">${labels.presets.grow}</a></p>`,
+    `<ul class="topics">\n${topics.map(card).join('\n')}\n</ul>`,
+    `<h2>${words.topics.course}</h2>`,
+    ...grouped(entries).map(
+      (each) =>
+        `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(item).join('\n')}\n</ol>`,
+    ),
+  ].join('\n');
   return framed({ language, texts, name: null, title: texts.lessons, description: texts.about, main }, site);
 }

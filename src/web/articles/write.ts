@@ -1,5 +1,6 @@
 // Writes all lessons as ordinary pages: paths in the site, and what the files contain. The build calls it in Node.
 // Boundary: reads and writes no files; scripts/write.mjs does.
+import { drawThumbnails } from '../../export/thumbnails';
 import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
@@ -12,7 +13,7 @@ import { RULES } from '../../runs/share/rules';
 import { printTime } from '../../runs/transcript';
 import { articlePage } from './article';
 import type { Article, Figure, SolutionStep } from './article';
-import { contentsPage, isWritten } from './contents';
+import { contentsPage, isWritten, thumbnailPath } from './contents';
 import { folderOf } from './frame';
 import type { Site } from './frame';
 import style from './learn.css?raw';
@@ -24,6 +25,9 @@ import prose from './prose.css?raw';
 
 export async function writeArticles(site: Site, isWanted = allPaths): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', prose + style]]);
+  if (isWanted('learn/topics/'))
+    for (const [topic, svg] of Object.entries(drawThumbnails().pictures))
+      files.set(thumbnailPath(topic), svg);
   const moments = new Map<string, readonly Moment[]>();
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);

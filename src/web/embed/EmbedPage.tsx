@@ -20,6 +20,7 @@ import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { LanguageProvider, useWords } from '../ui/words';
 import { Bar } from './Bar';
+import { Clicker } from './Clicker';
 import { followDirection, takeColours } from './direction';
 import { isScripted, watchEnd } from './ending';
 import { WrongAttributes, WrongTranscript } from './Mistakes';
@@ -57,9 +58,9 @@ function useDirected({ fallen, search }: Props) {
 }
 
 /** Whether the figure has the Traffic slider. Null leaves that to its world. */
-function trafficIn({ traffic, bare, actions }: Query): boolean | null {
+function trafficIn({ traffic, bare, actions, present }: Query): boolean | null {
   const isAllowed = actions?.some((line) => /^workload\s(?:.*\s)?rate=/.test(line)) ?? true;
-  return traffic ?? (isAllowed && !bare ? null : false);
+  return traffic ?? (isAllowed && !bare && !present ? null : false);
 }
 
 function Layout(props: Props) {
@@ -68,7 +69,7 @@ function Layout(props: Props) {
   const { labels } = useWords();
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
-  const shown = query.controls ?? (query.bare ? 'none' : 'full');
+  const shown = query.controls ?? (query.bare || query.present ? 'none' : 'full');
   const usual = useRunState(({ run, opened }) =>
     defaultView(
       {
@@ -92,6 +93,7 @@ function Layout(props: Props) {
       className="embed"
       style={{ maxWidth: query.width ?? undefined }}
       data-controls={shown}
+      data-presenting={query.present === true}
       data-end={isEnd}
       data-headless={query.headline === NO_HEADLINE}
       aria-label={labels.stage.name}
@@ -115,6 +117,7 @@ function Layout(props: Props) {
       {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
       {shown === 'none' && !query.bare && (query.version !== null || !isDefault) && <RunVersion />}
       {isThere && <Announcer />}
+      {isThere && query.present && <Clicker isEnd={isEnd} />}
     </main>
   );
 }

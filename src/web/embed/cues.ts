@@ -5,6 +5,7 @@ import { isReduced } from '../panels/scene/Stage';
 import { ownActions } from '../panels/time/actionText';
 import type { Cue } from '../player/messages';
 import { controls, frames, useStore } from '../store';
+import { beats } from './beats';
 import { actForReader, actionOf } from './command';
 import { endGlide, startGlide } from './glide';
 import { awake, stopWaiting } from './seen';
@@ -76,5 +77,6 @@ export const cues: Readonly<Record<Cue, (value: string) => Promise<void>>> = {
   go: (moment) => go(moment, true),
   step: (moment) => go(moment, false),
   act,
+  beat: async (way) => beats.getState()[way === 'back' ? 'back' : 'next']?.(),
   point: async (name) => point(name),
 };

@@ -10,6 +10,7 @@ import type { State } from '../store';
 import { useDirection } from '../store/direction';
 import { ending } from '../store/ending';
 import { marksNow } from '../store/marks';
+import { beats } from './beats';
 import { act, command } from './command';
 import { cues } from './cues';
 import { replay } from './ending';
@@ -206,6 +207,7 @@ async function sayState(post: Post): Promise<void> {
     numbers: printTotals(totals),
     headline: useDirection.getState().shown,
     marks: standsAtMarks(asked),
+    beats: { next: beats.getState().next !== null, back: beats.getState().back !== null },
   };
   post({ type: 'state', json: JSON.stringify(state) });
 }
@@ -219,6 +221,7 @@ function postState(post: Post): void {
       void sayState(post);
     });
   };
+  beats.subscribe(soon);
   useLive.subscribe(soon);
   useDirection.subscribe(soon);
   soon();

@@ -74,7 +74,7 @@ async function arriveAtTranscript(text: string, query: Query): Promise<Arrival |
   if (settings.length === 0 && !isSameRun(done.hash, hashNamedIn(script) ?? done.hash)) tellOfOtherHash();
   const { config, seed, timeline, end } = done.triple;
   const authored = authoredOf(script, done.instants);
-  const { t, until, speed, autoplay } = parseQuery(location.search, authored.marks);
+  const { t, until, speed, autoplay, present } = parseQuery(location.search, authored.marks);
   const opening = {
     config: onPage(config),
     seed,
@@ -87,7 +87,7 @@ async function arriveAtTranscript(text: string, query: Query): Promise<Arrival |
   return {
     start: { opening, playing: false, speed: speed ?? 1, director: speed === null },
     follow() {
-      if (settings.length === 0) return void (autoplay !== false && playWhenSeen());
+      if (settings.length === 0) return void ((autoplay ?? !present) && playWhenSeen());
       controls.seek(typeof until === 'number' ? until : end); // a slider is answered with the outcome
       void awake(controls.arrival());
     },

@@ -10,6 +10,7 @@ import { POLICY, siteFiles, siteHeader } from '../site/header';
 import { siteTexts } from '../site/texts';
 import { figureEntry, lessonEntry, scenarioEntry } from './entries';
 import type { Entry } from './entries';
+import { synonyms } from './synonyms';
 
 type Shown =
   | readonly ['lesson', string]
@@ -70,7 +71,16 @@ const shownBy: Readonly<Record<TermId, Shown>> = {
   maxmemory: ['lesson', 'scaling'],
   hotKey: ['figure', 'hot-key'],
   zone: ['scenario', 'zones'],
-  director: ['scenario', 'three-masters'],
+  hashTag: ['scenario', 'hash-tags'],
+  crossslot: ['lesson', 'slots'],
+  resharding: ['lesson', 'growing'],
+  ask: ['scenario', 'reshard'],
+  tryagain: ['scenario', 'reshard'],
+  readonly: ['lesson', 'replica'],
+  backlog: ['lesson', 'catching-up'],
+  partialResync: ['figure', 'resync'],
+  manualFailover: ['lesson', 'upgrade'],
+  replicaMigration: ['lesson', 'spare'],
 };
 
 function entryOf([kind, name]: Shown, words: Catalogue): Entry {
@@ -78,19 +88,23 @@ function entryOf([kind, name]: Shown, words: Catalogue): Entry {
   return kind === 'lesson' ? lessonEntry(name, words) : scenarioEntry(name, words);
 }
 
+export const entryShowing = (id: TermId, words: Catalogue): Entry => entryOf(shownBy[id], words);
+
 export function glossaryPage(words: Catalogue, site: Site): string {
   const { language, reading, slotless } = words;
   const [here, texts] = [sectionsIn(language).glossary, siteTexts[language]];
   const item = (id: TermId): string => {
     const entry = reading.glossary[id];
-    const { href, kind, title } = entryOf(shownBy[id], words);
+    const { href, kind, title } = entryShowing(id, words);
+    const others = synonyms[language][id]?.join(', ');
+    const also = others ? `<dd class="quiet">${texts.related}: ${escapeHtml(others)}</dd>` : '';
     const notes = deployments.flatMap((name) =>
       entry[name]
         ? `<dd class="quiet"><b>${slotless.labels.deployments[name].name}:</b> ${escapeHtml(entry[name])}</dd>`
         : [],
     );
     const link = `<dd><a href="${escapeHtml(pathTo(here, href))}">${texts.kinds[kind]} › ${escapeHtml(title)}</a></dd>`;
-    return `<div id="${id}"><dt>${escapeHtml(entry.word)}</dt><dd>${escapeHtml(entry.meaning)}</dd>${notes.join('')}${link}</div>`;
+    return `<div id="${id}"><dt>${escapeHtml(entry.word)}</dt><dd>${escapeHtml(entry.meaning)}</dd>${notes.join('')}${also}${link}</div>`;
   };
   const sorted = termIds.toSorted((a, b) =>
     reading.glossary[a].word.localeCompare(reading.glossary[b].word, language),

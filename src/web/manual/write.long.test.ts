@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { repository } from '../../../scripts/articles.mjs';
 import { root } from '../../../scripts/install.mjs';
+import { builtInLessons } from '../../lessons/known';
+import { plainText } from '../../lessons/format/markdown';
 import { lessonNames } from '../../lessons/order';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
@@ -88,6 +90,47 @@ describe('the search', () => {
     ['ko', 'MOVED', 'glossary/ko/#moved'],
   ] as const)('in %s, "%s" leads to %s', ([language, query, href]) => {
     expect(search[language](query)[0]?.href).toBe(href);
+  });
+
+  test.for([
+    ['en', 'what happens when the master goes down', 'learn/failover/'],
+    ['en', "CROSSSLOT Keys in request don't hash to the same slot", 'learn/slots/'],
+    ['en', 'CLUSTERDOWN The cluster is down', '#clusterdown'],
+    ['en', "READONLY You can't write against a read only replica", 'learn/replica/'],
+    ['en', '(error) MOVED 3999 10.0.0.7:6381', '#moved'],
+    ['en', 'sentinel vs cluster', 'lesson=tour'],
+    ['en', 'difference between MOVED and ASK', '#ask'],
+    ['en', 'rdb vs aof', 'learn/alone/'],
+    ['en', 'add a node to the cluster', 'learn/growing/'],
+    ['en', 'split-brain', '#splitBrain'],
+    ['en', 'why 16384 slots', '#slot'],
+    ['en', 'master slave replication', '#replication'],
+    ['en', 'consistent hashing', 'learn/'],
+    ['en', 'export gif', '#make-a-figure'],
+    ['ko', '슬레이브 승격', '#promotion'],
+    ['ko', '센티널 클러스터 차이', 'lesson=tour'],
+    ['ko', '해시슬롯', '#slot'],
+    ['ko', '페일오버', '#failover'],
+    ['ko', '복제 지연', '#lag'],
+    ['ko', '스케일아웃이란', '#scaleOut'],
+  ] as const)('in %s, the first three for "%s" include %s', ([language, query, href]) => {
+    expect(
+      search[language](query)
+        .slice(0, 3)
+        .map((hit) => hit.href)
+        .join(' '),
+    ).toContain(href);
+  });
+
+  test('has no solution of a puzzle or a case', () => {
+    const all = passagesIn('en')
+      .map(({ text }) => text)
+      .join(' ');
+    const secrets = [...builtInLessons('en')]
+      .filter(([name]) => /^(?:puzzle|case)-/.test(name))
+      .flatMap(([, { parts }]) => parts.flatMap(({ steps }) => steps.flatMap(({ because }) => because)));
+    expect(secrets.length).toBeGreaterThan(10);
+    expect(secrets.filter((text) => all.includes(plainText(text).slice(0, 80)))).toEqual([]);
   });
 
   test.for(['jedis', 'kubernetes hamster', 'pizza'])('has nothing far-fetched for %s', (query) => {

@@ -9,6 +9,7 @@ import { tableIn } from '../../lessons/format/table';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { scenarioNames } from '../../runs/share/presets';
+import { topics } from '../../runs/share/topics';
 import type { Site } from '../articles/frame';
 import prose from '../articles/prose.css?raw';
 import { exampleNames } from '../gallery/examples';
@@ -17,10 +18,15 @@ import type { Passage } from '../site/search';
 import { figureEntry, lessonEntry, scenarioEntry } from './entries';
 import type { Entry } from './entries';
 import { exampleArticles } from './example';
-import { glossaryPage } from './glossary';
+import { deployments } from '../../i18n';
+import { entryShowing, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
+import { errors, synonyms } from './synonyms';
 
 type Read = (path: string) => string | null;
+
+/** The tour goes through both, and says when each is needed. */
+const COMPARISON = { en: 'Sentinel or Cluster', ko: '센티널과 클러스터' };
 
 const passageOf = ({ href, kind, title, summary }: Entry, language: Language, heading = ''): Passage => ({
   href,
@@ -32,18 +38,32 @@ const passageOf = ({ href, kind, title, summary }: Entry, language: Language, he
   text: summary,
 });
 
-/** Without what is said after an answer: a result must not give a puzzle or a case away. */
+/** A result must not give a puzzle, a challenge or a case away. */
 const ofLessons = (words: Catalogue): Passage[] =>
   [...builtInLessons(words.language)].flatMap(([name, { parts, isTour }]) => {
     const entry = lessonEntry(name, words);
     const ofParts = parts.map(({ title, steps }) => {
-      const paragraphs = steps.flatMap(({ text }) => text.flatMap((each) => each.split('\n\n')));
+      const paragraphs = steps
+        .flatMap(({ text, because, challenge }) =>
+          challenge || /^(?:puzzle|case)-/.test(name) ? text : [...text, ...because],
+        )
+        .flatMap((each) => each.split('\n\n'));
       const summary = paragraphs.flatMap((each) => (tableIn(each) ? [] : plainText(each))).join(' ');
       const step = isTour ? steps[0]?.name : null;
       const href = step ? playgroundPath(words.language, { lesson: name, step }) : entry.href;
       return passageOf({ ...entry, href, summary }, words.language, plainText(title ?? ''));
     });
-    return [passageOf(entry, words.language), ...ofParts];
+    const questions = topics.flatMap((topic) =>
+      topic.lessons[0] === name ? words.topics.questions[topic.name] : [],
+    );
+    const taught = termIds.flatMap((id) =>
+      entryShowing(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
+    );
+    const compared = isTour ? [COMPARISON[words.language]] : [];
+    return [
+      { ...passageOf(entry, words.language), synonyms: [...questions, ...compared, ...taught] },
+      ...ofParts,
+    ];
   });
 
 function ofArticle(markdown: string, folder: string, language: Language): Passage[] {
@@ -62,19 +82,22 @@ function ofArticle(markdown: string, folder: string, language: Language): Passag
 
 function passagesIn(words: Catalogue, read: Read): Passage[] {
   const { language } = words;
-  const terms = termIds.map((id): Entry => {
-    const { word, meaning } = words.reading.glossary[id];
+  const terms = termIds.map((id): Passage => {
+    const entry = words.reading.glossary[id];
+    const summary = [entry.meaning, ...deployments.flatMap((name) => entry[name] ?? [])].join(' ');
+    const href = `${sectionsIn(language).glossary}#${id}`;
+    const others = new Set([synonyms[language][id], synonyms.en[id]].flatMap((list) => list ?? []));
+    const codes = /^[A-Z]+$/.test(entry.word) ? [entry.word] : [];
     return {
-      kind: 'glossary',
-      href: `${sectionsIn(language).glossary}#${id}`,
-      title: word,
-      summary: meaning,
+      ...passageOf({ kind: 'glossary', href, title: entry.word, summary }, language),
+      synonyms: [...others],
+      errors: [...codes, ...(errors[id] ?? [])],
+      shownBy: entryShowing(id, words).href,
     };
   });
   const entries = [
     ...exampleNames.map((name) => figureEntry(name, words)),
     ...scenarioNames.map((name) => scenarioEntry(name, words)),
-    ...terms,
   ];
   return [
     ...ofLessons(words),
@@ -82,6 +105,7 @@ function passagesIn(words: Catalogue, read: Read): Passage[] {
       ofArticle(read(source(language)) ?? '', folder(language), language),
     ),
     ...entries.map((entry) => passageOf(entry, language)),
+    ...terms,
   ];
 }
 

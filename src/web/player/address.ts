@@ -27,6 +27,7 @@ export const parameters = [
   'bare',
   'mesh',
   'width',
+  'present',
 ] as const;
 
 export interface Scene {

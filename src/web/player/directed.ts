@@ -10,6 +10,8 @@ export interface FigureState {
   readonly headline: string;
   /** For each mark, whether the figure stands still there, in the author's run. */
   readonly marks: Readonly<Record<string, boolean | undefined>>;
+  /** Whether it has a use for a clicker's keys. A site of an earlier release does not say. */
+  readonly beats?: Readonly<Record<'next' | 'back', boolean>>;
 }
 
 export interface Directed {

@@ -1,4 +1,5 @@
 // The script that a page loads for <hashslot-player> and <hashslot-link>. Boundary: element.ts and link.ts are the elements.
+import { listenToClicker } from './clicker';
 import { HashslotPlayer, home } from './element';
 import { HashslotLink } from './link';
 import { isSupported } from './support';
@@ -12,4 +13,5 @@ if (!customElements.get('hashslot-player')) {
   home.script = script instanceof HTMLScriptElement ? script.src : null;
   customElements.define('hashslot-player', isSupported() ? HashslotPlayer : UnsupportedPlayer);
   if (isSupported()) customElements.define('hashslot-link', HashslotLink);
+  listenToClicker();
 }

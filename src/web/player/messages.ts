@@ -25,7 +25,7 @@ const whole: Read<number> = (value) => (Number.isSafeInteger(value) ? (value as 
 /** Simulated time. A run that plays on may get far beyond the last instant that a page can ask for. */
 const instant = within(0, 1e9);
 
-const cueNames = ['seek', 'go', 'step', 'act', 'point'] as const;
+const cueNames = ['seek', 'go', 'step', 'act', 'point', 'beat'] as const;
 export type Cue = (typeof cueNames)[number];
 const cue: Read<Cue> = (value) => cueNames.find((name) => name === value);
 

@@ -14,6 +14,11 @@ export class Poster {
   readonly #motion = document.createElement('button');
   #phase: 'absent' | 'waiting' | 'loading' = 'absent';
   #isStopped = false;
+  #isInSight = true;
+  readonly #sight = new IntersectionObserver((seen) => {
+    this.#isInSight = seen.at(-1)?.isIntersecting === true;
+    this.#chooseSource();
+  });
   #texts: (Pick<StartTexts, 'poster' | 'loading'> & { readonly language: string }) | null = null;
 
   constructor(figure: HTMLElement, slot: HTMLSlotElement, load: () => void) {
@@ -44,6 +49,7 @@ export class Poster {
   show(): void {
     this.#slot.after(this.#start, this.#motion);
     this.#phase = 'waiting';
+    this.#sight.observe(this.#figure);
   }
 
   /** The frame is on its way. */
@@ -75,11 +81,17 @@ export class Poster {
     this.#slot.classList.toggle('moving', !this.#motion.hidden && this.#phase !== 'absent');
   }
 
-  /** The browser then shows the next picture that fits, which is the still. */
   #toggle(): void {
     this.#isStopped = !this.#isStopped;
-    for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(MOVING))
-      source.media = this.#isStopped ? source.media + NEVER : source.media.replace(NEVER, '');
+    this.#chooseSource();
     this.update();
+  }
+
+  /** Without its moving source, the browser shows the still. With it again, the picture moves from its beginning. */
+  #chooseSource(): void {
+    const isStill = this.#isStopped || !this.#isInSight;
+    for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(MOVING))
+      if (source.media.endsWith(NEVER) !== isStill)
+        source.media = isStill ? source.media + NEVER : source.media.replace(NEVER, '');
   }
 }

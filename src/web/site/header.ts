@@ -77,5 +77,6 @@ export function siteHeader({
       <div>${icon('search')}<input role="combobox" aria-label="${words.search}" placeholder="${words.search}" aria-controls="Results" aria-expanded="false" aria-autocomplete="list" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />${iconButton('close', words.close)}</div>
       <div id="Results" role="listbox" aria-label="${words.search}" hidden></div>
       <p role="status">${words.searchHint}</p>
+      <p class="browse" hidden><a href="${to(sectionsIn(language).learn)}">${words.browse}</a></p>
     </dialog>`;
 }

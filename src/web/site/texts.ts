@@ -14,6 +14,8 @@ const en = {
   close: 'Close',
   search: 'Search',
   searchHint: 'Search the lessons, articles, figures, scenarios and the manual.',
+  browse: 'Browse all topics',
+  related: 'Related words',
   searchFailed: 'The search could not be loaded. Type again to retry.',
   results: (n: number): string => (n === 1 ? '1 result' : `${n || 'No'} results`),
   kinds: {
@@ -37,6 +39,8 @@ const ko: SiteTexts = {
   close: '닫기',
   search: '검색',
   searchHint: '레슨, 읽을거리, 그림, 시나리오, 매뉴얼을 검색합니다.',
+  browse: '전체 주제 둘러보기',
+  related: '관련 표현',
   searchFailed: '검색을 불러오지 못했습니다. 다시 입력하면 재시도합니다.',
   results: (n) => (n === 0 ? '검색 결과 없음' : `검색 결과 ${n}개`),
   kinds: {

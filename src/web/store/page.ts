@@ -5,6 +5,7 @@ import { saveSettings } from './settings';
 import type { Highlight, Settings, State } from './state';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
+import { pause } from './time';
 
 export const select = (selection: string | null): void => useStore.setState({ selection });
 export const highlight = (chosen: Highlight | null, stores: RunStores = front): void =>
@@ -29,7 +30,11 @@ export const goHome = (): void => show(homeOf(useStore.getState().opened?.world)
 
 export const showView = (view: State['view']): void => useStore.setState({ view });
 
-export const present = (presenting: boolean): void => useStore.setState({ presenting });
+/** On a slide, a scenario waits for the first press. */
+export function present(presenting: boolean): void {
+  useStore.setState({ presenting });
+  if (presenting && useStore.getState().run?.preset) pause();
+}
 
 export function set(change: Partial<Settings>): void {
   const settings = { ...useStore.getState().settings, ...change };

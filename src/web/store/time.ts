@@ -22,7 +22,7 @@ export function speed(perSecond: number): void {
 export const director = (on: boolean): void => send({ type: 'director', on });
 /** Goes to the next or the previous turning point, note, message or cron tick, and pauses there. */
 export const step = (by: StepBy, back = false): void => send({ type: 'step', by, back });
-/** Goes to the next or the previous stop of a clicker, or to the end of a wait that has none. */
+/** Plays to the next rest of a clicker, or goes back to the one before. */
 export const skip = (back = false): void => send({ type: 'skip', back });
 /** Shows an instant. While a person drags, only as many are sent as can be shown. */
 export const seek = (at: number): void => seeking.want(at);

@@ -8,11 +8,17 @@ import { useIsOnline } from './online';
 import { closePopover } from './popover';
 import { useWords } from './words';
 
-/** With `isBrief`, only manual and search: the list of lessons has the others. */
+function useIsReachable(): boolean {
+  const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
+  return isOnline || !isSaved;
+}
+
+export const useHasArticles = (): boolean => useIsReachable() && metaContent(EDITOR_META) !== undefined;
+
+/** With `isBrief`, only manual and search: the catalogue has the others. */
 export function SiteLinks({ isBrief = false }: { readonly isBrief?: boolean }) {
   const { labels, language } = useWords();
-  const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
-  const [isReachable, manual] = [isOnline || !isSaved, metaContent(MANUAL_META)];
+  const [isReachable, manual] = [useIsReachable(), metaContent(MANUAL_META)];
   const { articles, figures, glossary, learn } = sectionsIn(language);
   const isWhole = metaContent(EDITOR_META) !== undefined;
   const links = [

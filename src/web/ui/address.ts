@@ -68,7 +68,7 @@ export async function startOf(query: Query, panes: 'one' | 'two'): Promise<First
   if (served) return { opening: served };
   const name = scenario ?? firstPresets[deployment ?? 'cluster'];
   const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one
-  const pace = { playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
+  const pace = { playing: autoplay ?? !query.present, speed: speed ?? 1, director: speed === null };
   const opening = {
     ...versioned(preloaded(preset, query.preload), query.version),
     seed: seed ?? preset.seed,

@@ -2,8 +2,8 @@
 import { useSyncExternalStore } from 'react';
 import { useStore } from '../store';
 
-/** present.css has the same width. */
-const wide = matchMedia('(min-width: 1000px)');
+/** present.css and embed.css have the same widths. A deck scales its slides up, from about 960 px. */
+const wide = matchMedia(`(min-width: ${window.parent === window ? 1000 : 800}px)`);
 
 export const isSlide = (): boolean => useStore.getState().presenting && wide.matches;
 

@@ -82,7 +82,7 @@ const TURN_HURRY_FULL_MS = 3000;
 const PATIENCE_MS = 2400;
 const IMPATIENT_DOUBLING_MS = 200;
 /** The longest wait that depends on no setting: three of Sentinel's INFO periods. */
-export const LONGEST_RETURN_MS = 30_000;
+const LONGEST_RETURN_MS = 30_000;
 /** A story older than this is hurried: holds shrink, down to a quarter at the second age. */
 const HURRY_FROM_MS = 12_500;
 const HURRY_FULL_MS = 17_000;

@@ -26,19 +26,6 @@ export function turnBeside(sides: Sides, now: number, back: boolean): Found | nu
   return found.sort((a, b) => (back ? b.at - a.at : a.at - b.at))[0] ?? null;
 }
 
-/** The first of several votes. It has no mark on the timeline, but a skip stops there, so that a class sees the masters answer. */
-export const isFirstVote = (note: Note): boolean =>
-  note.type === 'voteCounted' && note.votes === 1 && note.needed > 1;
-
-/** The next first vote that is known. */
-export function voteAfter(sides: Sides, now: number): Found | null {
-  const found = sides.flatMap((side) => {
-    const note = side.player.log.notes.find((each) => each.at > now && isFirstVote(each));
-    return note ? [{ side, at: note.at, n: note.n }] : [];
-  });
-  return found.sort((a, b) => a.at - b.at)[0] ?? null;
-}
-
 /** The turning point before now, or a later reply to a scenario's script, which ends at `scriptEnd`. */
 export function stopBefore(sides: Sides, now: number, scriptEnd: number): Found | null {
   const turn = turnBeside(sides, now, true);

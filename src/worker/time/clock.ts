@@ -11,7 +11,6 @@ import {
   answerPace,
   endsCommand,
   hearTerminal,
-  isFinalReply,
 } from './answering';
 import type { Answering } from './answering';
 import {
@@ -28,16 +27,16 @@ import {
 } from '../director/director';
 import type { Director } from '../director/director';
 import { favourRedirect } from '../messages/exchanges';
-import { ageFraming, frame, paintStrip } from '../frames/frames';
+import { ageFraming, frame, paintStrip, surveySoon } from '../frames/frames';
 import type { Frame, StepBy } from '../protocol';
 import { JUMP_US, SLACK_US } from '../served';
 import type { Served } from '../served';
 import { createSide, leave, waitOf } from '../side';
 import type { Ear, Opening, Side } from '../side';
-import { isFirstVote } from './backward';
 import type { Found } from './backward';
 import { isTurnComing, mostUrgent } from '../director/situation';
 import { weightOf } from '../director/weights';
+import { hearInBeat, paceIn, restOf, type Beat } from './beats';
 
 /** Wall time, used only to limit the length of a slice. */
 export interface Wall {
@@ -60,8 +59,6 @@ interface Rush {
   readonly until: number;
   /** Asked on arrival: whether `until` moves on. */
   readonly goesOn?: (at: number) => boolean;
-  /** After a skip the run plays on, unless a note has stopped it. */
-  readonly isSkip?: boolean;
   readonly to: 'instant' | 'answer' | StepBy;
   /** How many replies to a client are still to come. */
   readonly replies?: number;
@@ -79,6 +76,9 @@ interface Moving {
   isLive: boolean;
   /** Where the run is hurrying to, as fast as it can. */
   rush: Rush | null;
+  /** The present press of a clicker, and the instants from which earlier ones set out. */
+  beat: Beat | null;
+  rests: number[];
   /** Where play pauses once; Infinity for nowhere. */
   last: number;
   /** Virtual µs carried over to the next tick: fractions of a microsecond. */
@@ -124,6 +124,8 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
     speed: 1,
     directed: true,
     isLive: false,
+    beat: null,
+    rests: [],
     last: Infinity,
     owed: 0,
     fresh: true,
@@ -166,7 +168,7 @@ function onNote(
   const isDone = hearTerminal(answering, note);
   // The terminal reads a line that was typed ahead at the same instant, and that line needs its answer, too.
   if (rush?.to === 'answer' && (isDone || note.type === 'typed')) moving.stop = isDone;
-  if (rush?.replies && (rush.to === 'event' ? isFinalReply : endsCommand)(note)) {
+  if (rush?.replies && endsCommand(note)) {
     moving.rush = { ...rush, replies: rush.replies - 1 };
     moving.stop = rush.replies === 1;
   }
@@ -174,7 +176,11 @@ function onNote(
   const hasWeight = hear(director, note);
   if (director.holding === note.n) moving.holder = side;
   if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
-  const isStop = side.framing.strip.marks.at(-1)?.n === note.n || (rush?.isSkip && isFirstVote(note));
+  if (moving.beat) {
+    if (isInStory && hearInBeat(moving.beat, note, side)) moving.stop = true;
+    return;
+  }
+  const isStop = side.framing.strip.marks.at(-1)?.n === note.n;
   const isMeant = rush?.to === 'event' ? isStop : isInStory;
   if (rush ? isMeant : hasWeight && moving.directed) moving.stop = true;
   if (rush && isMeant) stepTo(moving, side, note);
@@ -206,7 +212,7 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
   const { playing, directed, rush, steppedTo, holder } = moving;
   const movement = rush?.to === 'instant' ? 'jumping' : rush || playing ? 'flowing' : 'paused';
   if (movement === 'paused') finishInstant(clock);
-  const holding = steppedTo || (directed ? director.holding : 0);
+  const holding = steppedTo || (directed && !moving.beat ? director.holding : 0);
   return sides.map((side) => ({
     ...frame(
       side,
@@ -220,7 +226,7 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
       },
       movement,
     ),
-    isWaiting: willEnd(director, waitOf(side), nowOf(clock)),
+    isWaiting: moving.beat !== null || willEnd(director, waitOf(side), nowOf(clock)),
   }));
 }
 
@@ -234,7 +240,11 @@ function move(clock: Clock, elapsedMs: number): boolean {
   }
   if (moving.rush) return hurry(clock, elapsedMs);
   if (!moving.playing) return true;
-  const arrived = served && moving.isLive ? keepUp(clock, served, elapsedMs) : flow(clock, elapsedMs);
+  const arrived = moving.beat
+    ? playBeat(clock, moving.beat, elapsedMs)
+    : served && moving.isLive
+      ? keepUp(clock, served, elapsedMs)
+      : flow(clock, elapsedMs);
   if (served && nowOf(clock) >= served.until) {
     moving.playing = moving.isLive = !served.isOver;
     reset(clock.director, nowOf(clock));
@@ -258,7 +268,13 @@ function finishInstant({ sides, moving }: Clock): void {
 }
 
 const paceOf = ({ moving, director, answering }: Clock): number =>
-  moving.isLive ? 1 : moving.directed ? answerPace(answering, pace(director), director.usual) : moving.speed;
+  moving.isLive
+    ? 1
+    : moving.beat
+      ? paceIn(moving.beat)
+      : moving.directed
+        ? answerPace(answering, pace(director), director.usual)
+        : moving.speed;
 
 /** One slice at the present pace. False when it ended early because the wall clock ran out. */
 function flow(clock: Clock, elapsedMs: number): boolean {
@@ -280,6 +296,20 @@ function flow(clock: Clock, elapsedMs: number): boolean {
   const arrived = advance(clock, until, elapsedMs);
   if (arrived && until === last) [moving.playing, moving.last] = [false, Infinity];
   return arrived || moving.stop;
+}
+
+/** Its steps are short, since it ends when nothing more is to come. */
+function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
+  const { sides, moving, director } = clock;
+  const [now, situation] = [nowOf(clock), mostUrgent(sides.map(waitOf))];
+  const wait = willEnd(director, situation, now) ? situation.waiting : 'nothing';
+  const rest = withinReach(clock, restOf(beat, now, sides[0].player.actions, wait));
+  const step = Math.min(PAINT_EVERY_US, Math.ceil(elapsedMs * 1000 * paceIn(beat)));
+  beat.wallMs += elapsedMs;
+  if (now < rest) advance(clock, Math.min(rest, now + step), elapsedMs);
+  else [moving.beat, moving.playing, director.holding, director.left] = [null, false, 0, 0];
+  for (const { framing } of sides) if (step === PAINT_EVERY_US) surveySoon(framing);
+  return true;
 }
 
 /** True when it got there. The strip is painted on the way, since a fast slice may pass over a whole outage. */
@@ -348,7 +378,7 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   moving.owed = 0;
   if (rush.lingers && !arrived) moving.rush = { until: nowOf(clock) + LINGER_US, to: 'answer' };
   if (rush.to === 'answer') return moving.rush === null;
-  if (rush.to !== 'instant') moving.playing = rush.isSkip === true && !moving.stop;
+  if (rush.to !== 'instant') moving.playing = false;
   if (rush.to === 'instant') clock.answering.clear(); // what was typed on the way has been answered long ago
   if (rush.hold) [moving.steppedTo, moving.holder] = [rush.hold.n, rush.hold.side];
   reset(director, nowOf(clock));
@@ -356,8 +386,6 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
 }
 
 export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
-export const isWaiting = ({ sides }: Clock): boolean => mostUrgent(sides.map(waitOf)).waiting !== 'nothing';
-
 /** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
 export function answerSoon(clock: Clock, replies = 0, lingers = false): void {
   const { moving } = clock;

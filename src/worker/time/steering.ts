@@ -1,10 +1,11 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
-import { firstKey } from '../../engine';
-import { isFirstVote, messageBefore, noteBefore, stopBefore, turnBeside, voteAfter } from './backward';
+import { isAction } from '../../engine/actions/notes';
+import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
 import type { Found } from './backward';
-import { LOOK_EVERY_US, isComing, isWaiting, nowOf, settle } from './clock';
+import { createBeat, hearInBeat, hurryBeat } from './beats';
+import { LOOK_EVERY_US, isComing, nowOf, settle } from './clock';
 import type { Clock } from './clock';
-import { LONGEST_RETURN_MS, reset } from '../director/director';
+import { reset } from '../director/director';
 import { briefFor } from '../director/haste';
 import type { StepBy, ToWorker } from '../protocol';
 import { leave, turn } from '../side';
@@ -45,6 +46,7 @@ const looksBack: ReadonlySet<Steering['type']> = new Set([
 export function steer(clock: Clock, message: Steering): void {
   const { moving } = clock;
   if (looksBack.has(message.type)) moving.isLive = false;
+  if (['play', 'pause', 'step'].includes(message.type)) moving.beat = null;
   switch (message.type) {
     case 'goLive':
       return goLive(clock);
@@ -136,41 +138,39 @@ function stepToEvent(clock: Clock): void {
   }
 }
 
-/** Long enough for a redirect on slow links. */
-const REPLY_WITHIN_US = 250_000;
-
-/** Unlike a step, it always moves time. */
+/** Begins a beat, or hurries the present one. The actions of this instant belong to it. */
 function skip(clock: Clock): void {
   settle(clock);
   const { moving, sides } = clock;
+  const { player } = sides[0];
   const now = nowOf(clock);
-  const due = Math.min(
-    ...sides.map(({ player }) => player.actions.find(({ at }) => at > now)?.at ?? Infinity),
+  const acted = player.log.notes.filter((note) => note.at === now && isAction(note));
+  if (moving.beat && acted.length === 0) return hurryBeat(moving.beat);
+  const beat = createBeat(
+    now,
+    player.actions.some(({ at }) => at > now),
   );
-  const [known, vote] = [turnBeside(sides, now, false), voteAfter(sides, now)];
-  if (known?.n && known.at <= due) {
-    moving.playing = false;
-    return goToFound(clock, vote && vote.at < known.at ? vote : known);
-  }
-  const goesOn = (at: number): boolean => at < now + LONGEST_RETURN_MS * 1000 && isWaiting(clock);
-  const way = due === Infinity ? { until: now + LOOK_EVERY_US, goesOn } : { until: due };
-  moving.steppedTo = 0;
-  moving.stepWeight = -1;
-  const isAsked = sides[0].player.actions.some(
-    ({ at, action }) => at === due && action.type === 'command' && firstKey(action.argv) !== null,
-  );
-  // A command on a key is shown by its reply.
-  const toReply = isAsked && { until: due + REPLY_WITHIN_US, replies: sides.length };
-  moving.rush = { ...way, ...toReply, to: 'event', isSkip: true };
+  for (const note of acted) hearInBeat(beat, note, sides[0]);
+  const from = Math.max(0, acted.length > 0 ? now - 1 : now);
+  Object.assign(moving, {
+    beat,
+    playing: true,
+    rush: null,
+    steppedTo: 0,
+    rests: [...moving.rests.filter((at) => at < from), from],
+  });
 }
 
+/** To the rest before, or else to the turning point before. */
 function skipBack(clock: Clock): void {
   settle(clock);
   const { moving, sides, director } = clock;
   const now = nowOf(clock);
-  const [stop, vote] = [stopBefore(sides, now, director.scriptEnd), noteBefore(sides, now, isFirstVote)];
+  const rest = moving.rests.findLast((at) => at < now);
   moving.playing = false;
-  goToFound(clock, vote && vote.at > (stop?.at ?? 0) ? vote : stop);
+  if (rest !== undefined) return goTo(clock, rest);
+  const found = stopBefore(sides, now, director.scriptEnd);
+  if (found) goToFound(clock, found);
 }
 
 /** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
@@ -203,6 +203,7 @@ function goTo(clock: Clock, at: number): void {
   for (const side of sides) leave(side, at);
   reset(director, at);
   moving.steppedTo = 0;
+  moving.beat = null;
   clock.answering.clear();
   moving.rush = { until: at, to: 'instant' };
 }

@@ -3,7 +3,6 @@ import type { SlotlessLabels } from '../../slotless';
 import { count } from '../format';
 
 export const labels: SlotlessLabels = {
-  worlds: 'Choose what runs',
   deployment: 'Deployment',
   deployments: {
     standalone: {
@@ -35,11 +34,7 @@ export const labels: SlotlessLabels = {
     changed: (actions, version) =>
       `${count(actions, 'action of this run was', 'actions of this run were')} changed to fit ${version}.`,
   },
-  presets: 'Scenarios',
-  topics: { load: 'Load and memory', slots: 'Keys and slots' },
   moreSettings: 'More settings',
-  morePresets: 'More scenarios',
-  fewerPresets: 'Fewer scenarios',
   tools: {
     terminal: 'redis-cli, on any server',
     writes: 'What became of each write',

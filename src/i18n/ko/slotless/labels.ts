@@ -2,7 +2,6 @@
 import type { SlotlessLabels } from '../../slotless';
 
 export const labels: SlotlessLabels = {
-  worlds: '실행할 구성 선택',
   deployment: '구성',
   deployments: {
     standalone: {
@@ -33,11 +32,7 @@ export const labels: SlotlessLabels = {
     atomic: '이 시나리오에는 원자적 슬롯 마이그레이션이 필요한데, Redis 7.0에는 이 기능이 없습니다.',
     changed: (actions, version) => `이 실행의 조작 ${actions}개를 ${version}에 맞게 바꿨습니다.`,
   },
-  presets: '시나리오',
-  topics: { load: '부하와 메모리', slots: '키와 슬롯' },
   moreSettings: '설정 더 보기',
-  morePresets: '시나리오 더 보기',
-  fewerPresets: '시나리오 접기',
   tools: {
     terminal: '모든 서버에서 redis-cli 실행',
     writes: '쓰기별 결과 확인',

@@ -2,7 +2,7 @@
 import type { Action } from '../../../engine/record';
 import { quoteArgument } from '../../../runs/rediscli';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth';
-import { controls } from '../../store';
+import { controls, useStore } from '../../store';
 import { focusNextSteps, focusNode, focusStage, isByKeyboard } from '../../ui/focus';
 import { isAboutLoad, isIn } from '../../../scene/offers/offer';
 import type { Offer } from '../../../scene/offers/offer';
@@ -16,6 +16,7 @@ export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
   if ('kind' in offer && (isIn('members', offer) || offer.kind === 'follow'))
     return takeStep(offer.actions, () => focusNextSteps() || focusNode(offer.who));
   for (const action of offer.actions) controls.perform(action);
+  if (useStore.getState().presenting && !useStore.getState().playing) controls.skip();
   focusStage('who' in offer ? offer.who : undefined);
 }
 

@@ -39,9 +39,11 @@ export async function drawMoving(
   queue: EngineQueue,
   signal: AbortSignal,
 ): Promise<MovingFigure | TooMuch> {
-  const work = movingView(design.choices.view).moving(
-    design.run,
-    await optionsOf(design, design.choices.until),
+  const { run, choices } = design;
+  const options = await optionsOf(design, choices.until);
+  const work = movingView(choices.view).moving(
+    run,
+    choices.until === run.at ? { ...options, at: undefined } : options,
   );
   return queue.run((engine) => carryOutOn(engine, work, signal), signal);
 }

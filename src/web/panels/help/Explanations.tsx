@@ -1,23 +1,7 @@
-// The dialogs that explain: the legend, the list of keys, what is simulated.
+// The dialogs that explain: the list of keys, what is simulated.
 import type { Reading } from '../../../i18n';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
-
-export function LegendDialog() {
-  const { title, marks } = useWords().stage.data.legend;
-  return (
-    <DialogFrame title={title}>
-      <dl className="marks-legend">
-        {marks.map(([mark, meaning]) => (
-          <div key={mark}>
-            <dt>{mark}</dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
-      </dl>
-    </DialogFrame>
-  );
-}
 
 export function KeysDialog() {
   const { labels } = useWords();

@@ -1,4 +1,4 @@
-// The two rows below a slide's picture: counters or the key field, then the buttons on both sides of the track.
+// The row of controls below a slide's picture. Above it stand the key field, or the counters that are not 0.
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { beside, controls, homeOf, useStore } from '../../store';
@@ -41,14 +41,9 @@ function OtherRuns() {
   const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   if (isOfLesson) return <BackToLesson />;
   return (
-    <>
-      <button type="button" className="quiet" aria-haspopup="dialog" onClick={() => open('worlds')}>
-        {presentBar.scenarios}
-      </button>
-      <button type="button" className="quiet" onClick={() => controls.show('learn')}>
-        {presentBar.lessons}
-      </button>
-    </>
+    <button type="button" className="quiet" aria-haspopup="dialog" onClick={() => open('worlds')}>
+      {presentBar.topics}
+    </button>
   );
 }
 

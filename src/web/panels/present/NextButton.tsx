@@ -1,13 +1,15 @@
-// The large button of a slide, which a clicker presses with Page Down. It takes the suggested action, or skips to what comes first.
-import { useEffect, useLayoutEffect, useRef } from 'react';
-import { isAboutLoad, isGrave } from '../../../scene/offers/offer';
+// The large button of a slide, which a clicker presses with Page Down. Each press plays one beat, and the last one opens the next topic.
+import { useLayoutEffect } from 'react';
+import { topicAfter } from '../../../runs/share/topics';
+import { isGrave } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
 import { controls, useStore } from '../../store';
-import type { State } from '../../store';
+import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { changeLoad, takeStep } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
-import { useHeardAt, useNextOffer } from './useNextOffer';
+import { openScenario } from '../catalogue/openScenario';
+import { useNextPress } from './useNextPress';
+import { usePress } from './usePress';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
 function useClicker(forward: () => void, back: () => void): void {
@@ -27,53 +29,29 @@ function useClicker(forward: () => void, back: () => void): void {
 }
 
 export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
-  const { labels, offers } = useWords();
-  const context = useOfferContext();
-  const suggested = useNextOffer();
-  const [isAtEnd, heardAt] = [mayAct && suggested !== null, useHeardAt()];
-  const offer = isAtEnd && heardAt === null ? suggested : null;
-  // A second press may come before the run has reported the first.
-  const pressedAt = useRef<State['branches'] | null>(null);
-  // A skip stops at each turning point. After the last one the run plays on, so that clients are seen to be served again.
-  const hasSkipped = useRef(false);
-  useEffect(() => {
-    if (!isAtEnd) return;
-    if (hasSkipped.current) controls.play();
-    hasSkipped.current = false;
-  }, [isAtEnd]);
-  function back(): void {
-    hasSkipped.current = false;
-    controls.skip(true);
-  }
-  function press(): void {
-    if (isAtEnd && heardAt !== null) {
-      controls.seek(heardAt);
-      return controls.play();
-    }
-    const { branches } = useStore.getState();
-    const isDue = offer !== null && branches !== pressedAt.current;
-    pressedAt.current = isDue ? branches : null;
-    hasSkipped.current = !isDue;
-    controls.select(null);
-    if (isDue && isAboutLoad(offer)) return changeLoad(offer);
-    takeStep(isDue ? offer.actions : []);
-    if (isDue) controls.play();
-    else controls.skip();
-  }
-  useClicker(press, back);
+  const { labels, offers, topics } = useWords();
+  const [context, suggested, isServed] = [useOfferContext(), useNextPress(), useIsServed()];
+  const next = !mayAct || (isServed && suggested === 'end') ? 'continue' : suggested;
+  const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
+  const playBeat = usePress(isServed);
+  const press = (): void => (next === 'end' ? openScenario(topic.scenarios[0]) : playBeat(next));
+  useClicker(press, () => controls.skip(true));
+  const look =
+    next === 'continue'
+      ? 'present-skip quiet'
+      : next === 'end'
+        ? 'present-topic primary'
+        : `present-next primary${isGrave(next) ? ' danger' : ''}`;
   return (
-    <button
-      type="button"
-      className={offer ? `present-next primary${isGrave(offer) ? ' danger' : ''}` : 'present-skip quiet'}
-      aria-keyshortcuts="PageDown"
-      onClick={press}
-    >
-      {offer ? (
-        offerText(offer, context, offers)
-      ) : (
+    <button type="button" className={`present-press ${look}`} aria-keyshortcuts="PageDown" onClick={press}>
+      {next === 'continue' ? (
         <>
           {labels.page.presentBar.skip} <span aria-hidden="true">›</span>
         </>
+      ) : next === 'end' ? (
+        topics.next(topics.questions[topic.name])
+      ) : (
+        offerText(next, context, offers)
       )}
     </button>
   );

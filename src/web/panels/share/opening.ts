@@ -61,11 +61,11 @@ async function arriveAtLesson(
   return { start, follow: () => undefined };
 }
 
-function asWanted(run: SharedRun, { t, autoplay, speed }: Query): SharedRun {
+function asWanted(run: SharedRun, { t, autoplay, speed, present }: Query): SharedRun {
   const at = t ?? run.at;
   const view = {
     ...run.view,
-    playing: autoplay ?? run.view.playing,
+    playing: autoplay ?? (run.view.playing && !present),
     ...(speed !== null && { speed, director: false }),
   };
   return { ...run, at, view, hash: at === run.at ? run.hash : null };
@@ -197,9 +197,9 @@ const verdictOnScript = (script: Script, { hash }: Done): Shared['verdict'] =>
 
 function startOfScript(script: Script, done: Done, search: string) {
   const authored = authoredOf(script, done.instants);
-  const { t, speed, autoplay } = parseQuery(search, authored.marks);
+  const { t, speed, autoplay, present } = parseQuery(search, authored.marks);
   const opening = { ...worldOf(done), ...authored, from: t ?? 0 };
-  return { opening, playing: autoplay ?? true, speed: speed ?? 1, director: speed === null };
+  return { opening, playing: autoplay ?? !present, speed: speed ?? 1, director: speed === null };
 }
 
 function tellHints(script: Script, done: Done): void {

@@ -126,9 +126,11 @@ const byImportance = [
   'unreadable',
 ] as const;
 
-/** Once keys are evicted, their cost takes the place of the counters that are 0. */
-const useYields = (count: (totals: Totals) => number): boolean =>
-  useRunLive(({ totals }) => totals.keysEvicted > 0 && count(totals) === 0);
+/** Counters that are 0 give way on a slide, and to the cost of evictions. In a comparison, a 0 is the point. */
+function useYields(count: (totals: Totals) => number): boolean {
+  const isSlide = useStore(({ presenting, comparing }) => presenting && !comparing);
+  return useRunLive(({ totals }) => (isSlide || totals.keysEvicted > 0) && count(totals) === 0);
+}
 
 /** `most` is the number of counters that have room. */
 export function Counters({ most = Infinity }: { readonly most?: number }) {

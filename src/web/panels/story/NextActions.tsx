@@ -1,8 +1,10 @@
 // The next suggestions, below the story, as soon as it has come to rest.
+import { topicAfter } from '../../../runs/share/topics';
+import { stepsLeft } from '../../../scene/offers/clicker';
 import { nextGrowth } from '../../../scene/offers/growth';
 import { carryOut, takeStep } from '../act/carryOut';
 import { offerText } from '../../../scene/offers/offerText';
-import { scriptOf } from '../../../scene/offers/guide';
+import { scriptOf, guideOf } from '../../../scene/offers/guide';
 import { nextOffers } from '../../../scene/offers/next';
 import { isAboutLoad, isIn } from '../../../scene/offers/offer';
 import type { Offer, OfferContext } from '../../../scene/offers/offer';
@@ -13,6 +15,7 @@ import { markCutChildren } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useIsOver, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
+import { openScenario } from '../catalogue/openScenario';
 import { replay } from '../time/runs';
 import type { Chapter } from '../../../scene/story/chapters';
 import { hasBegun, isAtRest } from '../../../scene/story/chapters/ahead';
@@ -44,6 +47,29 @@ function MoveButton({ of, move }: { readonly of: string; readonly move: KeyMove 
   return (
     <button type="button" className="soft" onClick={() => takeStep([move.action], focusNextSteps)}>
       {key.offerMove(move.slot, keyText(of), move.to)}
+    </button>
+  );
+}
+
+/** A scenario has ended once all is served again after its first step. */
+function NextTopic({ context }: { readonly context: OfferContext }) {
+  const { topics } = useWords();
+  const preset = useRunState(({ run }) => run?.preset ?? null);
+  const notes = useRunState((state) => state.notes);
+  const steps = preset === 'lab' ? undefined : guideOf(preset)?.steps.length;
+  if (steps === undefined || context.blockers.length > 0) return null;
+  if (stepsLeft(context, { preset, notes }) >= Math.max(1, steps)) return null;
+  const { name, scenarios } = topicAfter(preset);
+  return (
+    <button
+      type="button"
+      className="soft next-topic"
+      onClick={() => {
+        openScenario(scenarios[0]);
+        focusStage();
+      }}
+    >
+      {topics.next(topics.questions[name])}
     </button>
   );
 }
@@ -125,6 +151,7 @@ export function NextActions({
       ))}
       {move && <MoveButton of={view.key} move={move} />}
       {again}
+      {!isScripted && !isWaiting && <NextTopic context={context} />}
     </div>
   );
 }

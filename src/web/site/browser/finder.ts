@@ -60,6 +60,7 @@ export function startFinder(): void {
     input.setAttribute('aria-expanded', String(!list.hidden));
     const found = input.value.trim() ? words.results(options.length) : words.searchHint;
     status.textContent = search ? found : words.searchFailed;
+    one('.finder .browse').hidden = !list.hidden || input.value.trim() === '';
     choose(0);
   }
 

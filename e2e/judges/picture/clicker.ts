@@ -1,0 +1,54 @@
+// A scenario as a clicker goes through it: the real worker and store, and the page's choice of the next press.
+import { parseConfig } from '../../../src/engine';
+import type { Config } from '../../../src/engine';
+import { catalogue as en } from '../../../src/i18n/en';
+import type { Preset } from '../../../src/runs/share/preset';
+import { isSentinel, isServer } from '../../../src/scene/diagram/servers';
+import { goesOn, nextPress } from '../../../src/scene/offers/clicker';
+import { offerContextOf } from '../../../src/scene/offers/context';
+import { figuresOf, justFrom, recentFrom } from '../../../src/scene/story/facts';
+import { sentenceOf } from '../../../src/scene/story/sentence';
+import { openPage } from './page';
+
+const MOST_PRESSES = 30;
+
+/** The sentence at each rest, with the seconds by which replicas lag, forwards and backwards. The first is that of the opening. */
+export function clickThrough({ name: preset, seed, timeline, from, ...given }: Preset) {
+  const config = parseConfig(given.config) as Config;
+  const page = openPage({ config, seed, timeline }, Math.max(from, 1000));
+  const { state } = page.stores;
+  state.setState({ run: { number: 1, preset, config, seed, processes: [], ...state.getState().run } });
+  function look() {
+    const seen = page.picture();
+    const run = { number: 1, config, seed, processes: [], ...state.getState().run, preset };
+    return { ...seen, ...figuresOf(seen.totals, seen.clients), run };
+  }
+  function sentence(): string {
+    const seen = look();
+    const { nodes, notes, at } = seen;
+    const known = {
+      ...seen,
+      nodes: nodes.filter(isServer),
+      sentinels: nodes.filter(isSentinel),
+      justFrom: justFrom(notes, at),
+      recentFrom: recentFrom(notes, at),
+    };
+    const { headline, line } = sentenceOf(known, en, { keyView: null, ofStep: null });
+    const lags = nodes.flatMap(({ name, behind }) =>
+      behind === null ? [] : `${name}: ${Math.ceil(behind / 1e6)} behind`,
+    );
+    return [headline, line, ...lags].join(' / ');
+  }
+  const forwards = [sentence()];
+  while (forwards.length <= MOST_PRESSES) {
+    const seen = look();
+    const isResting = !goesOn(seen.at, page.timeline(), state.getState().isWaiting);
+    const actions = isResting ? nextPress(offerContextOf(seen), { preset, notes: seen.notes })?.actions : [];
+    if (!actions) break;
+    page.press(...actions.map((action) => ({ type: 'act', action }) as const), { type: 'skip' });
+    while (state.getState().playing) page.press();
+    forwards.push(sentence());
+  }
+  const backwards = forwards.slice(1).map(() => (page.press({ type: 'skip', back: true }), sentence()));
+  return { forwards, backwards, hasEnded: forwards.length <= MOST_PRESSES };
+}

@@ -1,0 +1,91 @@
+// For each sign of the legend: a picture of the catalogue that has it, and its box there. Pure.
+import type { Sign } from '../../i18n/topics';
+import type { TopicName } from '../../runs/share/topics';
+import type { Box, Point } from '../../scene/diagram/geometry';
+import type { Scene } from '../../scene/diagram/shapes';
+import type { FlowScene, TileShape } from '../../scene/flow/shapes';
+import type { RingScene } from '../../scene/ring/shapes';
+import type { ShardsScene } from '../../scene/shards/shapes';
+
+type Find = (scene: Scene) => Box | undefined;
+
+const around = (at: Point | undefined, width: number, height = width): Box | undefined =>
+  at && {
+    left: at.x - width / 2,
+    right: at.x + width / 2,
+    top: at.y - height / 2,
+    bottom: at.y + height / 2,
+  };
+
+const between = (a: Point | undefined, b: Point | undefined, share: number): Point | undefined =>
+  a && b && { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+
+const seat = ({ layout }: Scene, name: string) => layout.seats.get(name);
+const ringOf = (scene: Scene) => (scene as RingScene).layout.geometry;
+const shardsOf = (scene: Scene) => scene as ShardsScene;
+
+const node =
+  (name: string, crown = 0): Find =>
+  (scene) => {
+    const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
+    return around({ x, y: y - (crown * r) / 2 }, 2.3 * r, (2.3 + crown) * r);
+  };
+
+/** On the way from the ring's middle to a node. `radius` is in radii of the ring. */
+const towards =
+  (name: string, radius: number, size: number): Find =>
+  (scene) => {
+    const [ring, to] = [ringOf(scene), seat(scene, name)];
+    return (
+      to && around(between(ring, to, (radius * ring.ring) / Math.hypot(to.x - ring.x, to.y - ring.y)), size)
+    );
+  };
+
+const arc =
+  (turn: number): Find =>
+  (scene) => {
+    const { x, y, ring, ringInner } = ringOf(scene);
+    const [radius, angle] = [(ring + ringInner) / 2, turn * 2 * Math.PI];
+    return around({ x: x + radius * Math.sin(angle), y: y - radius * Math.cos(angle) }, 36);
+  };
+
+const tile =
+  (state: TileShape['state']): Find =>
+  (scene) => {
+    const found = (scene as FlowScene).strips
+      .flatMap(({ tiles }) => tiles)
+      .findLast((one) => one.state === state);
+    return found && around({ x: found.x + found.width / 2, y: found.y }, found.width + 3, found.height + 3);
+  };
+
+export const signPlaces: Readonly<Record<Sign, readonly [TopicName, Find]>> = {
+  master: ['slots', node('n1', 0.7)],
+  replica: ['operations', node('n4')],
+  dead: ['operations', node('n5')],
+  sentinel: ['sentinel', node('s1')],
+  replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 84, 46)],
+  requests: ['failover', towards('n2', 0.5, 36)],
+  failures: ['failover', towards('n1', 1.1, 32)],
+  cut: ['partition', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 30)],
+  arc: ['failover', arc(0.92)],
+  unserved: ['failover', arc(0.26)],
+  bar: ['slots', (scene) => shardsOf(scene).bar[0]?.box],
+  key: ['slots', (scene) => shardsOf(scene).cards[0]?.keys[0]?.box],
+  squares: [
+    'load',
+    (scene) =>
+      shardsOf(scene).squares.map(({ x, y, pitch }) => ({
+        left: x,
+        top: y,
+        right: x + 5 * pitch,
+        bottom: y + 2 * pitch,
+      }))[0],
+  ],
+  load: ['growth', (scene) => shardsOf(scene).gauges[0]?.box],
+  queue: ['load', (scene) => shardsOf(scene).queues[0]?.box],
+  copied: ['resync', tile('copied')],
+  onlyHere: ['resync', tile('only-here')],
+  missing: ['resync', tile('missing')],
+  atRisk: ['splitBrain', tile('at-risk')],
+  lost: ['loss', tile('lost')],
+};

@@ -1,0 +1,52 @@
+// The catalogue and the legend, in English.
+import type { TopicTexts } from '../topics';
+import { count } from './format';
+
+export const topics: TopicTexts = {
+  title: 'What do you want to see?',
+  questions: {
+    failover: 'What happens when a master dies?',
+    loss: 'Can a write get lost?',
+    slots: 'Which server gets my key?',
+    load: 'What if one server is too slow?',
+    growth: 'How does a cluster grow?',
+    partition: 'What if the network splits?',
+    persistence: 'What survives a restart?',
+    replication: 'What is a replica for?',
+    resync: 'How does a replica catch up?',
+    sentinel: 'What does Sentinel do?',
+    splitBrain: 'Can there be two masters?',
+    operations: 'What keeps a cluster running?',
+  },
+  next: (question) => `Next: ${question}`,
+  tour: 'The 3-minute tour',
+  course: 'The course in order',
+  counts: {
+    lessons: (n) => count(n, 'lesson', 'lessons'),
+    puzzles: (n) => count(n, 'puzzle', 'puzzles'),
+    variants: (n) => count(n, 'variant', 'variants'),
+  },
+  article: 'Article',
+  signs: {
+    master: 'A master',
+    replica: 'A replica',
+    dead: 'A dead server',
+    sentinel: 'A sentinel',
+    replication: 'Replication, from master to replica',
+    requests: 'Requests: writes are filled, reads hollow',
+    failures: 'Requests that fail',
+    cut: 'A cut in the network',
+    arc: 'The slots of one shard',
+    unserved: 'Slots that are not served',
+    bar: 'The slots of one shard',
+    key: 'One of your keys',
+    squares: 'Many keys',
+    load: 'How busy a server is',
+    queue: 'Requests that wait',
+    copied: 'A write that others have too',
+    onlyHere: 'A write that is only here',
+    missing: 'A write that is not here yet',
+    atRisk: 'A write that will be lost',
+    lost: 'A lost write',
+  },
+};

@@ -1,0 +1,35 @@
+// The words of the catalogue and of the legend. Boundary: types only.
+import type { TopicName } from '../runs/share/topics';
+
+export type Sign =
+  | 'master'
+  | 'replica'
+  | 'dead'
+  | 'sentinel'
+  | 'replication'
+  | 'requests'
+  | 'failures'
+  | 'cut'
+  | 'arc'
+  | 'unserved'
+  | 'bar'
+  | 'key'
+  | 'squares'
+  | 'load'
+  | 'queue'
+  | 'copied'
+  | 'onlyHere'
+  | 'missing'
+  | 'atRisk'
+  | 'lost';
+
+export interface TopicTexts {
+  readonly title: string;
+  readonly questions: Readonly<Record<TopicName, string>>;
+  readonly next: (question: string) => string;
+  readonly tour: string;
+  readonly course: string;
+  readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
+  readonly article: string;
+  readonly signs: Readonly<Record<Sign, string>>;
+}

@@ -1,0 +1,58 @@
+// A figure in somebody's slides goes from mark to mark. Without marks, it goes from beat to beat, as Present does.
+import { useEffect } from 'react';
+import { NEWS_US, restAfter } from '../../runs/timeline/results';
+import { usePress } from '../panels/present/usePress';
+import { useNextPress } from '../panels/present/useNextPress';
+import { isReduced } from '../panels/scene/Stage';
+import { controls, useLive, useStore } from '../store';
+import { beats, noBeats } from './beats';
+import type { Beats } from './beats';
+import { isScripted } from './ending';
+import { endGlide, presentGlide, startGlide } from './glide';
+
+function jumpTo(at: number): void {
+  endGlide();
+  controls.seek(at);
+  controls.pause();
+}
+
+/** `stops` begin with the opening. A second press ends the way to a mark at once. */
+function betweenMarks(stops: readonly number[], now: number): Beats {
+  const [next, back] = [
+    stops.find((at) => at > now),
+    stops.findLast((at) => at < now && at + NEWS_US !== now),
+  ];
+  const goTo = (at: number): void =>
+    presentGlide() || isReduced(useStore.getState().settings.motion) ? jumpTo(at) : startGlide(now, at);
+  return {
+    next: next === undefined ? null : () => goTo(next),
+    back: back === undefined ? null : () => jumpTo(back),
+  };
+}
+
+export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
+  const now = useLive(({ at }) => at);
+  const playing = useStore((state) => state.playing);
+  const suggested = useNextPress();
+  const next = isScripted() && suggested !== 'continue' ? 'end' : suggested;
+  const press = usePress();
+  useEffect(() => {
+    const { from = 0, marks = [], timeline = [] } = controls.opened() ?? {};
+    const stops = marks.flatMap(({ at }) => (at > from ? at : []));
+    const rest =
+      !playing && stops.includes(now)
+        ? restAfter(now, useStore.getState().notes, [...marks, ...timeline])
+        : now;
+    if (rest === now + NEWS_US) jumpTo(rest);
+    const steps =
+      stops.length > 0
+        ? betweenMarks([from, ...stops], now)
+        : {
+            next: next === 'end' ? null : () => press(next),
+            back: now > from + 1000 ? () => controls.skip(true) : null,
+          };
+    beats.setState(isEnd ? { ...steps, next: null } : steps);
+  });
+  useEffect(() => () => beats.setState(noBeats), []);
+  return null;
+}

@@ -1,0 +1,115 @@
+// The catalogue, for the scenario menu and for Learn: a card for each question, and below them the course in order.
+import type { ReactNode } from 'react';
+import type { PresetName } from '../../../i18n';
+import { contentsOf } from '../../../i18n/topicContents';
+import { grouped } from '../../../lessons/order';
+import { articlePath, topics } from '../../../runs/share/topics';
+import type { Topic } from '../../../runs/share/topics';
+import { useStore } from '../../store';
+import { useHasArticles } from '../../ui/SiteLinks';
+import { useWords } from '../../ui/words';
+import { LessonItem, LessonLink, useLessons } from './lessonLinks';
+import type { Entry } from './lessonLinks';
+import { openScenario } from './openScenario';
+import { size, usePictures } from './usePictures';
+
+function Scenario({ name, children }: { readonly name: PresetName; readonly children: ReactNode }) {
+  const isChosen = useStore(({ run }) => run?.preset === name);
+  return (
+    <button
+      type="button"
+      data-scenario={name}
+      aria-current={isChosen}
+      onClick={({ currentTarget }) => {
+        openScenario(name);
+        currentTarget.closest('dialog')?.close(); // returns the focus
+      }}
+    >
+      {children}
+    </button>
+  );
+}
+
+function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: readonly Entry[] }) {
+  const { topics: texts, labels, slotless, language } = useWords();
+  const [pictureOf, hasArticles] = [usePictures(), useHasArticles()];
+  const hasTerminal = useStore(({ presenting }) => !presenting);
+  const {
+    name,
+    scenarios: [first, ...variants],
+    article,
+  } = topic;
+  const own = lessons.filter((entry) => topic.lessons.includes(entry.name));
+  const done = own.filter(({ steps }) => steps.every(Boolean)).length;
+  return (
+    <li className="topic">
+      <Scenario name={first}>
+        <img src={pictureOf(name)} alt="" {...size} />
+        {texts.questions[name]}
+      </Scenario>
+      <details>
+        <summary>
+          {contentsOf(topic, texts)}
+          {done > 0 && ` · ✓ ${done}/${own.length}`}
+        </summary>
+        <ul className="lesson-items">
+          {own.map((entry) => (
+            <LessonItem key={entry.name} entry={entry} />
+          ))}
+          {variants
+            .filter((variant) => hasTerminal || variant !== 'lab')
+            .map((variant) => (
+              <li key={variant}>
+                <Scenario name={variant}>
+                  {labels.presets[variant]} <small>{slotless.labels.purposes[variant]}</small>
+                </Scenario>
+              </li>
+            ))}
+          {article !== undefined && hasArticles && (
+            <li>
+              <a href={articlePath(article, language)} target="_blank">
+                {texts.article} <span aria-hidden="true">↗</span>
+              </a>
+            </li>
+          )}
+        </ul>
+      </details>
+    </li>
+  );
+}
+
+/** `children` stand beside the two ways to begin. */
+export function Catalogue({ children }: { readonly children?: ReactNode }) {
+  const { topics: texts, labels, learn } = useWords();
+  const lessons = useLessons();
+  const tour = lessons.find(({ lesson }) => lesson.isTour);
+  return (
+    <div className="catalogue">
+      <div className="catalogue-start">
+        {tour && <LessonLink entry={tour}>{texts.tour}</LessonLink>}
+        <Scenario name="grow">{labels.presets.grow}</Scenario>
+        {children}
+      </div>
+      <ul className="topics">
+        {topics.map((topic) => (
+          <Card key={topic.name} topic={topic} lessons={lessons} />
+        ))}
+      </ul>
+      <details className="course-order">
+        <summary>{texts.course}</summary>
+        <div className="lessons">
+          {grouped(lessons).map(({ group, entries }) => (
+            <section key={group}>
+              <h2>{learn.groups[group]}</h2>
+              <ol className="lesson-items">
+                {entries.map((entry) => (
+                  <LessonItem key={entry.name} entry={entry} />
+                ))}
+              </ol>
+            </section>
+          ))}
+        </div>
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,68 @@
+// A lesson as a link, with its minutes or how far one has got.
+import type { MouseEvent, ReactNode } from 'react';
+import { plainText } from '../../../lessons/format/markdown';
+import { puzzleOf } from '../../../lessons/format/puzzle';
+import { builtInLessons } from '../../../lessons/known';
+import type { Lesson } from '../../../lessons/lesson';
+import { stepsDone, storedStep } from '../../../lessons/places';
+import { versionsOf } from '../../../lessons/versions';
+import { useStore } from '../../store';
+import { useWords } from '../../ui/words';
+import { firstOf, goTo, placeNow } from '../learn/moves';
+import { useProgress } from '../learn/progress';
+
+export interface Entry {
+  readonly name: string;
+  readonly lesson: Lesson;
+  /** For each step, whether it is done. */
+  readonly steps: readonly boolean[];
+}
+
+/** A lecture begins at the beginning, whatever the teacher has tried before. */
+const stepOf = ({ steps }: Entry): number =>
+  useStore.getState().presenting ? 1 : steps.indexOf(false) + 1 || 1;
+
+export const openLesson = (entry: Entry): void =>
+  void goTo({ ...firstOf(entry.name, placeNow()?.seed ?? null), step: stepOf(entry) });
+
+export function LessonLink({ entry, children }: { readonly entry: Entry; readonly children: ReactNode }) {
+  const [{ name }, step] = [entry, stepOf(entry)];
+  const onClick = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
+    event.preventDefault();
+    event.currentTarget.closest('dialog')?.close();
+    openLesson(entry);
+  };
+  return (
+    <a
+      href={`?lesson=${name}${step > 1 ? `&step=${storedStep(versionsOf(name), step)}` : ''}`}
+      onClick={onClick}
+    >
+      {children}
+    </a>
+  );
+}
+
+function Length({ lesson, steps }: Entry) {
+  const texts = useWords().learn;
+  const [done, puzzle] = [steps.filter(Boolean).length, puzzleOf(lesson)];
+  const length = puzzle ? texts.puzzle.length(puzzle.best.length) : texts.minutes(lesson.minutes);
+  const progress = done < steps.length ? texts.halfway(done, steps.length) : `✓ ${texts.finished}`;
+  return <span className="muted">{done > 0 ? progress : length}</span>;
+}
+
+export const LessonItem = ({ entry }: { readonly entry: Entry }) => (
+  <li>
+    <LessonLink entry={entry}>{plainText(entry.lesson.title)}</LessonLink> <Length {...entry} />
+  </li>
+);
+
+/** In the order of the course. */
+export function useLessons(): readonly Entry[] {
+  const [{ language }, progress] = [useWords(), useProgress()];
+  return [...builtInLessons(language)].map(([name, lesson]) => ({
+    name,
+    lesson,
+    steps: stepsDone(versionsOf(name), progress[name] ?? 0),
+  }));
+}

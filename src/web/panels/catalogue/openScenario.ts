@@ -1,0 +1,12 @@
+// Opens a scenario of the catalogue. It plays, but on a slide it waits for the first press.
+import type { PresetName } from '../../../i18n';
+import { controls, panelOf, useStore } from '../../store';
+
+export function openScenario(name: PresetName): void {
+  const { settings, presenting } = useStore.getState();
+  controls.followKey(null); // its value stays behind
+  if (panelOf(settings) !== 'terminal') controls.show('story');
+  controls.openPreset(name);
+  if (presenting) controls.pause();
+  else controls.play();
+}

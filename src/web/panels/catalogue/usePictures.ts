@@ -1,0 +1,13 @@
+// The addresses of the catalogue's pictures, in the page's theme.
+import { thumbnails } from 'virtual:thumbnails';
+import type { TopicName } from '../../../runs/share/topics';
+import { useStore } from '../../store';
+
+export const { size, signs } = thumbnails;
+
+export function usePictures(): (topic: TopicName) => string {
+  const theme = useStore(({ settings }) => settings.theme);
+  const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
+  return (topic) =>
+    `data:image/svg+xml,${encodeURIComponent(thumbnails.pictures[topic])}${isDark ? '#dark' : ''}`;
+}

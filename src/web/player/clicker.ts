@@ -1,0 +1,42 @@
+// Gives a clicker's keys to the figure with `present` that is in sight, for as long as it has a use for them. The deck gets the others.
+import { directed } from './directed';
+
+const ways: Readonly<Record<string, 'next' | 'back'>> = {
+  PageDown: 'next',
+  ArrowRight: 'next',
+  ' ': 'next',
+  PageUp: 'back',
+  ArrowLeft: 'back',
+};
+
+/** Decks keep other slides in the window, but transparent or behind the present one. */
+function isInSight(figure: Element): boolean {
+  const { x, y, width, height } = figure.getBoundingClientRect();
+  const isInFront = figure.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  return isInFront && !figure.closest('[hidden], [aria-hidden="true"]');
+}
+
+function onKey(event: KeyboardEvent): void {
+  const { key, target, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
+  const way = ways[key];
+  const keepers = `input, select, textarea, [contenteditable]${key === ' ' ? ', button, summary' : ''}`;
+  if (
+    !way ||
+    ctrlKey ||
+    metaKey ||
+    altKey ||
+    shiftKey ||
+    (target instanceof Element && target.closest(keepers))
+  )
+    return;
+  const figures = [...document.querySelectorAll('hashslot-player[present]')]
+    .filter(isInSight)
+    .flatMap((each) => directed.get(each) ?? []);
+  for (const figure of figures.filter((each) => each.state()?.beats?.[way])) {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    if (!repeat) figure.cue('beat', way).catch(() => undefined); // the element shows the reason
+  }
+}
+
+export const listenToClicker = (): void => addEventListener('keydown', onKey, { capture: true });

@@ -1,0 +1,85 @@
+// Which passages have the words of a query, and how well: MiniSearch, asked for each word alone. Pure.
+import MiniSearch from 'minisearch';
+import type { SearchResult } from 'minisearch';
+import { isKorean, pairsOf, partsOf, singular, variantsOf, wordsIn } from './words';
+
+export interface Match {
+  /** The index of the passage. */
+  readonly id: number;
+  readonly terms: string[];
+  score: number;
+  /** The share of the query that it has, from 0 to 1. Rare words count more. */
+  coverage: number;
+}
+
+const termsIn = (text: string): string[] => wordsIn(text).flatMap(pairsOf);
+
+export function createIndex(passages: readonly object[]): MiniSearch {
+  const index = new MiniSearch({
+    fields: ['name', 'synonyms', 'heading', 'page', 'text'],
+    tokenize: (text) => termsIn(text).flatMap((term) => [...new Set([term, ...partsOf(term)])]),
+    processTerm: singular,
+    searchOptions: { tokenize: termsIn, prefix: (term) => !/^\d+$/.test(term), combineWith: 'AND' },
+  });
+  index.addAll(passages.map((passage, id) => ({ ...passage, id })));
+  return index;
+}
+
+const lettersOf = (term: string): string => Array.from(term).toSorted().join('');
+
+/** One wrong letter but not the first, or two in each other's place. A long word may have two wrong ones. */
+const isTypo = (typed: string, term: string, distance: number): boolean =>
+  typed[0] === term[0] && (distance < 2 || typed.length > 7 || lettersOf(typed) === lettersOf(term));
+
+function resultsFor(index: MiniSearch, word: string): SearchResult[] {
+  const parts = word.startsWith('--') || partsOf(word).length < 2 ? [] : [partsOf(word).join(' ')];
+  const others = [...parts, ...variantsOf(word)].flatMap((each) => index.search(each));
+  const found = [...index.search(word), ...others.map((result) => ({ ...result, isVariant: true }))];
+  if (found.length > 0 || !/^[a-z-]{5}/.test(word)) return found;
+  const withTypos = (fuzzy: number) =>
+    index.search(word, { fuzzy, filter: ({ terms }) => terms.every((term) => isTypo(word, term, fuzzy)) });
+  return [1, 2].map(withTypos).find(({ length }) => length > 0) ?? [];
+}
+
+/** A Korean compound that is written with a space on the site, or a word with an unusual ending. */
+function piecesOf(index: MiniSearch, word: string): string[] {
+  if (!isKorean(word)) return [word];
+  const isKnown = (piece: string): boolean => piece.length > 1 && index.search(piece).length > 0;
+  for (let end = word.length; end > 1; end--)
+    if (isKnown(word.slice(0, end))) return [word.slice(0, end), ...[word.slice(end)].filter(isKnown)];
+  return [word];
+}
+
+/** A word in a title counts double. MiniSearch's own score orders the rest. */
+function strengthOf({ match, score, isVariant }: SearchResult): number {
+  const isInTitle = Object.values(match)
+    .flat()
+    .some((field) => field === 'name' || field === 'synonyms');
+  return ((isInTitle ? 2 : 1) + score / (score + 10)) * (isVariant ? 0.85 : 1);
+}
+
+/** `isKnown`: most of the words are somewhere on the site. */
+export function matchesOf(
+  index: MiniSearch,
+  keywords: readonly string[],
+): { matches: Match[]; isKnown: boolean } {
+  const words = keywords.flatMap((word) => piecesOf(index, word));
+  const known = words.flatMap((word) => {
+    const weakestFirst = resultsFor(index, word).toSorted((a, b) => strengthOf(a) - strengthOf(b));
+    const results = new Map(weakestFirst.map((result) => [result.id as number, result]));
+    return results.size > 0
+      ? { results, weight: Math.log(1 + index.documentCount / (results.size + 10)) }
+      : [];
+  });
+  const total = known.reduce((sum, { weight }) => sum + weight, 0);
+  const matches = new Map<number, Match>();
+  for (const { results, weight } of known)
+    for (const [id, result] of results) {
+      const match = matches.get(id) ?? { id, terms: [], score: 0, coverage: 0 };
+      match.terms.push(...result.terms);
+      match.score += (strengthOf(result) * weight) / total;
+      match.coverage += weight / total;
+      matches.set(id, match);
+    }
+  return { matches: [...matches.values()], isKnown: known.length > words.length / 2 };
+}

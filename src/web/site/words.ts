@@ -1,0 +1,86 @@
+// Splits texts and queries into terms, in English and Korean, and knows everyday words for the same thing. Pure.
+
+/** A word may be an option or a setting, such as `--seed` or `cluster-node-timeout`. */
+const WORD = /[가-힣]+|(?:--)?[a-z\d]+(?:[-_.][a-z\d]+)*/g;
+
+export const wordsIn = (text: string): string[] =>
+  text
+    .normalize()
+    .toLowerCase()
+    .replaceAll(/['’]|(?<=\d),(?=\d{3})/g, '')
+    .match(WORD) ?? [];
+
+export const isKorean = (word: string): boolean => /^[가-힣]/.test(word);
+
+/** Korean joins particles and nouns without a space, so its terms are pairs of syllables. */
+export const pairsOf = (word: string): string[] =>
+  isKorean(word) && word.length > 2
+    ? Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2))
+    : [word];
+
+export const partsOf = (term: string): string[] => term.split(/[-_.]/).filter(Boolean);
+
+/** Without the s of a plural. An option keeps it. */
+export const singular = (term: string): string => term.replace(/(?<=^\w.*\w[^s])s$/, '');
+
+/** What makes a question of a few keywords. */
+const filler = new Set(
+  `a an the i me my we our you your it its is are was be been do does did dont doesnt isnt cant wont can could will would should
+  how what whats why where when which who happen happens there this that to of in on at for from by with into or and if so but not
+  vs versus between difference mean means about get gets getting go goes have has use using work works explain explained
+  really actually exactly still just even please error err
+  왜 어떻게 언제 어디 몇 안 시 때 수 및 좀 후 중 이유 방법 원리 과정 동작 차이 차이점 비교 에러 오류 해결 원인 뜻`.split(
+    /\s+/,
+  ),
+);
+const KOREAN_FILLER = /^(?:뭐|뭔|무엇|무슨|되|돼|됨|하[나는면려]|해[야요]|있|인가|어떤|알려)/;
+
+/** The usual particles and endings of a Korean word. */
+const ENDING =
+  /(?<=[가-힣]{2}|^[키값존])(?:[하한할해되된될돼됨][가-힣]*|인가요|에서|으로|이란|이랑|[이가은는을를의에와과로란랑도])$/;
+const PARTICLE = /^(?:이란|이랑|에서|[이가은는을를의에와과로란랑])$/;
+
+/** Addresses and names of exceptions in a pasted error. */
+const PASTED = /\S+:\d{2,5}\b|\b[\w.]+(?:Exception|Error):/g;
+
+export function keywordsIn(query: string): string[] {
+  const words = wordsIn(query.replaceAll(PASTED, ' ')).map((word) => word.replace(ENDING, ''));
+  const kept = words.filter((word) => !filler.has(word) && !KOREAN_FILLER.test(word) && !PARTICLE.test(word));
+  return kept.length > 0 ? [...new Set(kept)] : wordsIn(query);
+}
+
+/** The names of Redis's own things have their synonyms in the glossary. */
+const alike: readonly (readonly string[])[] = [
+  'die died dead down crash crashe crashed kill killed',
+  'master primary',
+  'replica slave secondary',
+  'node server instance',
+  'lose lost losing loss gone disappear disappeared',
+  'add adding added grow',
+  'remove removing delete',
+  'move moving migrate migration',
+  'restart reboot',
+  'slow busy overloaded',
+  'export download save',
+  'embed iframe',
+  'class classroom student teacher',
+  '죽 다운 장애',
+  '마스터 프라이머리',
+  '레플리카 슬레이브 리플리카 복제본',
+  '노드 서버',
+  '유실 손실 사라 날아',
+  '추가 증설 늘리',
+  '센티널 센티넬',
+  '재시작 재부팅',
+  '레디스 redis',
+].map((row) => row.split(' '));
+
+/** Other words for it, and its stem. */
+export function variantsOf(word: string): string[] {
+  const row = alike.find((words) =>
+    words.some((each) => (isKorean(each) ? word.startsWith(each) : each === singular(word))),
+  );
+  return [word.replace(/(?<=^[a-z]{4,})(?:ing|ed|ion|e)$/, ''), ...(row ?? [])].filter(
+    (each) => each !== word,
+  );
+}
