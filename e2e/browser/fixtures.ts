@@ -170,7 +170,7 @@ export const mainButton = (page: Page) => page.locator('[data-press]');
 /** Opens a tool in the place of the story. On a phone, the tools are in the menu. */
 export async function openTool(page: Page, name: string): Promise<void> {
   const isPhone = (page.viewportSize()?.width ?? 0) <= 560;
-  await page.getByRole('button', { name: isPhone ? 'Menu' : 'Tools', exact: true }).click();
+  await page.getByRole('button', { name: isPhone ? /^(Menu|메뉴)$/ : /^(Tools|도구)$/ }).click();
   await page.getByRole('button', { name: new RegExp(`^${name}`) }).click();
   await expect(page.getByRole('heading', { level: 2, name, exact: true })).toBeVisible();
 }

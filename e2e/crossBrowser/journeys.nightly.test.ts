@@ -170,6 +170,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
         `${String(i + 1).repeat(40)} 10.0.1.${i + 1}:6379@16379,cache-${i} master - 0 0 ${i + 1} connected ${slots}`,
     );
     await open(paused);
+    await page.click('button', 'Tools');
     await page.click('button', 'Your cluster');
     await page.evaluate(inPage.paste, await page.find('.panel textarea'), nodes.join('\n'));
     await page.click('button', 'Show my cluster');

@@ -28,6 +28,7 @@ export interface Labels {
     readonly about: string;
     readonly learn: string;
     readonly yours: string;
+    readonly yoursHelp: string;
     readonly tools: string;
     readonly menu: string;
     readonly panelWidth: string;

@@ -1,7 +1,7 @@
 // The pump: ticks of wall time in, one frame of each run out. Real time exists in src/worker and src/node/bridge only.
 // Boundary: no DOM and no worker; the clock and the engine are handed in, so it runs in a worker, on a page and in tests.
 import type { CreateSimulation } from '../runs/timeline';
-import { answerSoon, createClock, join, settle, tick } from './time/clock';
+import { createClock, join, settle, tick } from './time/clock';
 import type { Clock, Wall } from './time/clock';
 import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
@@ -10,7 +10,7 @@ import type { FromWorker, RunNumber, ToWorker } from './protocol';
 import { grow } from './served';
 import { actOn, asSent, lookAt, nameBranch, openedAs, recordOf, totalsAt, tripleOf } from './side';
 import type { Side } from './side';
-import { steer, turnTo } from './time/steering';
+import { steer, turnTo, answerSoon } from './time/steering';
 import { createTracer } from './trace/tracer';
 
 export interface HostOptions {

@@ -1,7 +1,7 @@
 // An engineer pastes CLUSTER NODES and learns that zone a must not fail.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { openTool, expect, node, openPage, seriousViolations, test } from '../fixtures';
 
 const id = (digit: number): string => String(digit).repeat(40);
 /** Two of three masters in zone a. */
@@ -18,7 +18,7 @@ const loss = (page: Page, name: string | RegExp) =>
   page.locator('.yours-losses > li').filter({ hasText: name });
 
 async function show(page: Page, text: string, [open, read]: readonly [string, string]): Promise<void> {
-  await page.getByRole('button', { name: open, exact: true }).click();
+  await openTool(page, open);
   await page.locator('.yours textarea').fill(text);
   await page.getByRole('button', { name: read }).click();
 }
@@ -192,7 +192,7 @@ test('a huge text is answered at once, and a line that cannot be read does not s
   page,
 }) => {
   await openPage(page, '?autoplay=no');
-  await page.getByRole('button', { name: 'Your cluster' }).click();
+  await openTool(page, 'Your cluster');
   const field = page.locator('.yours textarea');
   await field.evaluate((element) => {
     const clipboardData = new DataTransfer();

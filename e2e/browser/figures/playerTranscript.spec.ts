@@ -55,6 +55,27 @@ test.describe('on a wide page', () => {
   const TWO =
     'cluster masters=3 replicas=0\nclient c1 SET a 1\nmark set\nrun for=1s\nclient c1 GET b\nmark end';
 
+  test('with present, it takes the clicker from mark to mark, and then leaves it to the deck', async ({
+    page,
+    show,
+  }) => {
+    const marked = 'cluster\nrun until=2s\nkill n1\nrun until=3s\nmark dead\nrun until=5s\nmark end';
+    const deck = '<script>document.onkeydown = ({ key }) => { document.title += key }</script>';
+    await show(`${deck}<hashslot-player present transcript="${marked}"></hashslot-player>`);
+    await expect.poll(() => player(page).evaluate(({ totals }: Player) => totals)).not.toBeNull();
+    for (const [key, at] of [
+      ['PageDown', 3],
+      ['ArrowRight', 5],
+      ['PageUp', 3],
+      ['PageDown', 5],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect.poll(() => timeOf(page)).toBe(at);
+    }
+    expect(await page.title()).toBe('');
+    await expect.poll(() => page.keyboard.press('PageDown').then(() => page.title())).toBe('PageDown');
+  });
+
   test('a figure follows two keys, keeps to its width, and begins its sequence at a mark', async ({
     page,
     show,

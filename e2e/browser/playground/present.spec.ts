@@ -30,6 +30,9 @@ async function clickThrough(page: Page, action: string): Promise<void> {
   await expect(page.locator('.present-next', { hasText: action })).toHaveCount(0);
 }
 
+const untilRest = (page: Page) =>
+  expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+
 test('the page opens as a slide by address or key; a clicker goes from event to event, and Escape leaves', async ({
   page,
 }) => {
@@ -43,12 +46,13 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   await expect
     .poll(async () => (await page.locator('.hs-layer-segments').boundingBox())?.width ?? 0)
     .toBeGreaterThanOrEqual(330);
-  await expect(page.locator('.present-totals')).toContainText('without service');
+  await expect(page.locator('.present-totals')).not.toContainText('without service');
 
   await expect(page.locator('[data-stream="n1"]')).toBeVisible();
   const box = await page.locator('.stage').boundingBox();
   await clickThrough(page, 'Kill n1');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+  await untilRest(page);
   for (const event of [
     'n1 does not answer',
     'n1 has failed',
@@ -58,16 +62,16 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   ]) {
     await page.keyboard.press('PageDown');
     await expect(page.locator('.sentence')).toContainText(event);
+    await untilRest(page);
     await expect.poll(() => page.evaluate(smallTexts)).toEqual([]);
   }
   await expect(node(page, 'n4')).toHaveAttribute('data-promoted', 'true');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await expect(page.locator('.present-next')).toHaveText('Bring n1 back');
-  expect(await page.locator('.sentence').textContent()).toContain('without service'); // it has played on
+  expect(await page.locator('.sentence').textContent()).toContain('without service');
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
   await page.keyboard.press('PageUp');
-  await expect(page.locator('.sentence')).toContainText('once they hear of it');
-  await page.keyboard.press('PageUp');
+  await expect(page.locator('.sentence')).toContainText('already did');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
 
   await page.keyboard.press('b');
@@ -94,10 +98,10 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await page.keyboard.type('nowhere\n');
   await expect(page.locator('.key-reply')).toContainText('nil');
   await clickThrough(page, 'Kill n1');
-  await page.getByRole('button', { name: 'Scenarios' }).click();
-  await page.getByRole('button', { name: 'More scenarios' }).click();
+  await page.getByRole('button', { name: 'Topics' }).click();
+  await expect(page.locator('.topic')).toHaveCount(12);
   expect(await page.evaluate(smallTexts)).toEqual([]);
-  await page.getByRole('button', { name: 'One master, two replicas' }).click();
+  await page.getByRole('button', { name: 'What is a replica for?' }).click();
   await expect(page.locator('.headline')).toHaveText('One master, two replicas');
 
   await page.getByRole('button', { name: 'Key', exact: true }).click();
@@ -130,5 +134,18 @@ test('a clicker stops at each reply of a script, in both directions', async ({ p
   ] as const) {
     await page.keyboard.press(key);
     await expect(page.locator('.headline')).toContainText(headline);
+    await untilRest(page);
   }
+});
+
+test('a scenario waits for the first press, and its last press opens the next question', async ({ page }) => {
+  await openPage(page, '?present&scenario=catching-up');
+  for (const text of ['3 missing', 'Partial resync', 'is cut', 'Full resync']) {
+    await untilRest(page);
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.scene')).toContainText(text);
+  }
+  await page.getByRole('button', { name: 'Next: What does Sentinel do?' }).click();
+  await expect(node(page, 's1')).toBeVisible();
+  await untilRest(page);
 });

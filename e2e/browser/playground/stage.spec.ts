@@ -140,7 +140,10 @@ test('the menu has the legend, and what is simulated, with every difference from
   await expect(page.getByRole('link', { name: 'Search' })).toHaveAttribute('href', 'learn/#search');
   await button(page, 'Legend').click();
   const legend = page.getByRole('dialog');
-  await expect(legend).toContainText('Tiles in Flow');
+  await expect(
+    legend.getByRole('listitem').filter({ hasText: 'A dead server' }).locator('svg'),
+  ).toBeVisible();
+  await expect(legend).not.toContainText('A lost write'); // a sign of Flow
   expect(await seriousViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(legend).toHaveCount(0);

@@ -15,7 +15,7 @@ export const SCALE_IN = 'scale-in';
 /** A printed line that begins so is a command, as a person would type it. */
 export const ECHO = '$ ';
 
-const ownPrograms = new Map<string | undefined, ProgramName>([
+const ownPrograms: ReadonlyMap<string | undefined, ProgramName> = new Map([
   [MOVE_SLOTS, 'moveRange'],
   [SCALE_OUT, 'scaleOut'],
   [SCALE_IN, 'scaleIn'],

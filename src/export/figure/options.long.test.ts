@@ -1,6 +1,7 @@
 // The options that choose what a figure shows: several followed keys, a part of a sequence, and whose headline counts.
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
+import { NEWS_US } from '../../runs/timeline/results';
 import { describeMistake, isMistake, marksOf, parseTranscript, runTranscript } from '../../runs/transcript';
 import { figureOf, isTooMuch, movingFigureOf, viewNames } from '.';
 import type { FigureOptions, ViewName } from '.';
@@ -130,4 +131,17 @@ test.each(viewNames)('a given headline replaces that of a mark in a still of %s'
 test('a moving figure shows a given headline where its marks have none', () => {
   const made = ask.moving({ headline: 'Given', from: ask.at('moved') });
   expect(isTooMuch(made) || made.alt).toBe('Given. Of the mark.');
+});
+
+test('a moving figure holds a write once the replica has it, but an explicit instant stays exact', () => {
+  const { moving, at } = figuresOf(
+    'replication replicas=1 seed=7',
+    'run until=1s',
+    'client c1 SET a 1',
+    'mark set',
+  );
+  const endOf = (figure: ReturnType<typeof moving>) =>
+    isTooMuch(figure) ? undefined : figure.frames.at(-1)?.at;
+  expect(endOf(moving({}))).toBe((at('set') ?? 0) + NEWS_US);
+  expect(endOf(moving({ at: at('set') }))).toBe(at('set'));
 });

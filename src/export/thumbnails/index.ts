@@ -24,7 +24,7 @@ const shots: Readonly<Record<TopicName, Shot>> = {
   partition: { view: 'ring', after: 5 },
   persistence: { view: 'flow', after: 2 },
   replication: { view: 'flow', after: 2 },
-  resync: { view: 'flow', after: 3 },
+  resync: { view: 'flow', after: 4.6 },
   sentinel: { view: 'ring', after: 2 },
   splitBrain: { view: 'flow', after: 14 },
   operations: { view: 'shards', after: 3, actions: [kill('n5')] },

@@ -28,6 +28,7 @@ export const labels: Labels = {
     about: 'What is simulated',
     learn: 'Learn',
     yours: 'Your cluster',
+    yoursHelp: 'Check a real deployment, or its logs',
     tools: 'Tools',
     menu: 'Menu',
     panelWidth: 'Width of the panel',

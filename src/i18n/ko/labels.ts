@@ -29,6 +29,7 @@ export const labels: Labels = {
     about: '시뮬레이션 범위',
     learn: '배우기',
     yours: '내 클러스터',
+    yoursHelp: '실제 구성이나 로그를 점검합니다',
     tools: '도구',
     menu: '메뉴',
     panelWidth: '패널 너비',

@@ -2,6 +2,7 @@
 // on to its lesson.
 import { describe, expect, test } from 'vitest';
 import { presetNamed, presetNames } from '../../runs/share/presets';
+import { hasPool } from '../run';
 import { begin } from '../story/testdata/played';
 import { storyOf } from '../story/chapters';
 import { comingOf, hasBegun, isAtRest } from '../story/chapters/ahead';
@@ -28,7 +29,8 @@ describe.each(presetNames)('%s', (name) => {
       if (hasShown) return;
       const context = offerContextOf(now);
       const prompted = promptIn(context, { notes: now.notes, preset: name });
-      const isResting = hasBegun(chapters) && isAtRest(coming);
+      const isResting =
+        (hasBegun(chapters) || (hasPool(context.config) && scriptEndOf(name) === 0)) && isAtRest(coming);
       const offer =
         prompted ?? (isResting ? nextOffers(context, name, second * 1e6 < scriptEndOf(name))[0] : undefined);
       if (!offer || second < opened + 2) continue;

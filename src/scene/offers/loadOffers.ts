@@ -91,8 +91,9 @@ function replicaOffers(
 function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd: boolean): readonly Offer[] {
   const who = nodes.find(hasSlots);
   if (!who) return [];
+  // Without eviction, a new master may fill up as well, and then refuses the keys that move to it.
   if (context.deployment !== 'cluster')
-    return who.growth?.noCluster === null && context.rate
+    return who.growth?.noCluster === null && context.rate && who.condition !== 'outOfMemory'
       ? [offer('split', { who }, { type: 'operate', argv: [MAKE_CLUSTER] })]
       : [];
   // A server that is full without any keys has none to give away.

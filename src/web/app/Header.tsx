@@ -3,7 +3,7 @@ import { controls, useStore } from '../store';
 import { part } from '../ui/part';
 import { PopoverButton } from '../ui/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
-import { Share, VersionButton, WorldButton, Yours } from './headButtons';
+import { Share, VersionButton, WorldButton } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
 
@@ -31,7 +31,6 @@ export function Header() {
         <button type="button" className="plain present-door" onClick={() => controls.present(true)}>
           {labels.page.present}
         </button>
-        <Yours />
         <PopoverButton label={labels.page.tools} className="tools-door">
           <ToolsMenu />
         </PopoverButton>

@@ -57,9 +57,18 @@ function ServedRow() {
   );
 }
 
+function usePageKeys(): void {
+  const { open } = useDialogs();
+  useKeys(
+    useMemo(
+      () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
+      [open],
+    ),
+  );
+}
+
 function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { labels } = useWords();
-  const { open } = useDialogs();
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
@@ -72,12 +81,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const isComputing = useComputing() !== null;
   const hasPrograms = useHasPrograms();
   const hasTraffic = useHasTraffic();
-  useKeys(
-    useMemo(
-      () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
-      [open],
-    ),
-  );
+  usePageKeys();
   return (
     <div
       className="page"

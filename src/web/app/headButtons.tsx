@@ -1,8 +1,7 @@
 // Buttons in the head of the page that are in the menu on a phone.
 import { presetNamed } from '../../runs/share/presets';
-import { controls, panelOf, useStore } from '../store';
+import { useStore } from '../store';
 import { useDialogs } from '../ui/dialogs';
-import { closePopover } from '../ui/popover';
 import { useIsServed } from '../ui/served';
 import { useWords } from '../ui/words';
 
@@ -46,24 +45,6 @@ export function VersionButton() {
       aria-haspopup="dialog"
       onClick={() => open('worlds')}
     />
-  );
-}
-
-export function Yours() {
-  const { labels } = useWords();
-  const isOpen = useStore(({ settings }) => panelOf(settings) === 'yours');
-  return (
-    <button
-      type="button"
-      className="plain yours-door"
-      aria-current={isOpen}
-      onClick={({ currentTarget }) => {
-        closePopover(currentTarget);
-        controls.show('yours');
-      }}
-    >
-      {labels.page.yours}
-    </button>
   );
 }
 

@@ -14,7 +14,7 @@ import { useDialogs } from '../ui/dialogs';
 import { MenuItem } from '../ui/MenuItem';
 import { closePopover } from '../ui/popover';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { Share, WorldButton, Yours } from './headButtons';
+import { Share, WorldButton } from './headButtons';
 import { OfflineMenu } from './Offline';
 import { SiteLinks } from '../ui/SiteLinks';
 import { lessons } from '../ui/lessons';
@@ -49,6 +49,9 @@ export function ToolsMenu() {
           {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
         </MenuItem>
       ))}
+      <MenuItem onChoose={() => controls.show('yours')}>
+        {labels.page.yours} <small>{labels.page.yoursHelp}</small>
+      </MenuItem>
       <EditorLink />
     </ul>
   );
@@ -185,7 +188,6 @@ export function PageMenu() {
       {/* For phones, whose head has no room for these buttons. */}
       <div className="narrow-head">
         <WorldButton />
-        <Yours />
         <ToolsMenu />
         <Share />
       </div>

@@ -1,6 +1,7 @@
 // The catalogue as a written page, and below it the course in order. Pure.
 import { SIZE } from '../../export/thumbnails/draw';
 import { contentsOf } from '../../i18n/topicContents';
+import { blocksHtml } from '../../lessons/format/markupHtml';
 import { articlePath, topics, type Topic } from '../../runs/share/topics';
 import type { Article } from './article';
 import { plainText } from '../../lessons/format/markdown';
@@ -26,8 +27,10 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
   const root = pathTo(folderOf(language, null), '');
   const played = (query: Record<string, string>): string =>
     escapeHtml(root + playgroundPath(language, query));
-  const item = ({ name, lesson: { title, minutes } }: Entry): string =>
-    `<li><a href="${isWritten(name) ? `${name}/` : played({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span></li>`;
+  const item = ({ name, lesson: { title, minutes } }: Entry, more = ''): string =>
+    `<li><a href="${isWritten(name) ? `${name}/` : played({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span>${more}</li>`;
+  const described = (entry: Entry): string =>
+    item(entry, blocksHtml([entry.lesson.summary], { definitions: entry.lesson.definitions, root }));
   function card(topic: Topic): string {
     const {
       name,
@@ -38,7 +41,7 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
     const file = root + thumbnailPath(name);
     const picture = `<picture><source media="screen and (prefers-color-scheme: dark)" srcset="${file}#dark" /><img src="${file}" width="${SIZE.width}" height="${SIZE.height}" alt="" /></picture>`;
     const items = [
-      ...entries.filter((entry) => lessons.includes(entry.name)).map(item),
+      ...entries.filter((entry) => lessons.includes(entry.name)).map((entry) => item(entry)),
       ...variants.map((one) => `<li><a href="${played({ scenario: one })}">${labels.presets[one]}</a></li>`),
       article === undefined
         ? ''
@@ -53,7 +56,7 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
     `<h2>${words.topics.course}</h2>`,
     ...grouped(entries).map(
       (each) =>
-        `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(item).join('\n')}\n</ol>`,
+        `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(described).join('\n')}\n</ol>`,
     ),
   ].join('\n');
   return framed({ language, texts, name: null, title: texts.lessons, description: texts.about, main }, site);

@@ -5,8 +5,8 @@ import { usePress } from '../panels/present/usePress';
 import { useNextPress } from '../panels/present/useNextPress';
 import { isReduced } from '../panels/scene/Stage';
 import { controls, useLive, useStore } from '../store';
-import { beats, noBeats } from './beats';
-import type { Beats } from './beats';
+import { beats, noBeats } from '../store/beats';
+import type { Beats } from '../store/beats';
 import { isScripted } from './ending';
 import { endGlide, presentGlide, startGlide } from './glide';
 

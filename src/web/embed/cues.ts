@@ -5,7 +5,7 @@ import { isReduced } from '../panels/scene/Stage';
 import { ownActions } from '../panels/time/actionText';
 import type { Cue } from '../player/messages';
 import { controls, frames, useStore } from '../store';
-import { beats } from './beats';
+import { beats } from '../store/beats';
 import { actForReader, actionOf } from './command';
 import { endGlide, startGlide } from './glide';
 import { awake, stopWaiting } from './seen';

@@ -10,7 +10,7 @@ import type { State } from '../store';
 import { useDirection } from '../store/direction';
 import { ending } from '../store/ending';
 import { marksNow } from '../store/marks';
-import { beats } from './beats';
+import { beats } from '../store/beats';
 import { act, command } from './command';
 import { cues } from './cues';
 import { replay } from './ending';

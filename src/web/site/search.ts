@@ -73,7 +73,7 @@ const explains = ({ errors = [] }: Passage, query: string): boolean =>
   errors.some((error) =>
     /^[A-Z]{1,6}$/.test(error)
       ? query.split(/\W+/).includes(error)
-      : phraseOf(query).includes(phraseOf(error)),
+      : phraseOf(query).includes(phraseOf(error).trim()),
   );
 
 /** A hit has at least this share of the query. */

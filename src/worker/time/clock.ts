@@ -4,14 +4,7 @@
 import type { Note } from '../../engine/record';
 import { nextAt, runUntil, stepUntil } from '../../runs/timeline';
 import type { CreateSimulation } from '../../runs/timeline';
-import {
-  ANSWER_WITHIN_US,
-  LINGER_US,
-  ageAnswering,
-  answerPace,
-  endsCommand,
-  hearTerminal,
-} from './answering';
+import { LINGER_US, ageAnswering, answerPace, endsCommand, hearTerminal } from './answering';
 import type { Answering } from './answering';
 import {
   followPool,
@@ -386,17 +379,6 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
 }
 
 export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
-/** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
-export function answerSoon(clock: Clock, replies = 0, lingers = false): void {
-  const { moving } = clock;
-  if (moving.playing || (moving.rush && moving.rush.to !== 'answer')) return;
-  moving.rush = {
-    until: nowOf(clock) + ANSWER_WITHIN_US,
-    to: 'answer',
-    replies: (moving.rush?.replies ?? 0) + replies,
-    lingers,
-  };
-}
 
 /** An action counts at the instant that was asked for, so a run that is still on its way there arrives first. */
 export function settle(clock: Clock): void {

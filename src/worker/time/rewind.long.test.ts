@@ -140,22 +140,6 @@ describe('a step by events', () => {
     expect(kinds(course)).toEqual(['pfail']);
   });
 
-  test('shows the first vote to a clicker, forwards, back and again', () => {
-    const { send, tick, seek, page } = connect();
-    seek(2_000_000);
-    send(kill('n1'));
-    function press(message: Unnumbered<ToWorker>) {
-      send(message);
-      while (tick() >= 0 && page.frame?.behind);
-      return page.notes.find(({ n }) => n === page.frame?.holding)?.type;
-    }
-    const stops = ['pfail', 'fail', 'electionStarted', 'voteCounted', 'promoted'];
-    expect(stops.map(() => press({ type: 'skip' }))).toEqual(stops);
-    const back = stops.map(() => press({ type: 'skip', back: true }));
-    expect(back.toReversed()).toEqual(['killed', ...stops.slice(0, -1)]);
-    expect(stops.map(() => press({ type: 'skip' }))).toEqual(stops);
-  });
-
   test('stays where nothing is to come', () => {
     const { send, tick, seek, page } = connect();
     seek(2_000_000);

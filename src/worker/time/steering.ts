@@ -1,5 +1,6 @@
 // What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
 import { isAction } from '../../engine/actions/notes';
+import { ANSWER_WITHIN_US } from './answering';
 import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
 import type { Found } from './backward';
 import { createBeat, hearInBeat, hurryBeat } from './beats';
@@ -206,4 +207,16 @@ function goTo(clock: Clock, at: number): void {
   moving.beat = null;
   clock.answering.clear();
   moving.rush = { until: at, to: 'instant' };
+}
+
+/** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
+export function answerSoon(clock: Clock, replies = 0, lingers = false): void {
+  const { moving } = clock;
+  if (moving.playing || (moving.rush && moving.rush.to !== 'answer')) return;
+  moving.rush = {
+    until: nowOf(clock) + ANSWER_WITHIN_US,
+    to: 'answer',
+    replies: (moving.rush?.replies ?? 0) + replies,
+    lingers,
+  };
 }

@@ -181,6 +181,7 @@ test('beside a world like it, a remedy does not warn of lost data', () => {
   const context = { ...own, compared: { own: 'A', other: 'B', context: own } };
   expect(nextOffers(context, 'too-busy').map((offer) => offerText(offer, context, en.offers))).toEqual([
     'Scale up: make n1 twice as fast',
+    'Split it into three masters',
     'Read from a new replica of n1',
   ]);
 });

@@ -11,6 +11,7 @@ import { isCalm, keyOf, latest } from './known';
 import type { Known } from './known';
 import { decides } from './slotClaim';
 import { migrationPlace } from './migration';
+import { unplaced } from './unplaced';
 
 export interface ChapterPlace {
   readonly type: NotedType;
@@ -195,6 +196,7 @@ type Placed = Exclude<NoteType, ActionNote['type']> | 'repointed';
 type Places = { readonly [K in Placed]: ((note: NoteOf<K>, known: Known) => Choice) | null };
 
 const places: Places = {
+  ...unplaced,
   killed: (note, known) => (note.process === OPERATOR ? did() : action(note, known)),
   unplugged: action,
   frozen: action,
@@ -214,8 +216,6 @@ const places: Places = {
   slotsReleased: did,
   command: (note) => ([OPERATOR, '*'].includes(note.process) ? did() : begins('asked', `${note.n}`)),
   operatorDone: operatorEndPlace,
-  conversionStep: null, // growth.ts tells these two
-  clientsReconfigured: null,
   loaded: (note) => begins('loaded', note.process),
   exited: (note) => begins('ended', note.process),
   pfail: (note, known) => (isOldNews(note, known) ? null : pfailPlace(note, known)),
@@ -334,63 +334,10 @@ const places: Places = {
   clientError: ({ error }, known) => errorPlace(error, known),
   staleRead: ({ from, context }) => (context?.hasEvicted ? null : opens('stale', from)),
   violation: (note) => opens('fault', note.rule),
-  handshakeFailed: null,
-  addressUpdated: null,
-  epochCollision: null,
-  epochBumped: null,
-  configEpochSet: null,
-  slotsFound: null,
-  meetRepeated: null,
-  writesResumed: null,
-  replicaLinkDown: null,
-  saved: null,
-  aofRewritten: null,
-  replicasCounted: null,
-  clientTimeout: null,
-  clientRefused: null,
-  clientDisconnected: null,
-  writeAcknowledged: null,
-  pushed: null,
-  socketOpened: null,
-  socketSaid: null,
   socketReply({ reply }, known) {
     const error = failureIn(reply);
     return error === null || isAftermath(error) ? null : errorPlace(error, known);
   },
-  socketCopied: null,
-  socketGarbled: null,
-  socketEnded: null,
-  socketClosed: null,
-  busDeed: null,
-  busSought: null,
-  busHeard: null,
-  busRefused: null,
-  busClosed: null,
-  operatorSaid: null,
-  typed: null,
-  prompted: null,
-  answered: null,
-  printed: null,
-  hungUp: null,
-  '+monitor': null,
-  '-monitor': null,
-  '+reset-master': null,
-  '-odown': null,
-  '+new-epoch': null,
-  '+failover-state-select-slave': null,
-  '+failover-end': null,
-  '+failover-end-for-timeout': null,
-  '+config-update-from': null,
-  '+slave': null,
-  '+sentinel': null,
-  '+reboot': null,
-  '+role-change': null,
-  '-role-change': null,
-  '+sentinel-address-switch': null,
-  '+sentinel-invalid-addr': null,
-  '+sentinel-address-update': null,
-  '+set': null,
-  confRefused: null,
 };
 
 /** A note without an entry in the table belongs to an action. The compiler cannot follow that each type has its own function. */

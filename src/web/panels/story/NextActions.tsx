@@ -98,7 +98,7 @@ export function NextActions({
   readonly chapters: readonly Chapter[];
   readonly coming: Coming;
 }) {
-  const { offers, key, chapters: texts } = useWords();
+  const { offers, chapters: texts } = useWords();
   const context = useOfferContext();
   const preset = useRunState(({ run }) => run?.preset ?? null);
   const view = useRunState((state) => state.keyView);
@@ -127,18 +127,7 @@ export function NextActions({
   return (
     <div ref={markCutChildren} className="next-acts">
       {read && <ReadButton of={view.key} read={read} />}
-      {unset !== null && (
-        <button
-          type="button"
-          className="primary key-set"
-          onClick={() => {
-            controls.tryCommand(['SET', unset, FIRST_VALUE]);
-            focusStage();
-          }}
-        >
-          {key.offerSet(keyText(unset), `"${FIRST_VALUE}"`)}
-        </button>
-      )}
+      {unset !== null && <SetButton of={unset} />}
       {next.map((offer, index) => (
         <button
           key={`${offer.kind} ${offer.who}`}
@@ -153,5 +142,21 @@ export function NextActions({
       {again}
       {!isScripted && !isWaiting && <NextTopic context={context} />}
     </div>
+  );
+}
+
+function SetButton({ of }: { readonly of: string }) {
+  const { key } = useWords();
+  return (
+    <button
+      type="button"
+      className="primary key-set"
+      onClick={() => {
+        controls.tryCommand(['SET', of, FIRST_VALUE]);
+        focusStage();
+      }}
+    >
+      {key.offerSet(keyText(of), `"${FIRST_VALUE}"`)}
+    </button>
   );
 }

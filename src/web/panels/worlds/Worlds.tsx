@@ -2,7 +2,7 @@
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
-import { Catalogue } from '../catalogue/Catalogue';
+import { Catalogue } from '../learn/Catalogue';
 import { VersionChoice } from './VersionChoice';
 
 export function WorldsDialog() {

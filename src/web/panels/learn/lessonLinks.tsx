@@ -8,8 +8,8 @@ import { stepsDone, storedStep } from '../../../lessons/places';
 import { versionsOf } from '../../../lessons/versions';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { firstOf, goTo, placeNow } from '../learn/moves';
-import { useProgress } from '../learn/progress';
+import { firstOf, goTo, placeNow } from './moves';
+import { useProgress } from './progress';
 
 export interface Entry {
   readonly name: string;

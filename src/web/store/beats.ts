@@ -1,4 +1,4 @@
-// What a clicker's keys do in a figure with `present`. Boundary: Clicker.tsx decides it; the element in the page hears the keys.
+// What a clicker's keys do in a figure with `present`. Boundary: embed/Clicker.tsx decides it; the element in the page hears the keys.
 import { createStore } from 'zustand';
 
 export type Beats = Readonly<Record<'next' | 'back', (() => void) | null>>;

@@ -10,8 +10,8 @@ import { useHasArticles } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
 import { LessonItem, LessonLink, useLessons } from './lessonLinks';
 import type { Entry } from './lessonLinks';
-import { openScenario } from './openScenario';
-import { size, usePictures } from './usePictures';
+import { openScenario } from '../catalogue/openScenario';
+import { size, usePictures } from '../catalogue/usePictures';
 
 function Scenario({ name, children }: { readonly name: PresetName; readonly children: ReactNode }) {
   const isChosen = useStore(({ run }) => run?.preset === name);
