@@ -30,6 +30,8 @@ export interface TopicTexts {
   readonly tour: string;
   readonly course: string;
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;
+  readonly puzzle: string;
   readonly article: string;
+  readonly sequenceSigns: Readonly<Record<'lane' | 'dead' | 'message' | 'lost', string>>;
   readonly signs: Readonly<Record<Sign, string>>;
 }

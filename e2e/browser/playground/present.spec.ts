@@ -148,4 +148,6 @@ test('a scenario waits for the first press, and its last press opens the next qu
   await page.getByRole('button', { name: 'Next: What does Sentinel do?' }).click();
   await expect(node(page, 's1')).toBeVisible();
   await untilRest(page);
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.scene')).toContainText('Full resync');
 });

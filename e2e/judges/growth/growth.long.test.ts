@@ -6,6 +6,7 @@ import { keyName } from '../../../src/engine/client/distribution';
 import { replyText } from '../../../src/i18n/wire';
 import { RULES } from '../../../src/runs/share/rules';
 import { printRun, readRun } from '../../../src/runs/share/run';
+import { readView } from '../../../src/runs/share/sharedView';
 import { checkClaims } from '../checkClaims';
 import { claimJudges } from '../claims';
 import { wait } from '../menuWalk';
@@ -86,7 +87,7 @@ test.each(sweep(30, 3))(
       timeline: run.timeline,
       at: 0,
       hash: null,
-      view: {} as never,
+      view: readView(null),
     });
     const read = readRun(JSON.parse(JSON.stringify(saved)));
     if (!('config' in read)) throw new Error(JSON.stringify(read));

@@ -34,7 +34,7 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
       recentFrom: recentFrom(notes, at),
     };
     const { headline, line } = sentenceOf(known, en, { keyView: null, ofStep: null });
-    const lags = nodes.flatMap(({ name, behind }) =>
+    const lags = known.nodes.flatMap(({ name, behind }) =>
       behind === null ? [] : `${name}: ${Math.ceil(behind / 1e6)} behind`,
     );
     return [headline, line, ...lags].join(' / ');

@@ -15,7 +15,7 @@ import { keysIn } from '../server/keyspace/dataset';
 import { keyCount } from '../server/keyspace/slots';
 import { monitorOf, pastOf, rolesOf, scalingsOf } from './observers';
 import { actingMaster } from './slotless/roles';
-import type { GrowthView } from './views/growthView';
+import type { GrowthView } from './view';
 
 /** All nodes meet each other one by one. */
 const MOST_SERVERS = 30;

@@ -16,6 +16,7 @@ export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { ClientTotals } from './views/clientView';
 export type * from './views/dataView';
+export type * from './views/growthView';
 export type * from './views/storageView';
 export type * from './views/loadView';
 export type * from './views/messageView';

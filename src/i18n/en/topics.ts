@@ -26,7 +26,14 @@ export const topics: TopicTexts = {
     puzzles: (n) => count(n, 'puzzle', 'puzzles'),
     variants: (n) => count(n, 'variant', 'variants'),
   },
+  puzzle: 'Puzzle',
   article: 'Article',
+  sequenceSigns: {
+    lane: 'A process. Time runs downwards.',
+    dead: 'It is dead',
+    message: 'A message',
+    lost: 'A message that never arrives',
+  },
   signs: {
     master: 'A master',
     replica: 'A replica',

@@ -21,7 +21,14 @@ export const topics: TopicTexts = {
   tour: '3분 투어',
   course: '전체 과정 순서대로 보기',
   counts: { lessons: (n) => `레슨 ${n}개`, puzzles: (n) => `퍼즐 ${n}개`, variants: (n) => `변형 ${n}개` },
+  puzzle: '퍼즐',
   article: '읽을거리',
+  sequenceSigns: {
+    lane: '프로세스(시간은 아래로 흐름)',
+    dead: '종료된 구간',
+    message: '메시지',
+    lost: '도착하지 못한 메시지',
+  },
   signs: {
     master: '마스터',
     replica: '레플리카',

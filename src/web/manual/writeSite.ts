@@ -59,9 +59,10 @@ const ofLessons = (words: Catalogue): Passage[] =>
     const taught = termIds.flatMap((id) =>
       entryShowing(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
     );
+    const group = name.startsWith('puzzle-') ? [words.learn.groups.puzzles] : [];
     const compared = isTour ? [COMPARISON[words.language]] : [];
     return [
-      { ...passageOf(entry, words.language), synonyms: [...questions, ...compared, ...taught] },
+      { ...passageOf(entry, words.language), synonyms: [...questions, ...compared, ...taught, ...group] },
       ...ofParts,
     ];
   });

@@ -29,7 +29,7 @@ const filler = new Set(
   how what whats why where when which who happen happens there this that to of in on at for from by with into or and if so but not
   vs versus between difference mean means about get gets getting go goes have has use using work works explain explained
   really actually exactly still just even please error err
-  왜 어떻게 언제 어디 몇 안 시 때 수 및 좀 후 중 이유 방법 원리 과정 동작 차이 차이점 비교 에러 오류 해결 원인 뜻`.split(
+  왜 어떻게 언제 어디 몇 안 시 때 수 및 좀 후 중 이유 법 방법 원리 과정 동작 차이 차이점 비교 에러 오류 해결 원인 뜻`.split(
     /\s+/,
   ),
 );
@@ -63,6 +63,7 @@ const alike: readonly (readonly string[])[] = [
   'slow busy overloaded',
   'export download save',
   'embed iframe',
+  'slide powerpoint deck presentation',
   'class classroom student teacher',
   '죽 다운 장애',
   '마스터 프라이머리',

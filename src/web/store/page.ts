@@ -5,7 +5,7 @@ import { saveSettings } from './settings';
 import type { Highlight, Settings, State } from './state';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
-import { pause } from './time';
+import { pause, seek } from './time';
 
 export const select = (selection: string | null): void => useStore.setState({ selection });
 export const highlight = (chosen: Highlight | null, stores: RunStores = front): void =>
@@ -30,10 +30,16 @@ export const goHome = (): void => show(homeOf(useStore.getState().opened?.world)
 
 export const showView = (view: State['view']): void => useStore.setState({ view });
 
-/** On a slide, a scenario waits for the first press. */
+/** On a slide, a scenario waits for the first press. A script that has begun by itself starts again. */
 export function present(presenting: boolean): void {
   useStore.setState({ presenting });
-  if (presenting && useStore.getState().run?.preset) pause();
+  const { opened, strip, playing } = useStore.getState();
+  if (!presenting || !opened?.world.preset) return;
+  const { timeline, from } = opened.world;
+  const hasRunAway =
+    playing && timeline.some(({ at }) => at > from) && strip.actions.length === timeline.length;
+  if (hasRunAway) seek(from);
+  pause();
 }
 
 export function set(change: Partial<Settings>): void {

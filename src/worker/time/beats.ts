@@ -18,7 +18,7 @@ export interface Beat {
   actedAt: number;
   isAsking: boolean;
   /** One wait often leads to another, a moment later. */
-  waitedAt: number;
+  settledAt: number;
   wallMs: number;
 }
 
@@ -28,12 +28,14 @@ export const createBeat = (from: number, isScripted: boolean): Beat => ({
   restsOn: 'other',
   actedAt: from,
   isAsking: false,
-  waitedAt: from,
+  settledAt: from + 3 * NEWS_US,
   wallMs: 0,
 });
 
 /** Long enough for requests to fail, and for a replica to fall behind, µs. */
 const FAULT_US = 1_000_000;
+/** Load and latency are averages, which need this long to show a change. */
+const AVERAGED_US = 2_000_000;
 /** Some waits never end, such as a copy that fails again and again. */
 const PATIENCE_US = 30_000_000;
 
@@ -115,7 +117,8 @@ export function restOf(
   actions: readonly TimedAction[],
   wait: Situation['waiting'],
 ): number {
-  if (wait !== 'nothing' && now < beat.actedAt + PATIENCE_US) beat.waitedAt = now;
+  if (wait !== 'nothing' && now < beat.actedAt + PATIENCE_US)
+    beat.settledAt = now + (wait === 'load' ? AVERAGED_US : 3 * NEWS_US);
   const ahead = actions.filter(({ at }) => at > now);
   const next = ahead.find(({ action }) => beginsBeat(action));
   if (beat.restAt !== null) {
@@ -125,11 +128,7 @@ export function restOf(
     return Math.min(beat.restAt + extra, (next?.at ?? Infinity) - 1);
   }
   if (ahead.length > 0 || wait === 'operation') return Infinity;
-  return Math.max(
-    now,
-    beat.actedAt + (wait === 'nothing' ? FAULT_US : PATIENCE_US),
-    beat.waitedAt + 3 * NEWS_US,
-  );
+  return Math.max(now, beat.actedAt + (wait === 'nothing' ? FAULT_US : PATIENCE_US), beat.settledAt);
 }
 
 /** Virtual seconds per wall second: real time at first, and twice as fast each half second. */

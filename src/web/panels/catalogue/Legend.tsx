@@ -1,4 +1,4 @@
-// The legend of the present view. Each sign is cut out of a picture that the engine has drawn.
+// The legend of the present view. Each sign of the stage is cut out of a picture that the engine has drawn.
 import type { Sign } from '../../../i18n/topics';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';
@@ -6,15 +6,43 @@ import { DialogFrame } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
 import { signs, size, usePictures } from './usePictures';
 
-const nodes = ['master', 'replica', 'dead', 'sentinel'] as const;
-const stage = [...nodes, 'replication', 'requests', 'failures', 'cut'] as const;
+const stage = [
+  'master',
+  'replica',
+  'dead',
+  'sentinel',
+  'replication',
+  'requests',
+  'failures',
+  'cut',
+] as const;
 
 const signsIn: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> = {
   ring: [...stage, 'arc', 'unserved'],
   shards: [...stage, 'bar', 'key', 'squares', 'load', 'queue'],
   flow: [...stage, 'copied', 'onlyHere', 'missing', 'atRisk', 'lost'],
-  sequence: nodes,
+  sequence: [],
 };
+
+const sequenceShapes = [
+  ['lane', 'M16,2h24v12h-24zM28,14v22'],
+  ['dead', 'M28,3v2m0,7v2m0,7v2m0,7v2'],
+  ['message', 'M4,16L52,20m-8,-5l8,5l-9,3'],
+  ['lost', 'M4,16L38,19'],
+] as const;
+
+function SequenceSigns() {
+  const { topics } = useWords();
+  return sequenceShapes.map(([sign, path]) => (
+    <li key={sign}>
+      <svg viewBox="0 0 56 36" fill="none" stroke="currentColor" strokeWidth={1.6} aria-hidden="true">
+        <path d={path} />
+        {sign === 'lost' && <path d="M34,15l8,8m0,-8l-8,8" stroke="var(--hs-failed)" />}
+      </svg>
+      {topics.sequenceSigns[sign]}
+    </li>
+  ));
+}
 
 export function LegendDialog() {
   const { labels, topics } = useWords();
@@ -25,6 +53,7 @@ export function LegendDialog() {
   return (
     <DialogFrame title={labels.page.legend}>
       <ul className="legend">
+        {view === 'sequence' && <SequenceSigns />}
         {signsIn[view].filter(occurs).map((sign) => {
           const { topic, viewBox } = signs[sign];
           const [x, y, width, height] = viewBox.split(' ');

@@ -1,4 +1,5 @@
 // The catalogue, for the scenario menu and for Learn: a card for each question, and below them the course in order.
+import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n';
 import { contentsOf } from '../../../i18n/topicContents';
@@ -33,6 +34,7 @@ function Scenario({ name, children }: { readonly name: PresetName; readonly chil
 function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: readonly Entry[] }) {
   const { topics: texts, labels, slotless, language } = useWords();
   const [pictureOf, hasArticles] = [usePictures(), useHasArticles()];
+  const [isOpen, setOpen] = useState(false);
   const hasTerminal = useStore(({ presenting }) => !presenting);
   const {
     name,
@@ -42,12 +44,12 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
   const own = lessons.filter((entry) => topic.lessons.includes(entry.name));
   const done = own.filter(({ steps }) => steps.every(Boolean)).length;
   return (
-    <li className="topic">
+    <li className="topic" data-open={isOpen}>
       <Scenario name={first}>
         <img src={pictureOf(name)} alt="" {...size} />
         {texts.questions[name]}
       </Scenario>
-      <details>
+      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           {contentsOf(topic, texts)}
           {done > 0 && ` · ✓ ${done}/${own.length}`}

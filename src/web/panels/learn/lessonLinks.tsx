@@ -44,9 +44,11 @@ export function LessonLink({ entry, children }: { readonly entry: Entry; readonl
 }
 
 function Length({ lesson, steps }: Entry) {
-  const texts = useWords().learn;
+  const { learn: texts, topics } = useWords();
   const [done, puzzle] = [steps.filter(Boolean).length, puzzleOf(lesson)];
-  const length = puzzle ? texts.puzzle.length(puzzle.best.length) : texts.minutes(lesson.minutes);
+  const length = puzzle
+    ? `${topics.puzzle} · ${texts.puzzle.length(puzzle.best.length)}`
+    : texts.minutes(lesson.minutes);
   const progress = done < steps.length ? texts.halfway(done, steps.length) : `✓ ${texts.finished}`;
   return <span className="muted">{done > 0 ? progress : length}</span>;
 }

@@ -3,11 +3,11 @@ import { useLayoutEffect } from 'react';
 import { topicAfter } from '../../../runs/share/topics';
 import { isGrave } from '../../../scene/offers/offer';
 import { offerText } from '../../../scene/offers/offerText';
-import { controls, useStore } from '../../store';
+import { useStore } from '../../store';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { openScenario } from '../catalogue/openScenario';
+import { turnBack, turnTo } from './turning';
 import { useNextPress } from './useNextPress';
 import { usePress } from './usePress';
 
@@ -34,8 +34,8 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const next = !mayAct || (isServed && suggested === 'end') ? 'continue' : suggested;
   const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
   const playBeat = usePress(isServed);
-  const press = (): void => (next === 'end' ? openScenario(topic.scenarios[0]) : playBeat(next));
-  useClicker(press, () => controls.skip(true));
+  const press = (): void => (next === 'end' ? turnTo(topic.scenarios[0]) : playBeat(next));
+  useClicker(press, turnBack);
   const look =
     next === 'continue'
       ? 'present-skip quiet'

@@ -1,0 +1,23 @@
+// From the end of one topic to the next, and back with Page Up.
+import type { PresetName } from '../../../i18n';
+import { controls, frames, useStore } from '../../store';
+import { openScenario } from '../catalogue/openScenario';
+
+type Opening = NonNullable<ReturnType<typeof controls.opened>>;
+
+/** For a topic that the clicker has opened: the run that it has left. */
+const left = new WeakMap<object, Opening>();
+
+export function turnTo(scenario: PresetName): void {
+  const [opening, { strip }, at] = [controls.opened(), useStore.getState(), frames.current()?.at ?? 0];
+  openScenario(scenario);
+  const { opened } = useStore.getState();
+  if (opening && opened) left.set(opened, { ...opening, timeline: strip.actions, from: at });
+}
+
+export function turnBack(): void {
+  const { opened } = useStore.getState();
+  const before = opened && (frames.current()?.at ?? 0) <= opened.world.from && left.get(opened);
+  if (before) controls.open(before);
+  else controls.skip(true);
+}
