@@ -85,7 +85,9 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/versions': [],
   'engine/log': ['engine/versions'],
   'engine/lua': [],
+  'engine/ipAddress': [],
   'engine/config': [
+    'engine/ipAddress',
     'engine/kernel',
     'engine/versions',
     'engine/names',

@@ -42,6 +42,13 @@ test.describe('where motion is allowed', () => {
     expect(page.workers()).toEqual([]);
   });
 
+  test('it moves only while it is in sight', async ({ page }) => {
+    await page.evaluate(() => (document.body.style.paddingTop = '3000px'));
+    await isMoving(page).toBe(false);
+    await picture(page).scrollIntoViewIfNeeded();
+    await isMoving(page).toBe(true);
+  });
+
   test('after a press on it, the picture stays until the live figure is ready', async ({ page }) => {
     const arrive = await holdScripts(page);
     await expect(takeOver(page)).toBeVisible();

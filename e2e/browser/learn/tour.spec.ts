@@ -31,9 +31,8 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('rowheader')).toHaveText(['단일 서버', '복제', '센티널', '클러스터']);
     expect(await seriousViolations(page)).toEqual([]);
     await button(page, '레슨').tap();
-    await page.getByText('The course in order').tap();
     await expect(page.locator('.lessons li').first()).toContainText('✓');
-    await expect(page.getByRole('link').first()).toHaveAttribute('href', '?lesson=alone');
+    await expect(page.getByRole('link').nth(1)).toHaveAttribute('href', '?lesson=alone');
     await page.locator('.lessons a').first().tap();
     await expect(page).toHaveURL(/\?tour&lang=ko/);
   });

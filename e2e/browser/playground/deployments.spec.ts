@@ -30,28 +30,18 @@ async function act(page: Page, id: string, name: string): Promise<void> {
   await page.locator('.offers').getByRole('button', { name, exact: true }).click();
 }
 
-async function choose(page: Page, name: string): Promise<void> {
-  await page.locator('header > .world-door').click();
-  await page.getByRole('region', { name }).getByRole('button').first().click();
-  await expect(page.locator('[data-node][data-role]').first()).toBeVisible();
-}
-
-test('the four are chosen from one place, and keep seed and workload; only a cluster speaks of slots', async ({
-  page,
-}) => {
+test('the four are chosen from one place; only a cluster speaks of slots', async ({ page }) => {
   await openPage(page, '?deployment=cluster&seed=11');
   for (const [name, deployment, places] of [
-    ['Standalone', 'standalone', 1],
-    ['Replication', 'replication', 3],
-    ['Cluster', 'cluster', 6],
-    ['Sentinel', 'sentinel', 6],
+    ['What survives a restart?', 'standalone', 1],
+    ['What is a replica for?', 'replication', 3],
+    ['What happens when a master dies?', 'cluster', 6],
+    ['What does Sentinel do?', 'sentinel', 6],
   ] as const) {
-    await choose(page, name);
+    await page.locator('header > .world-door').click();
+    await button(page, name).click();
     await expect(page.locator('.hs-stage')).toHaveAttribute('data-deployment', deployment);
     await expect(page.locator('[data-node]')).toHaveCount(places);
-    await button(page, 'Menu').click();
-    await expect(page.getByLabel('Seed')).toHaveValue('11');
-    await page.keyboard.press('Escape');
   }
   await expect(page.locator('.hs-stage')).toHaveAttribute('data-view', 'flow');
   await expect(node(page, 'n1')).toHaveAttribute('data-slots', '');
@@ -193,7 +183,7 @@ test('by keyboard alone: choose, reach a sentinel, kill it', async ({ page }) =>
   await openPage(page, '?scenario=replicas');
   await page.locator('header > .world-door').focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('region', { name: 'Sentinel' }).getByRole('button').first().focus();
+  await button(page, 'What does Sentinel do?').focus();
   await page.keyboard.press('Enter');
   await expect(page.locator('[data-node]')).toHaveCount(6);
   await node(page, 's1').focus();
@@ -232,7 +222,7 @@ test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no&lang=ko');
   await expect(sentence(page)).toContainText('센티널 3대가 마스터를');
   await page.locator('header > .world-door').click();
-  await expect(page.getByRole('dialog')).toContainText('시나리오 더 보기');
+  await expect(page.getByRole('dialog')).toContainText('센티널은 무슨 일을 할까?');
 });
 
 test('a long offer stays inside the menu of its node', async ({ page }) => {

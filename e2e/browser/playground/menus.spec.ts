@@ -63,11 +63,7 @@ test('the guide stays below a tool, and Back returns to the run', async ({ page 
   await page.getByRole('button', { name: 'Kill n1' }).click();
   await expect(guide(page).getByRole('button', { name: 'Bring n1 back' })).toBeInViewport();
   await page.locator('.header .world-door').first().click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^A partition/ })
-    .first()
-    .click();
+  await page.getByRole('dialog').getByRole('button', { name: 'What if the network splits?' }).first().click();
   await expect(page).toHaveURL(/scenario=partition/);
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');
   await page.goBack();

@@ -141,7 +141,7 @@ test('the menu has the legend, and what is simulated, with every difference from
   await button(page, 'Legend').click();
   const legend = page.getByRole('dialog');
   await expect(
-    legend.getByRole('listitem').filter({ hasText: 'A dead server' }).locator('svg'),
+    legend.getByRole('listitem').filter({ hasText: 'A dead server' }).locator('> svg'),
   ).toBeVisible();
   await expect(legend).not.toContainText('A lost write'); // a sign of Flow
   expect(await seriousViolations(page)).toEqual([]);

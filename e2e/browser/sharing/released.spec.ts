@@ -87,7 +87,7 @@ test.describe('of rules 5', () => {
     await restoreStorage(page, 'rules-5-browser-storage.txt');
     await openPage(page, './');
     await press(page, 'Learn');
-    await expect(page.getByRole('listitem').filter({ hasText: 'Lose a write that got OK' })).toContainText(
+    await expect(page.locator('.lessons li').filter({ hasText: 'Lose a write that got OK' })).toContainText(
       /done/i,
     );
     await openPage(page, '?class');
@@ -157,7 +157,7 @@ test.describe('of rules 6', () => {
     await expect(page.locator('[data-node][data-role="master"]')).toHaveCount(4);
     await press(page, 'Learn');
     for (const hasText of ['Scale up or scale out', 'Serve the rush with the fewest servers'])
-      await expect(page.getByRole('listitem').filter({ hasText })).toContainText(/done/i);
+      await expect(page.locator('.lessons li').filter({ hasText })).toContainText(/done/i);
     await openPage(page, '?class');
     await expect(page.getByText('Handed in on this device (3)')).toBeVisible();
   });

@@ -212,10 +212,7 @@ test('an engine that takes minutes to arrive is fetched once, and opens what was
   await page.clock.install();
   await page.goto('', { waitUntil: 'domcontentloaded' });
   await page.locator('.world-door').first().click();
-  await page
-    .getByRole('button', { name: /^Three sentinels/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: 'What does Sentinel do?' }).first().click();
   await expect(page.locator('.first-stage')).toHaveCount(0);
   await page.clock.fastForward('05:00');
   arrive();

@@ -53,7 +53,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     const openWorlds = () => page.locator('.world-door').first().click();
     await open(heading(page, 'Share this run'), () => button(page, 'Share').click());
     await close(page);
-    await open(heading(page, 'Data in the picture'), async () => {
+    await open(heading(page, 'Legend'), async () => {
       await button(page, 'Menu').click();
       await button(page, 'Legend').click();
     });

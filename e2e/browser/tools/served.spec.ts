@@ -191,7 +191,8 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
   }
 
   await button(page, 'Learn').click();
-  await page.getByText('one lock, two holders').click();
+  await page.getByText('The course in order').click();
+  await page.getByRole('link', { name: 'one lock, two holders' }).click();
   await expect(page).toHaveURL(/lesson=lock/);
   await expect(mark(page)).toHaveCount(0);
   await expect(notSent).toHaveCount(0);
@@ -199,10 +200,7 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
   await isBack();
 
   await page.locator('.world-door').first().click();
-  await page
-    .getByRole('button', { name: /^Three sentinels/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: 'What does Sentinel do?' }).first().click();
   await button(page, 'Back to your run').click();
   await isBack();
   await page.goBack();
@@ -277,10 +275,7 @@ test('the terminal types at the servers, and another world leaves them alone', a
   client.disconnect();
 
   await page.locator('.world-door').first().click();
-  await page
-    .getByRole('button', { name: /^Three sentinels/ })
-    .first()
-    .click();
+  await page.getByRole('button', { name: 'What does Sentinel do?' }).first().click();
   await expect(mark(page)).toHaveCount(0);
   await choose(page, 'n1', 'Kill n1');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');

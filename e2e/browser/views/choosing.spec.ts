@@ -37,8 +37,7 @@ test('the menu lists eight scenarios and the present one, and another one closes
   await chooseScenario(page, 'Zones');
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
   await page.locator('.header > .world-door').click();
-  await expect(page.locator('.presets button')).toHaveCount(9);
-  await expect(page.locator('.presets [aria-pressed="true"]')).toContainText('Zones');
+  await expect(page.locator('.topic [aria-current="true"]')).toContainText('Zones');
 });
 
 test('a server that a link brings back as another version comes back on the chosen one', async ({ page }) => {
@@ -77,7 +76,7 @@ test('a scenario says why it has no Redis 7.0, and the next one gets the checked
   await expect(version(page, 'Redis 7.0')).toBeDisabled();
   await expect(version(page, 'Valkey 9.1')).toBeChecked();
   await expect(page.getByText('This scenario begins on Redis 7.0.')).toBeVisible();
-  await page.getByRole('button', { name: /^A partition/ }).click();
+  await page.getByRole('button', { name: 'What if the network splits?' }).click();
   await expect(head(page)).toHaveText('Valkey 9.1');
 });
 

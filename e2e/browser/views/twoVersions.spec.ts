@@ -47,7 +47,7 @@ test('the tool closes for another scenario and for the next page', async ({ page
   await openPage(page, compared);
   await openTool(page, 'Compare');
   await page.locator('.header > .world-door').click();
-  await page.getByRole('button', { name: /^Three masters, three replicas/ }).click();
+  await page.getByRole('button', { name: 'What happens when a master dies?' }).click();
   await expect(page.locator('.other-pane')).toHaveCount(0);
   await expect(tool(page)).toHaveCount(0);
   await openTool(page, 'Compare');

@@ -15,7 +15,7 @@ import { RunStoresContext } from '../ui/runStores';
 import { Edge } from './Edge';
 import { KeptRun } from '../panels/time/KeptRun';
 import { OpenTool, Task } from './OpenTool';
-import { Guide } from '../panels/story/Guide';
+import { Guide, useIsGuideDisplaced } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
 import { useWords } from '../ui/words';
 
@@ -123,7 +123,7 @@ export function Panel() {
   const open = useDrawer();
   const stores = useChosenRun();
   const isGuided = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict);
-  const isInStory = !isGuided && shown === 'story';
+  const isInStory = (useIsGuideDisplaced() || !isGuided) && shown === 'story';
   useDetailsOfPicked();
   const aside = useRef<HTMLElement>(null);
   useLayoutEffect(() => {

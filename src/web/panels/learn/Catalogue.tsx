@@ -11,7 +11,7 @@ import { useHasArticles } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
 import { LessonItem, LessonLink, useLessons } from './lessonLinks';
 import type { Entry } from './lessonLinks';
-import { openScenario } from '../catalogue/openScenario';
+import { openScenario } from '../act/openScenario';
 import { size, usePictures } from '../catalogue/usePictures';
 
 function Scenario({ name, children }: { readonly name: PresetName; readonly children: ReactNode }) {
@@ -81,7 +81,13 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
 }
 
 /** `children` stand beside the two ways to begin. */
-export function Catalogue({ children }: { readonly children?: ReactNode }) {
+export function Catalogue({
+  children,
+  isInCourse = false,
+}: {
+  readonly children?: ReactNode;
+  readonly isInCourse?: boolean;
+}) {
   const { topics: texts, labels, learn } = useWords();
   const lessons = useLessons();
   const tour = lessons.find(({ lesson }) => lesson.isTour);
@@ -97,7 +103,7 @@ export function Catalogue({ children }: { readonly children?: ReactNode }) {
           <Card key={topic.name} topic={topic} lessons={lessons} />
         ))}
       </ul>
-      <details className="course-order">
+      <details className="course-order" open={isInCourse}>
         <summary>{texts.course}</summary>
         <div className="lessons">
           {grouped(lessons).map(({ group, entries }) => (

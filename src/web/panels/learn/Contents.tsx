@@ -68,7 +68,7 @@ export function Contents() {
           {texts.noLesson(asked)}
         </p>
       )}
-      <Catalogue>
+      <Catalogue isInCourse={Boolean(asked) || from >= 0}>
         {next && !next.lesson.isTour && (
           <LessonLink entry={next}>{texts.upNext(plainText(next.lesson.title))}</LessonLink>
         )}

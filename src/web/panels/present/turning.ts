@@ -1,7 +1,7 @@
 // From the end of one topic to the next, and back with Page Up.
 import type { PresetName } from '../../../i18n';
 import { controls, frames, useStore } from '../../store';
-import { openScenario } from '../catalogue/openScenario';
+import { openScenario } from '../act/openScenario';
 
 type Opening = NonNullable<ReturnType<typeof controls.opened>>;
 

@@ -1,9 +1,10 @@
 // What stays in sight whatever panel is open: the latest step, the next actions, Undo and Start again.
+import { useSyncExternalStore } from 'react';
 import type { Chapter } from '../../../scene/story/chapters';
 import { chapterText } from '../../../scene/story/chapters/text';
 import { controls, useStore } from '../../store';
 import { focusStage } from '../../ui/focus';
-import { useIsServed } from '../../ui/served';
+import { useHasPrograms, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { actionText, ownActions } from '../time/actionText';
 import { NextActions } from './NextActions';
@@ -61,4 +62,18 @@ export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
       </div>
     </section>
   );
+}
+
+const PHONE = '(max-width: 560px)';
+
+function onResize(listener: () => void): () => void {
+  const list = matchMedia(PHONE);
+  list.addEventListener('change', listener);
+  return () => list.removeEventListener('change', listener);
+}
+
+/** On a phone, the counters of real programs have the guide's place, so it is the story's end. */
+export function useIsGuideDisplaced(): boolean {
+  const isPhone = useSyncExternalStore(onResize, () => matchMedia(PHONE).matches);
+  return useHasPrograms() && isPhone;
 }

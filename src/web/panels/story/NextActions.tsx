@@ -15,7 +15,7 @@ import { markCutChildren } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useIsOver, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { openScenario } from '../catalogue/openScenario';
+import { openScenario } from '../act/openScenario';
 import { replay } from '../time/runs';
 import type { Chapter } from '../../../scene/story/chapters';
 import { hasBegun, isAtRest } from '../../../scene/story/chapters/ahead';
