@@ -61,7 +61,7 @@ export const showStill = (tab: Tab, svg: string) =>
 
 export async function openLessonList(tab: Tab): Promise<void> {
   await open(tab, '');
-  await tab.press('.header-end > :first-child, .present-tools > :nth-child(2)');
+  await tab.press('.header-end > :first-child, .present-tools > :first-child');
 }
 
 /** `step` counts from 1. The address has the name of a step that a later version has added or moved. */

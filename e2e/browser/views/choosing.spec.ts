@@ -29,9 +29,7 @@ async function upgradedLink(page: Page): Promise<string> {
   return new URL(await field.inputValue()).hash;
 }
 
-test('the menu lists eight scenarios and the present one, and another one closes the tool', async ({
-  page,
-}) => {
+test('the catalogue marks the present scenario, and another one closes the tool', async ({ page }) => {
   await openPage(page, '?autoplay=no');
   await openTool(page, 'Over time');
   await chooseScenario(page, 'Zones');
