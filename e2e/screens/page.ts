@@ -31,7 +31,7 @@ export const landmarks: Landmarks = {
   overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically:
-    '.sequence, .panels[data-panel="story"], .lesson-list, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
+    '.sequence, .panels[data-panel="story"], .lesson-list, dialog.worlds, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
   ignored: '.skip',
 };
 
