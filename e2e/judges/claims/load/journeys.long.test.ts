@@ -91,7 +91,7 @@ describe.each(['too-busy', 'too-big', 'scale-out', 'hot-key'])('%s', (name) => {
     const page = visit(name);
     page.wait(4.1);
     steer(page.clock, { type: 'skip', run: 1 });
-    page.wait(1);
+    page.wait(5); // a beat is played
     expect(page.headlines.at(-1)).toMatch(/keep up|hot key|is full/);
     expect(page.state.isWaiting).toBe(false);
   });
