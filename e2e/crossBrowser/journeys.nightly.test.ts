@@ -144,8 +144,6 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await soon(() => page.text('[role=log]')).toContain('MOVED 12182');
     await page.click('.play', 'Pause');
     const tools = {
-      Network: 'h3',
-      Slots: '.slots-table',
       Writes: '.writes-verdict',
       'Over time': 'svg',
       Compare: 'button',
@@ -293,14 +291,14 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
   test('a tool that failed to load can be had when the network is back', async () => {
     await open(paused);
     site.drops = /./;
-    await openTool('Slots');
+    await openTool('Writes');
     await page.find('.missing button', 'Try again');
     site.drops = null;
     await page.click('.missing button');
     // Some browsers never ask twice for a module. There the page offers a reload.
-    const hasTool = () => page.has('.slots-reshard');
+    const hasTool = () => page.has('.writes-verdict');
     await soon(async () => (await hasTool()) || page.has('.missing button', 'Reload')).toBe(true);
     await page.evaluate(() => document.querySelector<HTMLElement>('.missing button')?.click());
-    await page.find('.slots-reshard');
+    await page.find('.writes-verdict');
   });
 });

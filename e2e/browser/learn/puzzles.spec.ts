@@ -108,6 +108,6 @@ test('by keyboard, a server lists the moves that are left, and the win takes the
   await expect(page.locator('.won-badge')).toHaveCSS('animation-name', 'none');
   expect(await seriousViolations(page)).toEqual([]);
   await byKeyboard(button(page, 'All lessons'));
-  await expect(page.getByRole('listitem').filter({ hasText: 'that got OK' })).toContainText('Done');
+  await expect(page.locator('.course-order li', { hasText: 'that got OK' })).toContainText('Done');
   expect(await seriousViolations(page)).toEqual([]);
 });

@@ -233,3 +233,19 @@ test('a command in a hint goes into the terminal with one tap, and is not sent',
   await expect(page.getByRole('log')).toContainText('(integer) 0');
   await expect(page.getByRole('button', { name: 'Skip 5 s' })).not.toHaveCSS('padding-left', '0px');
 });
+
+test('after a failover, the low drawer shows the last step above the repair and the next question', async ({
+  page,
+}) => {
+  await openPage(page, '?speed=10');
+  await page.getByRole('button', { name: 'Kill n1' }).click();
+  for (const name of ['Bring n1 back', /^Next:/, 'Undo'])
+    await expect(page.locator('.guide').getByRole('button', { name })).toBeInViewport({ ratio: 0.95 });
+  const title = page.locator('.chapter-title').last();
+  const covered = async () => {
+    const [step, guide] = await Promise.all([title.boundingBox(), page.locator('.guide').boundingBox()]);
+    return step && guide ? step.y + step.height - guide.y : Infinity;
+  };
+  await expect.poll(covered).toBeLessThan(1);
+  await expect(title).toBeInViewport();
+});

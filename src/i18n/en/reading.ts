@@ -36,7 +36,7 @@ export const reading: Reading = {
     ['f', 'full screen'],
     [
       'p',
-      'present: Page Down goes to the next event or lesson step, or takes the suggested action; Page Up goes back; b blanks the screen',
+      'present: Page Down plays to the next result or lesson step; Page Up goes back; b blanks the screen',
     ],
     ['Tab, arrows', 'from node to node; Enter selects'],
     ['Esc', 'close, or clear the selection'],

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { readLink } from '../../runs/share/codec';
 import { languageCodes } from '../../runs/share/languages';
 import { SITE_SCRIPT, SITE_STYLES, sectionsIn } from '../../runs/share/sitePaths';
+import { exampleArticles } from '../manual/example';
 import { writeArticles } from './write';
 
 const root = join(import.meta.dirname, '../../..');
@@ -25,6 +26,7 @@ const built = [
   'hashslot.js',
   SITE_SCRIPT,
   SITE_STYLES,
+  ...languageCodes.flatMap((code) => exampleArticles.map(({ folder }) => `${folder(code)}index.html`)),
   ...languageCodes.flatMap((code) =>
     Object.values(sectionsIn(code)).map((path) => path.replace(/\/$/, '/index.html')),
   ),

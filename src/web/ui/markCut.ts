@@ -24,7 +24,8 @@ export function markCutChildren(parent: HTMLElement | null): (() => void) | unde
   let stops: ReturnType<typeof markCut>[] = [];
   const watch = (children: Iterable<Element> = parent.children): void => {
     for (const stop of stops) stop?.();
-    const covered = getComputedStyle(counters).position === 'sticky' ? counters.clientHeight : 0;
+    const scrolls = parent.closest('.panel') !== null;
+    const covered = scrolls && getComputedStyle(counters).position === 'sticky' ? counters.clientHeight : 0;
     stops = [...children].map((child) => markCut(child, covered));
   };
   const [added, resized] = [new MutationObserver(() => watch()), new ResizeObserver(() => watch())];

@@ -139,8 +139,8 @@ export function NextActions({
         </button>
       ))}
       {move && <MoveButton of={view.key} move={move} />}
-      {again}
       {!isScripted && !isWaiting && <NextTopic context={context} />}
+      {again}
     </div>
   );
 }

@@ -20,7 +20,7 @@ function ceilingOf(story: HTMLElement, scroller: Element): number {
 
 function floorOf(story: HTMLElement, scroller: Element): number {
   const { bottom } = scroller.getBoundingClientRect();
-  return Math.min(bottom, ...covers(story, '.counters').map(({ top }) => top));
+  return Math.min(bottom, ...covers(story, '.counters, .guide').map(({ top }) => top));
 }
 
 /** The boxes of those parts that stay in place while the story moves beneath them. */
@@ -151,7 +151,8 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
       ownPlace = place = scroller.scrollTop;
     });
     // What appears below the panel makes it shorter.
-    for (const box of [current, current.closest('.panel'), current.closest('.panels')])
+    const panels = current.closest('.panels');
+    for (const box of [current, current.closest('.panel'), panels, panels?.querySelector('.guide')])
       if (box) grown.observe(box);
     current.addEventListener('click', read);
     document.addEventListener('scroll', look, { capture: true, passive: true });
