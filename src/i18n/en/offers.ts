@@ -112,7 +112,7 @@ export const offers: OfferTexts = {
     return whom || who;
   },
   groups: {
-    process: 'Break and repair',
+    process: 'Its process and links',
     role: 'Master and replicas',
     members: 'Members and slots',
     promises: 'Safety, disk and memory',

@@ -106,7 +106,7 @@ export const offers: OfferTexts = {
     return whom || who;
   },
   groups: {
-    process: '장애와 복구',
+    process: '프로세스와 링크',
     role: '마스터와 레플리카',
     members: '노드와 슬롯',
     promises: '쓰기 안전, 디스크, 메모리',

@@ -20,7 +20,8 @@ function ceilingOf(story: HTMLElement, scroller: Element): number {
 
 function floorOf(story: HTMLElement, scroller: Element): number {
   const { bottom } = scroller.getBoundingClientRect();
-  return Math.min(bottom, ...covers(story, '.counters, .guide').map(({ top }) => top));
+  const guide = covers(story, '.guide')[0]?.height ?? 0; // its top moves up at the story's end
+  return Math.min(bottom, ...covers(story, '.counters').map(({ top }) => top)) - guide;
 }
 
 /** The boxes of those parts that stay in place while the story moves beneath them. */
