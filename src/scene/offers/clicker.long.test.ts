@@ -48,7 +48,7 @@ const promised: Readonly<Record<PresetName, readonly RegExp[]>> = {
   'too-busy': [/cannot keep up/, /drained/],
   'too-big': [/evicts/, /room for new keys/],
   'scale-out': [/cannot keep up/, /Four masters share/],
-  'hot-key': [/One hot key/, /[Rr]eplica/],
+  'hot-key': [/One hot key/, /replicas share the load.*drained/],
   grow: [/keeps a copy/, /sentinels now watch/, /cannot keep up/, /on three masters/],
 };
 

@@ -90,7 +90,7 @@ function overshootOf(story: HTMLElement, scroller: Element): number {
   if (button && stopsOfTitle(story).length > 0)
     return Math.max(0, -toWholeChapter(story, ceilingOf(story, scroller), neededOf(story, scroller)));
   const above = Math.max(0, ceilingOf(story, scroller) - (button ?? latest).getBoundingClientRect().top);
-  return !button && above + whyHiddenOf(story, scroller) > 0 ? 0 : above;
+  return button ? above : Math.min(above, Math.max(0, -whyHiddenOf(story, scroller) - AIR));
 }
 
 /** A drawer that is pulled up would fill with what comes after the story. This is the way back to its earlier chapters, px. */
