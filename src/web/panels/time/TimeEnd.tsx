@@ -12,12 +12,18 @@ export function TimeEnd() {
   const size = useBarSize();
   const texts = useWords().time;
   const acted = useStore(hasActed);
+  const branches = useStore(({ branches: { all } }) =>
+    all.slice(1).some(({ own }) => own.length > 0) ? all.length : 1,
+  );
   const playing = useStore((state) => state.playing);
   const isLongRun = useLive(({ end }) => isLong(end));
   const { whole } = useView();
   return (
     <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
-      <PopoverButton {...(size === 'small' && { name: texts.moreOfTime })} label={texts.more}>
+      <PopoverButton
+        {...(size === 'small' && { name: texts.moreOfTime })}
+        label={branches > 1 && size !== 'small' ? texts.versions(branches) : texts.more}
+      >
         <TimeMenu />
       </PopoverButton>
     </div>
