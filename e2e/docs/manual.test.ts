@@ -1,6 +1,7 @@
 // The manual stays short, its contents page is complete, and its transcripts and snippets are right.
 // Boundary: examples.long.test.ts runs the other transcripts, the figures, the commands and the programs.
 import { expect, test } from 'vitest';
+import { version } from '../../package.json';
 import { argumentsOf } from '../../src/node/cli/command';
 import type { Command } from '../../src/node/cli/command';
 import { commands } from '../../src/node/cli/commands';
@@ -65,4 +66,8 @@ test('every action for curl, and every query of the page, is valid', () => {
   expect(Math.min(actions.length, queries.length)).toBeGreaterThan(0);
   expect(actions.map((json) => readAction(JSON.parse(json))).filter(isWrongAction)).toEqual([]);
   expect(queries.flatMap((query) => parseQuery(query).problems)).toEqual([]);
+});
+
+test('the packed file is named with the version', () => {
+  expect(read('docs/install.md').match(/hashslot-\S+\.tgz/g)).toEqual([`hashslot-${version}.tgz`]);
 });

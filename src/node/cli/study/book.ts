@@ -6,7 +6,7 @@ import type { Likeness } from './earlier';
 import { append, headLine, readSaved, runLine, setAside } from './file';
 import { wantedIn } from './merge';
 import type { Merged } from './merge';
-import { differenceOf, inOrder, keyOf, otherSettings, tasksOf } from './plan';
+import { differenceOf, inOrder, keyOf, otherSettings, tasksOf, hasSameRules } from './plan';
 import type { Done, Shard, Study, Task } from './plan';
 
 export interface Book {
@@ -79,7 +79,7 @@ function resume(file: string, study: Study, shard: Shard, { likeness }: Keeping)
   }
   const { by, blocks, remarks } = saved.study;
   const isOfOtherRules = likeness !== undefined && namesVersion(study) && !namesVersion(saved.study);
-  const usual = by === study.by ? 'unrelated' : (likeness?.(saved.study) ?? 'unrelated');
+  const usual = hasSameRules(by, study.by) ? 'unrelated' : (likeness?.(saved.study) ?? 'unrelated');
   const like = isOfOtherRules ? 'changed' : usual;
   const difference =
     like === 'unrelated'
@@ -90,7 +90,7 @@ function resume(file: string, study: Study, shard: Shard, { likeness }: Keeping)
   if (index !== shard.index || count !== shard.count)
     throw new UsageError(`--keep ${file} has shard ${index}/${count}, not ${shard.index}/${shard.count}`);
   const done = wantedIn({ ...saved, study });
-  if (by === study.by && !isOfOtherRules) {
+  if (hasSameRules(by, study.by) && !isOfOtherRules) {
     begin('\n'); // the last line may have been cut short
     return { study, done };
   }

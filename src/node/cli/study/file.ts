@@ -5,7 +5,7 @@ import { readText } from '../../../runs/transcript';
 import { codeOf, UsageError } from '../options';
 import { wrongInHead, wrongInRun } from './fileSchema';
 import type { Head, Run } from './fileSchema';
-import { differenceOf } from './plan';
+import { differenceOf, hasSameRules } from './plan';
 import type { Done, Shard, Study } from './plan';
 
 export interface Saved {
@@ -47,7 +47,7 @@ export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | 
       refuse(wrongInHead(value));
       const { study, shard } = value as Head;
       const named = { ...study, by: study.by ?? 'an unknown version' };
-      if (head && head.study.by !== named.by)
+      if (head && !hasSameRules(head.study.by, named.by))
         throw new UsageError(`${file} has runs of two versions: ${head.study.by} and ${named.by}`);
       const difference = head && differenceOf(head.study, named);
       refuse(difference && `another study begins here: ${difference}`);

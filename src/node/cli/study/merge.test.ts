@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { openBook } from './book';
 import { headLine, runLine } from './file';
 import { merge } from './merge';
 import { maker, tasksOf } from './plan';
@@ -138,4 +139,15 @@ test('two studies in one file are not mixed', () => {
   const texts = [file('a', 1, { count: 1 }), file('b', 1, { count: 1, of: other, without: 3 })];
   writeFileSync(join(folder, 'both'), texts.map((path) => readFileSync(path, 'utf8')).join(''));
   expect(refusal([join(folder, 'both')])).toContain('both: line 8: another study begins here');
+});
+
+test('a shard of another release with the same rules is resumed, and merges', () => {
+  const earlier = { ...study, by: maker.replace(/[\d.]+,/, '0.1.0,') };
+  expect(earlier.by).not.toBe(maker);
+  const shard = { index: 1, count: 3 };
+  const path = file('earlier', 1, { of: earlier, without: 1 });
+  const book = openBook(study, shard, { file: path, isPrinted: false, hasHead: false });
+  expect(book.left).toHaveLength(1);
+  for (const run of doneIn(study, shard)) if (run.seed === book.left[0]?.seed) book.add(run);
+  expect(refusal([path, file('b', 2, { of: earlier }), file('c', 3)])).toBe('merged');
 });

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../options';
 import { readSaved } from './file';
 import type { Saved } from './file';
-import { differenceOf, inOrder, keyOf, maker, tasksOf } from './plan';
+import { differenceOf, inOrder, keyOf, tasksOf, hasSameRules } from './plan';
 import type { Done, Study } from './plan';
 
 export interface Merged {
@@ -77,10 +77,9 @@ function missing(saved: readonly Saved[], count: number): readonly string[] {
 function unfinished(saved: Saved): readonly string[] {
   const wanted = tasksOf(saved.study, saved.shard).length;
   const lacking = wanted - wantedIn(saved).length;
-  const advice =
-    saved.study.by === maker
-      ? 'run it again'
-      : `${saved.study.by} made it, so run all shards again, into new files`;
+  const advice = hasSameRules(saved.study.by)
+    ? 'run it again'
+    : `${saved.study.by} made it, so run all shards again, into new files`;
   return lacking === 0
     ? []
     : [`${nameOf(saved)} (${saved.file}) lacks ${lacking} of its ${wanted} runs; ${advice}`];

@@ -37,6 +37,10 @@ export const WHOLE: Shard = { index: 1, count: 1 };
 
 export const maker = `hashslot ${version}, rules ${RULES}`;
 
+/** Releases with the same rules compute the same runs. Each text has the form of `maker`. */
+export const hasSameRules = (by: string, other = maker): boolean =>
+  by.replace(/^.*, rules /, '') === other.replace(/^.*, rules /, '');
+
 /** One run of a study. */
 export interface Task {
   readonly block: number;
@@ -78,7 +82,7 @@ export function otherSettings(one: Study, other: Study): string | null {
 
 /** Why the metrics of two studies cannot be put together, or null. */
 export function differenceOf(one: Study, other: Study): string | null {
-  if (one.by !== other.by) return `${other.by} made it, not ${one.by}`;
+  if (!hasSameRules(one.by, other.by)) return `${other.by} made it, not ${one.by}`;
   const settings = otherSettings(one, other);
   if (settings !== null) return settings;
   for (const [i, { transcript }] of one.blocks.entries()) {

@@ -9,7 +9,7 @@ import { toCsv } from '../../../runs/share/csv';
 import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
 import { isDefault, namesOf, versionsOfScript } from '../versions';
 import type { Failure } from './limit';
-import { maker } from './plan';
+import { maker, hasSameRules } from './plan';
 import type { Block, Done, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
@@ -74,7 +74,7 @@ export function sizeOf(study: Study, done: readonly Done[]): string {
 
 /** What a reader must know about the metrics of another version; nothing for those of this one. */
 export function versionLabel({ by }: Study): readonly string[] {
-  if (by === maker) return [];
+  if (hasSameRules(by)) return [];
   const isByMasters = Number(/rules (\d+)/.exec(by)?.[1]) < SERVICE_BY_CLIENTS_SINCE;
   return [
     `Computed by ${by}. This is ${maker}, which may give other results.`,
@@ -104,7 +104,7 @@ export function printTable(study: Study, done: readonly Done[]): string {
     '',
     lineOf('', columns.slice(0, -1), 'seed'),
     ...rows.flatMap((row) => [...(row.setting === '' ? [] : [row.setting]), ...linesOf(row)]),
-    ...(study.by === maker ? [] : ['', ...versionLabel(study)]),
+    ...(hasSameRules(study.by) ? [] : ['', ...versionLabel(study)]),
     '',
   ].join('\n');
 }
@@ -200,7 +200,7 @@ export function printEnd(study: Study, done: readonly Done[], failure: Failure |
     seed: failure.worst.seed,
     transcript: failure.transcript,
   };
-  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, versions, ...(study.by !== maker && { by: study.by }), ...(failed && { failed }) })}\n`;
+  return `${JSON.stringify({ runs: wanted, firstSeed, done: done.length, blocks, versions, ...(!hasSameRules(study.by) && { by: study.by }), ...(failed && { failed }) })}\n`;
 }
 
 /** The worst run below the table. Its first line is a comment, so that the rest can be run as it is. */
