@@ -9,6 +9,7 @@ import { articles } from './scripts/vite/articles.ts';
 import { EDITOR_PAGE, editor, folderOf } from './scripts/vite/editor.ts';
 import { firstScreen } from './scripts/vite/firstScreen.ts';
 import { licences } from './scripts/vite/licences.ts';
+import { metadata } from './scripts/vite/metadata.ts';
 import { listModules } from './scripts/vite/modules.ts';
 import { notStarted } from './scripts/vite/notStarted.ts';
 import { offerSingleFile, offline } from './scripts/vite/offline.ts';
@@ -39,6 +40,7 @@ const site = (): UserConfig => ({
   plugins: [
     react(),
     editor(),
+    metadata(),
     notStarted(),
     firstScreen(),
     thumbnails(),

@@ -6,6 +6,7 @@ import { cache, fingerprint } from './cache.mjs';
 import { ensureInstalled } from './install.mjs';
 import { buildPackage } from './package.mjs';
 import { buildManual, buildPages, buildSingleFiles, dist, offerManual } from './site.mjs';
+import { writeSitemap } from './sitemap.mjs';
 
 ensureInstalled();
 const scope = process.argv.includes('--pages') ? 'pages' : 'all';
@@ -24,4 +25,7 @@ if (!process.argv.includes('--if-changed') || !isCurrent()) {
   mkdirSync(cache, { recursive: true });
   writeFileSync(stampFile, `${stamp()} ${scope}`);
 }
-if (scope === 'all') await buildManual(); // it has its own cache, so a changed text builds nothing else
+if (scope === 'all') {
+  await buildManual(); // it has its own cache, so a changed text builds nothing else
+  writeSitemap(dist);
+}

@@ -1,6 +1,5 @@
 // The shape of a language's texts around the lessons as ordinary pages.
 export interface ArticleTexts {
-  readonly lessons: string;
   readonly about: string;
   readonly minutes: (n: number) => string;
   /** Its place among all lessons. */

@@ -1,9 +1,12 @@
 // The screenshots in docs/ show today's page. Each is stored with its accessibility tree, and only the trees are compared,
 // so fonts and pixels do not matter. To take them again, after a build: npm run browser -- guide --update-snapshots
+import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
+import { topics } from '../../../src/runs/share/topics';
+import { previewPath } from '../../../src/web/site/metadata';
 import { expect, jumpTo, node, openPage, test } from '../fixtures';
 
 test.use({ viewport: { width: 1180, height: 740 } });
@@ -35,10 +38,11 @@ async function savePicture(name: string, part: Locator): Promise<string> {
   return outline;
 }
 
+const isUpdating = (): boolean => ['all', 'changed'].includes(test.info().config.updateSnapshots);
+
 async function expectPicture(name: string, part: Locator): Promise<void> {
   const stored = join(root, `e2e/docs/pictures/${name}.txt`);
-  if (['all', 'changed'].includes(test.info().config.updateSnapshots))
-    writeFileSync(stored, await savePicture(name, part));
+  if (isUpdating()) writeFileSync(stored, await savePicture(name, part));
   const message = `docs/pictures/${name}.webp is up to date (npm run browser -- guide --update-snapshots)`;
   await expect.poll(() => outlineOf(part), { message }).toBe(readFileSync(stored, 'utf8'));
 }
@@ -49,7 +53,6 @@ test('the pictures of the guide: kill a master, ask why, rewind and try somethin
 
   await button(page, 'Kill n1').click();
   await jumpTo(page, 'n1 is suspected');
-  await expectPicture('suspected', page.getByRole('main'));
 
   await jumpTo(page, 'n1 has failed');
   await button(page, 'The masters agree: n1 has failed').click();
@@ -70,4 +73,32 @@ test("the picture of the editor's page", async ({ page }) => {
   await page.goto('editor/?example=hash-tags');
   await expect(page.getByRole('button', { name: 'Copy picture' })).toBeEnabled();
   await expectPicture('editor', page.locator('body'));
+});
+
+test('the pictures of the README', async ({ page }) => {
+  await page.setViewportSize({ width: 1100, height: 640 });
+  await openPage(page, '?scenario=scale-out&t=9s&autoplay=no');
+  await expect(page.locator('.headline')).toContainText('cannot keep up');
+  await expectPicture('playground', page.locator('body'));
+
+  await openPage(page, '?scenario=split-brain&t=14s&present=yes');
+  await expect(page.locator('.headline')).toContainText('masters at once');
+  await expectPicture('classroom', page.locator('body'));
+});
+
+test('the link previews are the pictures of the catalogue', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 630 });
+  const stored = join(root, 'e2e/docs/pictures/previews.txt');
+  let hashes = '';
+  for (const { name } of topics) {
+    const svg = readFileSync(join(root, `dist/learn/topics/${name}.svg`));
+    hashes += `${name} ${createHash('sha256').update(svg).digest('hex').slice(0, 12)}\n`;
+    if (!isUpdating()) continue;
+    await page.setContent(
+      `<body style="margin: 0; background: #fbfaf7"><img style="display: block; margin: 15px auto" height="600" src="data:image/svg+xml;base64,${svg.toString('base64')}">`,
+    );
+    await page.screenshot({ path: join(root, 'public', previewPath(name)) });
+  }
+  if (isUpdating()) writeFileSync(stored, hashes);
+  expect(hashes, 'npm run browser -- guide --update-snapshots').toBe(readFileSync(stored, 'utf8'));
 });

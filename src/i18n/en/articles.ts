@@ -2,9 +2,8 @@
 import type { ArticleTexts } from '../articles';
 
 export const articles: ArticleTexts = {
-  lessons: 'Lessons',
   about:
-    'Short lessons on how Redis copies data, replaces a dead master and shares out its keys. Each one runs in a simulation of Redis 7.0 in your browser.',
+    'Short lessons on how Redis copies data, replaces a dead master and shares out its keys. Each one runs in a simulation in your browser.',
   minutes: (n) => (n === 1 ? '1 minute' : `${n} minutes`),
   place: (n, of) => `Lesson ${n} of ${of}`,
   start: 'Do this lesson',

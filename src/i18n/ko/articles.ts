@@ -2,9 +2,8 @@
 import type { ArticleTexts } from '../articles';
 
 export const articles: ArticleTexts = {
-  lessons: '레슨',
   about:
-    'Redis의 복제, 페일오버, 키 분산을 다루는 짧은 레슨입니다. 레슨마다 브라우저에서 Redis 7.0 시뮬레이션으로 직접 확인합니다.',
+    'Redis의 복제, 페일오버, 키 분산을 다루는 짧은 레슨입니다. 레슨마다 브라우저에서 시뮬레이션으로 직접 확인합니다.',
   minutes: (n) => `${n}분`,
   place: (n, of) => `레슨 ${n}/${of}`,
   start: '이 레슨 직접 해 보기',

@@ -143,7 +143,9 @@ test('absolute addresses and the preview picture need the address of the site', 
   expect(page).not.toMatch(/https?:|og:image|og:url|canonical/);
   const known = articlePage(article, { ...unknown, address: 'https://your.site/hashslot/' });
   expect(known).toContain('<link rel="canonical" href="https://your.site/hashslot/learn/lost/" />');
-  expect(known).toContain('<meta property="og:image" content="https://your.site/hashslot/failover.png" />');
+  expect(known).toContain(
+    '<meta property="og:image" content="https://your.site/hashslot/previews/loss.png" />',
+  );
   expect(known).toContain('hreflang="ko" href="https://your.site/hashslot/learn/ko/lost/"');
 });
 

@@ -44,6 +44,8 @@ export interface Article {
   readonly texts: ArticleTexts;
   readonly name: string;
   readonly lesson: Lesson;
+  /** By default, that of the lesson. */
+  readonly pageTitle?: string | undefined;
   /** Of the steps that change something. */
   readonly figures: readonly Figure[];
   /** For each step, how its task is solved on the page. */
@@ -94,7 +96,14 @@ export function articlePage(article: Article, site: Site): string {
   ];
   const description = plainText(lesson.summary, links);
   return framed(
-    { language, texts: words, name, title: plainText(lesson.title), description, main: main.join('\n') },
+    {
+      language,
+      texts: words,
+      name,
+      title: article.pageTitle ?? plainText(lesson.title),
+      description,
+      main: main.join('\n'),
+    },
     site,
   );
 }
@@ -127,8 +136,12 @@ function questionHtml({ text, answers }: Question, place: QuestionPlace, links: 
   return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>`;
 }
 
-const doBlockHtml = (does: DoBlock, words: ArticleTexts, links: Links): string =>
-  `<div class="done"><p>${lineHtml(does.label ?? words.goOn, links)}</p>${transcript(does)}</div>`;
+/** Only commands are printed. The other lines direct the simulation, and the label says what they do. */
+function doBlockHtml({ label, lines }: DoBlock, words: ArticleTexts, links: Links): string {
+  const commands = lines.filter((line) => /^\s*(?:at \S+ )?(?:client|node|operator|terminal|\$) /.test(line));
+  const code = commands.length > 0 ? transcript({ lines: commands }) : '';
+  return `<div class="done"><p>${lineHtml(label ?? words.goOn, links)}</p>${code}</div>`;
+}
 
 function challengeHtml({ goal, hints }: Challenge, step: number, article: Article): string {
   const [words, links, address] = [article.texts, linksOf(article), lessonAddress(article, step)];

@@ -3,6 +3,7 @@ import { SIZE } from '../../export/thumbnails/draw';
 import { contentsOf } from '../../i18n/topicContents';
 import { blocksHtml } from '../../lessons/format/markupHtml';
 import { articlePath, topics, type Topic } from '../../runs/share/topics';
+import { siteTexts } from '../site/texts';
 import type { Article } from './article';
 import { plainText } from '../../lessons/format/markdown';
 import { grouped, lessonGroups } from '../../lessons/order';
@@ -59,5 +60,8 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
         `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(described).join('\n')}\n</ol>`,
     ),
   ].join('\n');
-  return framed({ language, texts, name: null, title: texts.lessons, description: texts.about, main }, site);
+  return framed(
+    { language, texts, name: null, title: siteTexts[language].titles.learn, description: texts.about, main },
+    site,
+  );
 }

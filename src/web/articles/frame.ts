@@ -1,10 +1,12 @@
 // What every written page has: the head with its addresses, and the site's header. Boundary: relative addresses, since the site may
 // lie under any path. Search engines and previews need absolute ones, which exist only if the site's address is known.
-import { languageCodes, languages } from '../../runs/share/languages';
 import type { ArticleTexts, Language } from '../../i18n';
 import { pathTo } from '../../runs/share/sitePaths';
+import { topics } from '../../runs/share/topics';
 import { siteFiles, siteHeader } from '../site/header';
 import { escapeHtml } from '../../runs/share/escapeHtml';
+import { metadataTags, type PageMetadata } from '../site/metadata';
+import { siteTexts } from '../site/texts';
 
 export interface Site {
   /** The address of the built site, with a slash at its end; null if the build does not know it. */
@@ -29,39 +31,17 @@ export const folderOf = (language: Language, name: string | null): string =>
 
 export { pathTo };
 
-interface Described extends Pick<Framed, 'language' | 'title' | 'description'> {
-  /** Its address, from the root of the site. */
-  readonly here: string;
-  readonly type: 'website' | 'article';
-}
-
-/** The elements of the head that tell browsers, search engines and previews what a page is. */
-export function describePage(
-  { language, title, description, here, type }: Described,
-  { address, icon }: Site,
-): string[] {
-  const meta = (property: string, content: string): string =>
-    `<meta property="${property}" content="${escapeHtml(content)}" />`;
-  const absolute =
-    address === null
-      ? []
-      : [
-          `<link rel="canonical" href="${escapeHtml(address + here)}" />`,
-          meta('og:url', address + here),
-          meta('og:image', `${address}failover.png`),
-          '<meta name="twitter:card" content="summary_large_image" />',
-        ];
+/** The elements of the head that say what a page is. Every title names Redis. */
+export function describePage(page: PageMetadata, { address, icon }: Site): string[] {
+  const title = page.title.includes('Redis')
+    ? page.title
+    : `${page.title} · ${siteTexts[page.language].product}`;
   return [
     '<meta name="viewport" content="width=device-width, initial-scale=1" />',
     '<meta name="color-scheme" content="light dark" />',
     `<title>${escapeHtml(title)} · Hashslot</title>`,
-    `<meta name="description" content="${escapeHtml(description)}" />`,
-    meta('og:type', type),
-    meta('og:site_name', 'Hashslot'),
-    meta('og:title', title),
-    meta('og:description', description),
-    meta('og:locale', languages[language].locale),
-    ...absolute,
+    `<meta name="description" content="${escapeHtml(page.description)}" />`,
+    ...metadataTags({ ...page, title }, address),
     icon,
   ];
 }
@@ -69,15 +49,11 @@ export function describePage(
 function headOf(page: Framed, site: Site): string {
   const { language, name } = page;
   const here = folderOf(language, name);
-  const others = languageCodes.map((other) => {
-    const folder = folderOf(other, name);
-    const href = site.address === null ? pathTo(here, folder) : site.address + folder;
-    return `<link rel="alternate" hreflang="${other}" href="${escapeHtml(href)}" />`;
-  });
+  const translation = (other: Language): string => folderOf(other, name);
+  const topic = topics.find(({ lessons }) => name !== null && lessons.includes(name))?.name;
   return [
     '<meta charset="utf-8" />',
-    ...describePage({ ...page, here, type: name === null ? 'website' : 'article' }, site),
-    ...others,
+    ...describePage({ ...page, here, translation, topic, type: name === null ? 'website' : 'article' }, site),
     siteFiles(here),
     `<link rel="stylesheet" href="${pathTo(here, 'learn/learn.css')}" />`,
     ...(name === null ? [] : [`<script async src="${pathTo(here, 'hashslot.js')}"></script>`]),

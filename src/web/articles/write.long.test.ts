@@ -59,6 +59,9 @@ describe.for(pages)('%s', ([path, html]) => {
     });
     expect(missing).toEqual([]);
   });
+  test('has a title that names Redis and asks a question', () => {
+    expect(/<title>(.*)<\/title>/.exec(html)?.[1]).toMatch(/Redis.*\?/);
+  });
   test('has figures that open', async () => {
     for (const [, run = ''] of html.matchAll(/ run="([^"]+)"/g))
       expect(await readLink(run)).not.toHaveProperty('why');

@@ -22,6 +22,7 @@ import type { Moment } from './moments';
 import { allPaths } from './pathFilter';
 import { createPainter } from './picture';
 import prose from './prose.css?raw';
+import { pageTitles } from './titles';
 
 export async function writeArticles(site: Site, isWanted = allPaths): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', prose + style]]);
@@ -48,7 +49,16 @@ export async function writeArticles(site: Site, isWanted = allPaths): Promise<Re
       const place = { place: i + 1, count: entries.length, before: neighbour(i - 1), next: neighbour(i + 1) };
       addArticle(
         files,
-        { language, texts: words.articles, name, lesson, figures, solutions, ...place },
+        {
+          language,
+          texts: words.articles,
+          name,
+          lesson,
+          pageTitle: pageTitles[name]?.[language],
+          figures,
+          solutions,
+          ...place,
+        },
         site,
       );
     }

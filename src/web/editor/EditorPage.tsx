@@ -102,7 +102,7 @@ function Editor({ first }: { readonly first: Arrival }) {
 }
 
 export function EditorPage({ words, first }: { readonly words: Catalogue; readonly first: Arrival }) {
-  useEffect(() => void (document.title = `${editorTexts[words.language].title} · Hashslot`), [words]);
+  useEffect(() => void (document.title = `${editorTexts[words.language].title} · Redis · Hashslot`), [words]);
   return (
     <LanguageProvider first={words}>
       <Editor first={first} />

@@ -12,6 +12,7 @@ import type { Site } from '../articles/frame';
 import { allPaths } from '../articles/pathFilter';
 import prose from '../articles/prose.css?raw';
 import { siteFiles, siteHeader } from '../site/header';
+import { siteTexts } from '../site/texts';
 import { GALLERY, editorPath, galleryFolder, stillPath } from './addresses';
 import { exampleNames, exampleOf } from './examples';
 import type { Example } from './examples';
@@ -46,11 +47,12 @@ function pageOf(language: Language, items: readonly string[], site: Site): strin
   const here = galleryFolder(language);
   const root = pathTo(here, '');
   const [title = '', description = ''] = introductions[`./${language}/README.md`]?.match(/[^#\s].*/g) ?? [];
+  const page = { language, title: siteTexts[language].titles.figures, description, here };
   return `<!doctype html>
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
-    ${describePage({ language, title, description, here, type: 'website' }, site).join('\n    ')}
+    ${describePage({ ...page, type: 'website', translation: galleryFolder, topic: 'slots' }, site).join('\n    ')}
     ${siteFiles(here)}
     <link rel="stylesheet" href="${root}${GALLERY}gallery.css" />
   </head>

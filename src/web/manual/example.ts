@@ -41,6 +41,7 @@ function examplePage(article: ExampleArticle, language: Language, markdown: stri
   for (const [index, token] of tokens.entries())
     if (token.type === 'heading_open' && token.tag === 'h2')
       token.attrSet('id', slug(textOf(tokens[index + 1])));
+  const topic = article.name === 'cluster' ? 'load' : 'loss';
   const { articleSource: source, playground } = texts[language];
   // In the repository, one article links to the Markdown of another.
   const body = md.renderer
@@ -52,7 +53,7 @@ function examplePage(article: ExampleArticle, language: Language, markdown: stri
   <head>
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ language, title, description, here, type: 'article' }, site).join('\n    ')}
+    ${describePage({ language, title, description, here, type: 'article', translation: article.folder, topic }, site).join('\n    ')}
     ${siteFiles(here)}
     <link rel="stylesheet" href="${root}example/example.css" />
     <script src="${root}hashslot.js"></script>

@@ -2,6 +2,7 @@
 import { deployments, termIds } from '../../i18n';
 import type { Catalogue, PresetName, TermId } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
+import type { Language } from '../../runs/share/languages';
 import { describePage } from '../articles/frame';
 import type { Site } from '../articles/frame';
 import type { ExampleName } from '../gallery/examples';
@@ -110,12 +111,13 @@ export function glossaryPage(words: Catalogue, site: Site): string {
     reading.glossary[a].word.localeCompare(reading.glossary[b].word, language),
   );
   const [title, description] = [texts.sections.glossary, texts.aboutGlossary];
+  const translation = (other: Language): string => sectionsIn(other).glossary;
   return `<!doctype html>
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ language, title, description, here, type: 'website' }, site).join('\n    ')}
+    ${describePage({ language, title: texts.titles.glossary, description, here, type: 'website', translation }, site).join('\n    ')}
     ${siteFiles(here)}
     <link rel="stylesheet" href="${pathTo(here, 'glossary/glossary.css')}" />
   </head>

@@ -66,7 +66,8 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
   const before = `<a class="skip" href="#Text">${words.skip}</a>${iconButton('menu', words.menu)}`;
   const translation = (other: Language): string | undefined => {
     const wanted = source.replace(/^docs\/(?:\w\w\/)?/, folderIn('docs/', other));
-    return groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
+    return wanted === CONTENTS ||
+      groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
       ? manualPath(wanted)
       : undefined;
   };
@@ -75,7 +76,7 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
   <head>
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ ...described, here: here.replace(/\/index\.html$/, '/') }, site).join('\n    ')}
+    ${describePage({ ...described, here, translation }, site).join('\n    ')}
     ${siteFiles(here)}
     <link rel="stylesheet" href="${root}docs/manual.css" />
     <script src="${root}docs/manual.js"></script>

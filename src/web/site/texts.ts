@@ -2,6 +2,12 @@
 import type { Language } from '../../runs/share/languages';
 
 const en = {
+  product: 'Redis simulator',
+  titles: {
+    learn: 'How does Redis Cluster work? Interactive lessons',
+    figures: 'Diagrams of Redis Cluster, replication and Sentinel',
+    glossary: 'Redis glossary: Cluster, replication and Sentinel',
+  },
   navigation: 'Site',
   sections: {
     learn: 'Learn',
@@ -33,6 +39,12 @@ const en = {
 export type SiteTexts = typeof en;
 
 const ko: SiteTexts = {
+  product: 'Redis 시뮬레이터',
+  titles: {
+    learn: 'Redis 클러스터는 어떻게 동작할까? 직접 해 보는 레슨',
+    figures: 'Redis 클러스터, 복제, 센티널 그림 모음',
+    glossary: 'Redis 용어집: 클러스터, 복제, 센티널',
+  },
   navigation: '사이트',
   sections: { learn: '배우기', articles: '읽을거리', figures: '그림', glossary: '용어집', manual: '매뉴얼' },
   playground: '플레이그라운드',

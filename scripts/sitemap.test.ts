@@ -1,0 +1,36 @@
+// What search engines and link previews get of the front page and the editor.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { tempFolder } from '../src/node/cli/testdata/program';
+import { writeSitemap } from './sitemap.mjs';
+import { withMetadata } from './vite/metadata';
+
+const SITE = 'https://your.site/hashslot/';
+const folder = tempFolder();
+const front = (address: string | null) => withMetadata(readFileSync('index.html', 'utf8'), '', address);
+
+test('the front page links to lessons, articles and manual without a script', () => {
+  expect(front(null).match(/(?<=<a href=")[^"]+/g)).toEqual(
+    expect.arrayContaining(['./learn/', './learn/ko/', './example/cluster/', './docs/index.html']),
+  );
+});
+
+test('with SITE, its preview and its translation have absolute addresses', () => {
+  expect(front(SITE)).toContain(`property="og:image" content="${SITE}failover.png"`);
+  expect(front(SITE)).toContain(`hreflang="ko" href="${SITE}?lang=ko"`);
+});
+
+test('the sitemap has each canonical address, and needs SITE', () => {
+  const sitemap = join(folder, 'sitemap.xml');
+  writeFileSync(join(folder, 'index.html'), front(null));
+  writeSitemap(folder);
+  expect(existsSync(sitemap)).toBe(false);
+  writeFileSync(join(folder, 'index.html'), front(SITE));
+  writeFileSync(
+    join(folder, 'editor.html'),
+    withMetadata(readFileSync('src/web/editor/index.html', 'utf8'), 'editor/', SITE),
+  );
+  writeSitemap(folder);
+  expect(readFileSync(sitemap, 'utf8').match(/(?<=<loc>)[^<]+/g)).toEqual([SITE, `${SITE}editor/`]);
+});

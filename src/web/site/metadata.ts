@@ -1,0 +1,60 @@
+// The tags that tell browsers, search engines and link previews what a page is. Pure.
+// Boundary: absolute addresses exist only if the build knows the site's address.
+import { escapeHtml } from '../../runs/share/escapeHtml.ts';
+import { languageCodes, languages } from '../../runs/share/languages.ts';
+import type { Language } from '../../runs/share/languages.ts';
+import { pathTo } from '../../runs/share/sitePaths.ts';
+
+export interface PageMetadata {
+  readonly language: Language;
+  readonly title: string;
+  readonly description: string;
+  /** Its address, from the root of the site. */
+  readonly here: string;
+  readonly type: 'website' | 'article';
+  /** The address of the same page in a language, if there is one. */
+  readonly translation: (language: Language) => string | undefined;
+  /** The topic of the catalogue whose picture is its preview. */
+  readonly topic?: string | undefined;
+}
+
+/** Previews take no SVG, so these files are in public/. */
+export const previewPath = (topic = 'failover'): string =>
+  topic === 'failover' ? 'failover.png' : `previews/${topic}.png`;
+
+const meta = (property: string, content: string): string =>
+  `<meta property="${property}" content="${escapeHtml(content)}" />`;
+
+const withoutIndex = (path: string): string => path.replace(/\/index\.html$/, '/');
+
+function alternates({ here, translation }: PageMetadata, address: string | null): string[] {
+  const links = languageCodes.flatMap((language) => {
+    const path = translation(language);
+    if (path === undefined) return [];
+    const href = (address ?? (pathTo(here, '') || './')) + withoutIndex(path);
+    return `<link rel="alternate" hreflang="${language}" href="${escapeHtml(href)}" />`;
+  });
+  return links.length > 1 ? links : [];
+}
+
+export function metadataTags(page: PageMetadata, address: string | null): string[] {
+  const here = withoutIndex(page.here);
+  const absolute =
+    address === null
+      ? []
+      : [
+          `<link rel="canonical" href="${escapeHtml(address + here)}" />`,
+          meta('og:url', address + here),
+          meta('og:image', address + previewPath(page.topic)),
+          '<meta name="twitter:card" content="summary_large_image" />',
+        ];
+  return [
+    meta('og:type', page.type),
+    meta('og:site_name', 'Hashslot'),
+    meta('og:title', page.title),
+    meta('og:description', page.description),
+    meta('og:locale', languages[page.language].locale),
+    ...absolute,
+    ...alternates(page, address),
+  ];
+}
