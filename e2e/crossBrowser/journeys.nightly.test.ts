@@ -201,7 +201,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     });
     await expectColours(await save('PNG', 'image/png'), shards.dark);
     await save('GIF', 'image/gif');
-    for (const form of ['Link', 'Frame']) {
+    for (const form of ['Link', 'iframe']) {
       await page.click('button', form);
       await page.find('[role=status]', `The ${form.toLowerCase()} is on the clipboard.`);
     }

@@ -7,4 +7,6 @@ export interface TrafficTexts {
   readonly slowed: (capacity: string, servers: number) => string;
   /** The same, for a row of 288 px. */
   readonly slowedShort: (capacity: string, servers: number) => string;
+  /** In place of both, once a server has been made faster. */
+  readonly faster: (capacity: string) => string;
 }

@@ -21,7 +21,7 @@ const test = base.extend<{ asked: string[] }>({
 });
 
 const picture = (page: Page) => page.locator('hashslot-player img');
-const takeOver = (page: Page) => page.getByRole('button', { name: /^Take control: n1 is dead/ });
+const takeOver = (page: Page) => page.getByRole('button', { name: /^Run it live: n1 is dead/ });
 const isMoving = (page: Page) =>
   expect.poll(() => picture(page).evaluate((img: HTMLImageElement) => img.currentSrc.includes('keyframes')));
 

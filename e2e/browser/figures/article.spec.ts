@@ -153,3 +153,35 @@ test('a figure far out of sight gives up its frame, and a method or a scroll wak
   await link(page, 'cluster', 'go').click();
   await expect(node(scene(page, 'cluster'), 'n3')).toHaveAttribute('data-process', 'up');
 });
+
+test.describe('on a phone', () => {
+  test.use({ ...moving, viewport: { width: 390, height: 720 } });
+
+  for (const address of ['example/', 'example/cluster/'])
+    test(`${address} opens on a figure that moves`, async ({ page }) => {
+      await page.goto(address);
+      await expect(figure(page, 'opening')).toBeInViewport({ ratio: 0.9 });
+      await expect(figure(page, 'opening')).toHaveJSProperty('paused', false);
+    });
+
+  test('a link far below its figure stays in sight with it, until the reader moves on', async ({ page }) => {
+    await page.goto('example/cluster/');
+    const words = link(page, 'busy', 'act="workload rate=260"');
+    await words.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    await words.click();
+    await expect(figure(page, 'busy')).toBeInViewport({ ratio: 0.99 });
+    await expect(words).toBeInViewport({ ratio: 1 });
+    await page.mouse.wheel(0, 400);
+    await expect(figure(page, 'busy')).not.toBeInViewport();
+  });
+});
+
+test('a figure waits on its beginning, and paper has its outcome', async ({ page }) => {
+  const picture = () =>
+    figure(page, 'wait')
+      .locator('img')
+      .evaluate(({ currentSrc }: HTMLImageElement) => atob(currentSrc.split(/[,#]/)[1] ?? ''));
+  await expect.poll(picture).toContain('>WAIT 1 returns 1: n2 has d</title>');
+  await page.emulateMedia({ media: 'print' });
+  await expect.poll(picture).toContain('>d is gone from all three</title>');
+});

@@ -212,16 +212,16 @@ test('what is saved is what the preview shows', async ({ page, context }) => {
 test('element, frame and link show the chosen figure on another page', async ({ page, host }) => {
   await open(page, '?example=failover');
   await write(page, FAILOVER);
-  await button(page, 'Words').click();
+  await button(page, 'Text').click();
   await page.getByLabel('Labels in').selectOption('ko');
-  await button(page, 'Span').click();
+  await button(page, 'Time range').click();
   await page.getByLabel('Start', { exact: true }).fill('dead');
   await page.keyboard.press('Escape');
   await button(page, 'Code block').click();
   await page.getByLabel('Starts by itself').uncheck();
   const [element, frame, link] = [
     await codeOf(page, 'Element'),
-    await codeOf(page, 'Frame'),
+    await codeOf(page, 'iframe'),
     await codeOf(page, 'Link'),
   ];
 

@@ -27,7 +27,7 @@ export interface Embedded {
   readonly script: string;
   readonly player: Attributes;
   readonly image: Attributes;
-  /** The `<source>` elements before it: a still for phones, and moving pictures. */
+  /** The `<source>` elements before it: the stills for screens, or moving pictures. */
   readonly sources: readonly Attributes[];
   /** For the links that direct it. It ends where the still is drawn. */
   readonly run: MarkedRun;

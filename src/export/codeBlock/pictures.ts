@@ -3,6 +3,7 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
+import { leadIn } from '../../runs/share/figureScript';
 import { NO_HEADLINE, stageViewNames } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { headlineAt } from '../../runs/transcript';
@@ -65,12 +66,25 @@ const stillForPhones = (run: MarkedRun, query: Query, addressOf = base64): Attri
   return { media: ON_PHONES, srcset: addressOf(still), ...sizeOf(still) };
 };
 
+/** On a screen, a figure waits on the instant at which it begins. A sequence diagram would be empty there. */
+function waitingSources(run: MarkedRun, query: Query, hasNarrow: boolean): Attributes[] {
+  const at = query.t ?? query.from ?? leadIn(run.timeline);
+  if (at >= run.at || run.timeline.length === 0 || query.view === 'sequence')
+    return hasNarrow ? [stillForPhones(run, query)] : [];
+  const source = (media: string, width?: number): Attributes => {
+    const still = stillOf({ ...run, at }, query, width);
+    return { media, srcset: base64(still), ...sizeOf(still) };
+  };
+  return [...(hasNarrow ? [source(`screen and ${ON_PHONES}`, NARROW)] : []), source('screen')];
+}
+
+/** The image is the outcome, which is printed. */
 export function stillsOf(run: MarkedRun, query: Query) {
   const still = stillOf(run, query);
   return {
     title: still.title,
     image: { src: base64(still), alt: still.alt, ...sizeOf(still) } as Attributes,
-    sources: query.bare && still.width > NARROW ? [stillForPhones(run, query)] : [],
+    sources: waitingSources(run, query, query.bare === true && still.width > NARROW),
   };
 }
 

@@ -33,7 +33,8 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
   if (!bare) return USUAL_HEIGHT;
   const nodes = last.nodes.filter(({ name }) => only?.includes(name) ?? true);
   const isParted = run.timeline.some(({ action }) => action.type === 'cut' && !action.oneWay);
-  return view.bareHeight({ nodes, data: last.data, isParted });
+  const isEmpty = run.timeline.length === 0 && !run.config.rate && !run.config.preload;
+  return view.bareHeight({ nodes, data: last.data, isParted, isEmpty });
 }
 
 /** `height` is that of the stage, px. */

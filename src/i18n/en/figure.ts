@@ -8,7 +8,7 @@ export const figure: FigureTexts = {
   drawing: 'Drawing …',
   tooManyNodes: (most) =>
     `A moving picture has room for ${count(most, 'node', 'nodes')}. A live figure can play this run.`,
-  tooLong: 'This is too much for a moving picture. Under Span, choose a later start or an earlier end.',
+  tooLong: 'This is too much for a moving picture. Under Time range, choose a later start or an earlier end.',
   emptySequence:
     'The diagram is empty: it leaves out heartbeats. Add a command or a fault before this instant.',
   choices: {
@@ -17,7 +17,7 @@ export const figure: FigureTexts = {
     serversInRing: 'Servers to highlight',
     keys: 'Keys to follow',
     keysHint: 'Put spaces between them. Shards shows several, the other views one.',
-    words: 'Words',
+    words: 'Text',
     headline: 'Headline',
     headlineHint:
       'One for the whole figure. If it is empty, each mark has its own, or the figure says what happens.',
@@ -34,7 +34,7 @@ export const figure: FigureTexts = {
     pause: 'Pause',
     marks: 'Marks',
     instant: 'Time',
-    span: 'Span',
+    span: 'Time range',
     start: 'Start',
     end: 'End',
     spanHint: 'A GIF, an animated SVG and a live figure play this part.',
@@ -53,15 +53,15 @@ export const figure: FigureTexts = {
     saved: (file) => `Saved as ${file}`,
     mermaidCopied: 'The Mermaid text is on the clipboard.',
     which:
-      'Blogs and slides: PNG or GIF. GitHub: SVG. VitePress and Docusaurus: code block. Your own HTML: element or frame.',
+      'Blogs and slides: PNG or GIF. GitHub: SVG. VitePress and Docusaurus: code block. Your own HTML: element or iframe.',
   },
   codes: {
     name: 'Live figure',
-    names: { block: 'Code block', element: 'Element', frame: 'Frame', link: 'Link' },
+    names: { block: 'Code block', element: 'Element', frame: 'iframe', link: 'Link' },
     copied: {
       block: 'The code block is on the clipboard.',
       element: 'The element is on the clipboard.',
-      frame: 'The frame is on the clipboard.',
+      frame: 'The iframe is on the clipboard.',
       link: 'The link is on the clipboard.',
     },
     hints: {

@@ -2,12 +2,18 @@
 import type { StartTexts } from '../start';
 
 export const start: StartTexts = {
-  poster: { start: 'Take control', stop: 'Stop the animation', resume: 'Play the animation' },
+  poster: {
+    start: 'Take control',
+    watch: 'Run it live',
+    stop: 'Stop the animation',
+    resume: 'Play the animation',
+  },
   loading: 'Loading the simulator …',
   tooOld: ({ safari, firefox, chrome }) =>
     `This browser is too old for Hashslot, which needs at least Safari ${safari}, Firefox ${firefox} or Chrome ${chrome}.`,
   failed: 'Hashslot could not start. Check the connection and reload the page.',
   noSite: (address) => `Hashslot does not answer at ${address}. Check the src of this figure.`,
+  noAnswer: 'the site does not answer',
   noFile: {
     status: (address, status) => `The transcript ${address} could not be loaded (HTTP ${status}).`,
     unreachable: (address) =>

@@ -9,4 +9,5 @@ export const traffic: TrafficTexts = {
     `${servers === 1 ? 'This' : 'Each'} server is slowed to about ${capacity} requests a second.`,
   slowedShort: (capacity, servers) =>
     `${servers === 1 ? 'Server' : 'Servers'} slowed to about ${capacity} a second`,
+  faster: (capacity) => `A server now answers about ${capacity} a second`,
 };

@@ -52,15 +52,15 @@ export const figure: FigureTexts = {
     saved: (file) => `${file} 파일로 저장했습니다.`,
     mermaidCopied: 'Mermaid 텍스트를 클립보드에 복사했습니다.',
     which:
-      '블로그와 슬라이드에는 PNG나 GIF, GitHub에는 SVG, VitePress와 Docusaurus에는 코드 블록, HTML에는 요소나 프레임을 쓰세요.',
+      '블로그와 슬라이드에는 PNG나 GIF, GitHub에는 SVG, VitePress와 Docusaurus에는 코드 블록, HTML에는 요소나 iframe을 쓰세요.',
   },
   codes: {
     name: '삽입 코드',
-    names: { block: '코드 블록', element: '요소', frame: '프레임', link: '링크' },
+    names: { block: '코드 블록', element: '요소', frame: 'iframe', link: '링크' },
     copied: {
       block: '코드 블록을 클립보드에 복사했습니다.',
       element: '요소 코드를 클립보드에 복사했습니다.',
-      frame: '프레임 코드를 클립보드에 복사했습니다.',
+      frame: 'iframe 코드를 클립보드에 복사했습니다.',
       link: '링크를 클립보드에 복사했습니다.',
     },
     hints: {

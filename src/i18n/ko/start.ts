@@ -2,12 +2,18 @@
 import type { StartTexts } from '../start';
 
 export const start: StartTexts = {
-  poster: { start: '직접 조작하기', stop: '애니메이션 정지', resume: '애니메이션 재생' },
+  poster: {
+    start: '직접 조작하기',
+    watch: '시뮬레이션 실행',
+    stop: '애니메이션 정지',
+    resume: '애니메이션 재생',
+  },
   loading: '시뮬레이터 불러오는 중 …',
   tooOld: ({ safari, firefox, chrome }) =>
     `Hashslot 실행에는 Safari ${safari}, Firefox ${firefox} 또는 Chrome ${chrome} 이상의 브라우저가 필요합니다.`,
   failed: 'Hashslot을 시작하지 못했습니다. 네트워크 연결을 확인하고 새로고침해 주세요.',
   noSite: (address) => `Hashslot 사이트(${address})에서 응답이 없습니다. 그림의 src 속성을 확인하세요.`,
+  noAnswer: '사이트 응답 없음',
   noFile: {
     status: (address, status) => `실행 기록을 불러오지 못했습니다(${address}, HTTP ${status}).`,
     unreachable: (address) =>

@@ -8,4 +8,5 @@ export const traffic: TrafficTexts = {
   slowed: (capacity, servers) =>
     `${servers === 1 ? '이 서버는' : '서버마다'} 초당 약 ${capacity}개만 처리하도록 속도를 낮췄습니다.`,
   slowedShort: (capacity) => `서버 속도를 초당 약 ${capacity}개로 낮췄습니다`,
+  faster: (capacity) => `이제 서버당 초당 약 ${capacity}개를 처리합니다`,
 };

@@ -74,5 +74,7 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   };
   readonly backdrop?: Backdrop<S>;
   /** The height of the stage in a bare figure, px, at every width. web/player/bare.ts has the same figures. */
-  bareHeight(world: Pick<StageInput, 'nodes' | 'data'> & { readonly isParted: boolean }): number;
+  bareHeight(
+    world: Pick<StageInput, 'nodes' | 'data'> & { readonly isParted: boolean; readonly isEmpty: boolean },
+  ): number;
 }

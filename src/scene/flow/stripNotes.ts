@@ -136,6 +136,7 @@ export function noteAt(
   const usual = placed(note, strip, row, nodes, request);
   const [{ backlog }, word, [other]] = [strip, input.texts.flow.backlog, usual.texts];
   if (!backlog || !word || (note && note.tone !== 'quiet')) return usual;
+  if (input.isBare && !isDeciding(strip, request)) return usual;
   const { left, right, top, bottom } = backlog;
   const path = `M${rounded(left)},${rounded(top)}H${rounded(right)}V${rounded(bottom)}H${rounded(left)}Z`;
   const frame = { kind: 'backlog', path, tone: 'agreed' } as const;

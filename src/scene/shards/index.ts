@@ -36,5 +36,5 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
       request.input.data?.evictions?.length ? { ...before, evicted: evictedShapes(request) } : null,
     draw: drawEvicted,
   },
-  bareHeight: () => 380,
+  bareHeight: ({ nodes, isEmpty }) => (isEmpty && nodes.length <= 6 ? 300 : 380),
 };

@@ -9,7 +9,7 @@ import { MOST_DRAFTS, opened } from './drafts';
 import type { KeptDraft } from './drafts';
 import { drafts, useEditorTexts } from './page';
 
-const BLANK = { text: 'cluster masters=3 replicas=1\n', options: {} };
+const BLANK = { text: 'cluster masters=3 replicas=1\n', options: { bare: 'yes' } };
 
 /** Characters. The text tells drafts of the same name apart. */
 const LONGEST_TIP = 600;

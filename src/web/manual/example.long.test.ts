@@ -50,6 +50,13 @@ describe.each(exampleArticles)('$name', (article) => {
 });
 
 describe('the article on lost writes is right that', () => {
+  test('its opening figure loses c, and nothing else', () => {
+    expect([keysOf(transcriptOf('opening'), 'n2'), run(transcriptOf('opening')).writesLost]).toEqual([
+      'ab',
+      1,
+    ]);
+  });
+
   test('a killed server has only its snapshot', () => {
     expect(keysOf(upTo('memory', 'written'), 'n1')).toBe('abcdef');
     expect(keysOf(`${transcriptOf('memory')}\nrestart n1\nrun for=1s`, 'n1')).toBe('abc');

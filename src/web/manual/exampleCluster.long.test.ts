@@ -40,6 +40,11 @@ describe('the article on clusters is right that', () => {
     expect([dragged(95).overloaded, dragged(110).overloaded]).toEqual([[], ['n1']]);
   });
 
+  test('in its opening figure, one server cannot keep up, and three masters can', () => {
+    expect(outcome(upTo('opening', 'busy')).overloaded).toEqual(['n1']);
+    expect(outcome(upTo('opening', 'split'))).toMatchObject({ ...calm, masters: ['n1', 'n2', 'n3'] });
+  });
+
   test('at 150 a second, an answer takes half a second instead of a hundredth, and a third fail', () => {
     const [before, after] = [outcome(clicked('busy', 0)), outcome(clicked('busy', 1))];
     expect(before).toMatchObject(calm);

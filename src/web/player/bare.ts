@@ -16,7 +16,7 @@ const heights = {
 /** Without `only`, Flow gets room for so many servers. */
 const USUAL_ROWS = 3;
 
-const isOn = (element: Element, flag: string): boolean =>
+export const isOn = (element: Element, flag: string): boolean =>
   !/^(?:no|false|off|0)$/i.test(element.getAttribute(flag) ?? 'no');
 
 export const isBare = (element: Element): boolean => isOn(element, 'bare');
@@ -41,7 +41,7 @@ export function heightOf(element: Element): number {
 
 /** As parameters for the frame. An author's `theme` has colours of its own. */
 export function coloursOf(element: Element, probe: Element): string[][] {
-  const box = element.closest<HTMLElement>('.hashslot-steps');
+  const box = element.closest<HTMLElement>('.hashslot-steps') ?? element.closest<HTMLElement>('div.hashslot');
   const isTaken = isBare(element) && !element.hasAttribute('theme');
   if (!box && !isTaken) return [];
   const paper = paperAt(element, probe);

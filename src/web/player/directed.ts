@@ -30,3 +30,6 @@ export function figureOf(link: Element): Directed | undefined {
   const figure = id && (link.getRootNode() as ParentNode).querySelector(`hashslot-player#${id}`);
   return figure ? directed.get(figure) : undefined;
 }
+
+/** The reason in events and rejections. It is the one that readers meet without an author's mistake. */
+export const NO_ANSWER = 'the site does not answer';

@@ -5,7 +5,7 @@ import { framePage, maxWidthOf, parameters, sceneOf } from './address';
 import type { Scene } from './address';
 import { coloursOf, heightOf, isBare } from './bare';
 import { Channel } from './channel';
-import { directed } from './directed';
+import { directed, NO_ANSWER } from './directed';
 import type { FigureState } from './directed';
 import { createFrame } from './frame';
 import { LONGEST_TEXT } from './messages';
@@ -289,7 +289,7 @@ export class HashslotPlayer extends HTMLElement {
     if (!page) return this.#refuse('src is not the address of the site', this.#texts.noSite(src ?? '""'));
     this.#frame = createFrame(page, scene, this.#channel, {
       onMessage: (message) => this.#hear(message),
-      onSilence: () => this.#refuse('the site does not answer', this.#texts.noSite(page.href)),
+      onSilence: () => this.#refuse(NO_ANSWER, this.#texts.noSite(page.href)),
     });
     this.#frame.title = this.title;
     this.#poster.wait();

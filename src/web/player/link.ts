@@ -1,9 +1,12 @@
 // <hashslot-link>: words in a page's text that direct a figure or follow it. Without this script, and on paper, they are plain text.
 // Boundary: directed.ts is all that it knows of the figure.
-import { figureOf } from './directed';
+import { figureOf, NO_ANSWER } from './directed';
 import type { Cue } from './messages';
+import { showFigure } from './pin';
+import { startTexts } from './startTexts';
 import { addStep, markStep } from './steps';
 import { styleLink } from './style';
+import { inLanguage } from './support';
 
 interface Parts {
   readonly link: HTMLElement;
@@ -23,9 +26,10 @@ function figureFor({ link, complain }: Parts) {
 }
 
 function cue(parts: Parts, name: Cue, value = parts.value): void {
-  figureFor(parts)
-    ?.cue(name, value)
-    .catch((error: Error) => parts.complain(error.message));
+  const figure = figureFor(parts);
+  figure?.cue(name, value).catch(({ message }: Error) => {
+    parts.complain(message === NO_ANSWER ? inLanguage(startTexts, figure.element.lang).noAnswer : message);
+  });
 }
 
 /** Not a <button>, which cannot be broken across lines. */
@@ -46,8 +50,8 @@ function button({ slot }: Parts, press: () => void): HTMLElement {
 /** A figure that is out of sight stands still, so it is brought into sight. */
 const showing = (parts: Parts, name: Cue): HTMLElement =>
   button(parts, () => {
-    const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
-    figureOf(parts.link)?.element.scrollIntoView({ block: 'nearest', behavior });
+    const figure = figureOf(parts.link);
+    if (figure) showFigure(figure.element, parts.link);
     if (parts.link.hasAttribute('step')) markStep(parts.link);
     cue(parts, name);
   });

@@ -1,10 +1,21 @@
 // The buttons on the picture of a figure that waits for a click: one loads the figure, and one stops a picture that moves.
 // Boundary: element.ts loads the frame. A picture moves if a <source> in it is for readers who allow motion.
 import type { StartTexts } from '../../i18n/start';
+import { isBare, isOn } from './bare';
 
 const MOVING = 'source[media*="prefers-reduced-motion"]';
 /** Appended to a media query, it makes that false. */
 const NEVER = ' and (max-width: 0px)';
+
+/** Whether readers can change the run, as far as the attributes show. */
+function allowsActions(element: Element): boolean {
+  const view = element.getAttribute('view');
+  if (view === 'terminal' || view === 'key' || isOn(element, 'field') || isOn(element, 'traffic'))
+    return true;
+  const actions = element.getAttribute('actions');
+  if (actions !== null) return actions.trim() !== '';
+  return !isBare(element) && !element.matches('[transcript], [file]') && !element.querySelector('script');
+}
 
 export class Poster {
   readonly #figure: HTMLElement;
@@ -70,7 +81,8 @@ export class Poster {
     if (!texts) return;
     const { poster, loading, language } = texts;
     const [isLoading, { title }] = [this.#phase === 'loading', this.#figure];
-    const label = (this.#label.textContent = isLoading ? loading : poster.start);
+    const offer = allowsActions(this.#figure) ? poster.start : poster.watch;
+    const label = (this.#label.textContent = isLoading ? loading : offer);
     this.#start.setAttribute('aria-label', title ? `${label}: ${title}` : label);
     this.#start.setAttribute('aria-busy', `${isLoading}`);
     this.#start.lang = this.#motion.lang = language;

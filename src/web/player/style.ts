@@ -58,7 +58,7 @@ const picture = `
   .hashslot-steps.hashslot-steps > [aria-current] { border-left-color: currentcolor }
 }
 @media screen and (min-height: 480px) {
-  .hashslot-steps > :first-child { position: sticky; top: var(--hashslot-top, var(--hashslot-header, 0)); z-index: 1; background: var(--hashslot-paper); box-shadow: 0 10px 8px var(--hashslot-paper) }
+  .hashslot-pinned, .hashslot-steps > :first-child { position: sticky; top: var(--hashslot-top, var(--hashslot-header, 0)); z-index: 1; background: var(--hashslot-paper); box-shadow: 0 10px 8px var(--hashslot-paper) }
 }
 ${headers}`;
 

@@ -14,7 +14,8 @@ export type CodeForm = (typeof codeForms)[number];
 
 /** The options under which a live figure looks like the preview. Those that the preview has no use for stay as they are. */
 export function liveOptions({ design: { options, choices, run, transcript }, at }: Drawn): Options {
-  const { view, only, headline, width, theme, language, from, until } = choices;
+  const { view, only, headline, bare, width, theme, language, from, until } = choices;
+  const hasActions = run.timeline.length > 0;
   const marks = run.marks ?? [];
   /** By the name of a mark if it has one, so that it stays right when the text is edited. */
   const written = (instant: number, given?: string): string =>
@@ -22,8 +23,7 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
       ? given
       : (marks.findLast((mark) => mark.at === instant)?.name ?? printTime(instant));
   const shown = written(at);
-  const hasEnd =
-    instantOf(options['until'], run) !== null || (transcript === null && run.timeline.length > 0);
+  const hasEnd = instantOf(options['until'], run) !== null || (transcript === null && hasActions);
   const span =
     view === 'sequence'
       ? { from: from > 0 ? written(Math.min(from, at), options['from']) : null, t: shown, until: shown }
@@ -41,7 +41,10 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
       headline,
       ...span,
       width: String(width),
-      theme: theme === 'auto' ? null : theme,
+      theme: theme === 'auto' || !('theme' in options) ? null : theme,
+      // The preview has no Kill, and a figure that plays needs a pause button.
+      actions: options['actions'] ?? (hasActions || bare || transcript === null ? null : ''),
+      controls: options['controls'] ?? (hasActions && bare ? 'play' : null),
       lang: language,
       animate: null,
     },

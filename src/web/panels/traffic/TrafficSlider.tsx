@@ -31,10 +31,13 @@ function Slowed({ id }: { readonly id: string }) {
     servers.map(({ commandTime }) => commandTime),
     number,
   );
+  const first = useStore(({ run }) => run?.config['command-time'] ?? 0);
+  const isFaster = servers.some(({ commandTime }) => commandTime < first);
+  const [long, short] = isFaster ? [traffic.faster, traffic.faster] : [traffic.slowed, traffic.slowedShort];
   return (
     <p className="traffic-slowed">
-      <span id={id}>{capacity && traffic.slowed(capacity, servers.length)}</span>
-      <span aria-hidden="true">{capacity && traffic.slowedShort(capacity, servers.length)}</span>
+      <span id={id}>{capacity && long(capacity, servers.length)}</span>
+      <span aria-hidden="true">{capacity && short(capacity, servers.length)}</span>
     </p>
   );
 }
