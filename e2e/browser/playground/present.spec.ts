@@ -94,7 +94,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await expect(page.getByRole('toolbar')).not.toContainText('More');
   expect(await page.evaluate(smallTexts)).toEqual([]);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Key', exact: true }).click();
+  await page.getByRole('button', { name: 'Type', exact: true }).click();
   await page.keyboard.type('nowhere\n');
   await expect(page.locator('.key-reply')).toContainText('nil');
   await clickThrough(page, 'Kill n1');
@@ -104,7 +104,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await page.getByRole('button', { name: 'What is a replica for?' }).click();
   await expect(page.locator('.headline')).toHaveText('One master, two replicas');
 
-  await page.getByRole('button', { name: 'Key', exact: true }).click();
+  await page.getByRole('button', { name: 'Type', exact: true }).click();
   await page.keyboard.type('SET name Ada\n');
   await expect(page.locator('.key-reply')).toContainText('OK');
   expect(await seriousViolations(page)).toEqual([]);
@@ -150,4 +150,18 @@ test('a scenario waits for the first press, and its last press opens the next qu
   await untilRest(page);
   await page.keyboard.press('PageUp');
   await expect(page.locator('.scene')).toContainText('Full resync');
+});
+
+test("a scenario names its question, and a teacher's what-if leads on to its kill", async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&present');
+  await expect(page.getByText('What does Sentinel do?')).toBeVisible();
+  for (const name of ['s1', 's2']) {
+    await node(page, name).click();
+    await page.getByRole('button', { name: `Kill ${name}` }).click();
+  }
+  const next = page.locator('.present-press');
+  await expect(async () => {
+    if ((await next.textContent())?.includes('Continue')) await page.keyboard.press('PageDown');
+    await expect(next).toContainText('Kill n1', { timeout: 3000 });
+  }).toPass();
 });

@@ -55,7 +55,14 @@ const tile =
     const found = (scene as FlowScene).strips
       .flatMap(({ tiles }) => tiles)
       .findLast((one) => one.state === state);
-    return found && around({ x: found.x + found.width / 2, y: found.y }, found.width + 3, found.height + 3);
+    return (
+      found &&
+      around(
+        { x: found.x + found.width / 2, y: found.y + found.height / 2 },
+        found.width + 3,
+        found.height + 3,
+      )
+    );
   };
 
 export const signPlaces: Readonly<Record<Sign, readonly [TopicName, Find]>> = {
@@ -63,10 +70,10 @@ export const signPlaces: Readonly<Record<Sign, readonly [TopicName, Find]>> = {
   replica: ['operations', node('n4')],
   dead: ['operations', node('n5')],
   sentinel: ['sentinel', node('s1')],
-  replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 84, 46)],
+  replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 56, 30)],
   requests: ['failover', towards('n2', 0.5, 36)],
   failures: ['failover', towards('n1', 1.1, 32)],
-  cut: ['partition', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 30)],
+  cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 26)],
   arc: ['failover', arc(0.92)],
   unserved: ['failover', arc(0.26)],
   bar: ['slots', (scene) => shardsOf(scene).bar[0]?.box],

@@ -273,7 +273,7 @@ export const glossary: Glossary = {
   sentinel: {
     word: 'Sentinel',
     meaning:
-      'A process that pings the servers, agrees with other sentinels that a master is down, and carries out a failover. Clients ask it where the master is: SENTINEL GET-MASTER-ADDR-BY-NAME.',
+      'A process that pings the servers, agrees with other sentinels that a master is down, and carries out a failover. Clients ask it where the master is: SENTINEL GET-MASTER-ADDR-BY-NAME. How many do you need? At least three, so that a majority remains when one fails.',
   },
   sdown: {
     word: 'sdown',

@@ -15,7 +15,7 @@ export const labels: Labels = {
     language: 'Language',
     fullScreen: 'Full screen',
     present: 'Present',
-    presentBar: { topics: 'Topics', key: 'Key', skip: 'Continue' },
+    presentBar: { topics: 'Topics', key: 'Type', skip: 'Continue' },
     endPresent: 'Stop presenting',
     close: 'Close',
     keys: 'Shortcut keys',

@@ -277,7 +277,7 @@ export const glossary: Glossary = {
   sentinel: {
     word: '센티널(Sentinel)',
     meaning:
-      '서버에 PING을 보내 상태를 확인하고, 다른 센티널과 마스터 다운에 합의한 뒤 페일오버를 수행하는 프로세스입니다. 클라이언트는 SENTINEL GET-MASTER-ADDR-BY-NAME으로 마스터 주소를 확인합니다.',
+      '서버에 PING을 보내 상태를 확인하고, 다른 센티널과 마스터 다운에 합의한 뒤 페일오버를 수행하는 프로세스입니다. 클라이언트는 SENTINEL GET-MASTER-ADDR-BY-NAME으로 마스터 주소를 확인합니다. 1대가 죽어도 과반수가 남으려면 최소 3대가 필요합니다.',
   },
   sdown: {
     word: 'SDOWN',

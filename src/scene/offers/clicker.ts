@@ -1,11 +1,13 @@
 // What the next press of a clicker does, and whether a scenario has shown what it is about. Pure.
 import type { Note, TimedAction } from '../../engine';
 import { isClientName } from '../../engine/names';
+import { hasSlots } from '../diagram/servers';
 import { growthIn } from './growth';
 import { guideOf, scriptOf } from './guide';
-import { nextOffers } from './next';
+import { nextOffers, fits } from './next';
 import { isAboutLoad } from './offer';
 import type { Offer, OfferContext } from './offer';
+import { lifeOffers } from './offers';
 import { promptIn } from './prompt';
 import { isAction } from '../../engine/actions/notes';
 
@@ -44,8 +46,21 @@ export function goesOn(at: number, actions: readonly TimedAction[], isWaiting: b
 /** Until a command has arrived, the same action would be suggested again. */
 const ARRIVES_US = 10_000;
 
+const isFailover = (type: Note['type']): boolean => type === 'promoted' || type === 'becameMaster';
+
+/** A teacher's own changes do not replace the kill that the scenario is about. */
+function pendingKill({ servers, blockers }: OfferContext, { preset, notes }: Progress): Offer | null {
+  const [first] = guideOf(preset)?.steps ?? [];
+  if (first?.kind !== 'kill' || preset === 'grow' || blockers.length > 0) return null;
+  if (notes.some(({ type, process }) => isFailover(type) || (type === 'killed' && process === first.who)))
+    return null;
+  return servers.filter(hasSlots).flatMap(lifeOffers).find(fits(first)) ?? null;
+}
+
 /** At rest: the action of the next press, or null at the end. Whatever a person has broken is repaired first. */
 export function nextPress(context: OfferContext, progress: Progress): Offer | null {
+  const pending = pendingKill(context, progress);
+  if (pending) return pending;
   const left = stepsLeft(context, progress);
   const untouched =
     pressesIn(progress) === 0 && left > 0 ? promptIn(context, { ...progress, notes: [] }) : null;

@@ -1,7 +1,8 @@
 // The row of controls below a slide's picture. Above it stand the key field, or the counters that are not 0.
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import { beside, controls, homeOf, useStore } from '../../store';
+import { topics } from '../../../runs/share/topics';
+import { beside, controls, homeOf, useLive, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
 import { useDialogs } from '../../ui/dialogs';
 import { part } from '../../ui/part';
@@ -17,12 +18,23 @@ import { NextButton } from './NextButton';
 
 const BackToLesson = part(() => import('../learn').then((parts) => parts.BackToLesson), null);
 
+/** Several scenarios begin with the same picture, so each is named until its first press. */
+function Topic() {
+  const words = useWords();
+  const preset = useStore(({ run }) => run?.preset);
+  const from = useStore(({ opened }) => opened?.world.from ?? 0);
+  const isAtStart = useLive(({ at }) => at <= from);
+  const topic = topics.find(({ scenarios }) => scenarios[0] === preset);
+  return isAtStart && topic && <b className="present-topic">{words.topics.questions[topic.name]}</b>;
+}
+
 function Totals() {
   const comparing = useStore((state) => state.comparing);
   const isHidden = useStepScene((step) => step.isStoryHidden || step.isAsking);
   if (isHidden) return null;
   return (
     <div className="present-totals" data-comparing={comparing}>
+      {!comparing && <Topic />}
       <Counters most={comparing ? 2 : 4} />
       {comparing ? (
         <RunStoresContext value={beside}>
