@@ -1,18 +1,21 @@
 // The list of lessons in docs/class.md. Source: the built-in lessons, in the order of the course.
-import { catalogue } from '../../src/i18n/en';
+import type { Catalogue } from '../../src/i18n';
 import { builtInLessons } from '../../src/lessons/known';
 import { grouped } from '../../src/lessons/order';
+import { playgroundPath } from '../../src/runs/share/sitePaths';
 import { table } from './markdown';
 
-const lessons = [...builtInLessons('en')].map(([name, lesson]) => ({ name, lesson }));
-
-export const course = table(
-  ['group', 'lesson', 'minutes'],
-  grouped(lessons).flatMap(({ group, entries }) =>
-    entries.map(({ name, lesson }, index) => [
-      index === 0 ? catalogue.learn.groups[group] : '',
-      `[${lesson.title}](../index.html?lesson=${name})`,
-      String(lesson.minutes),
-    ]),
-  ),
-);
+/** `page` is the playground's file, from the page of the manual. */
+export function course({ language, learn }: Catalogue, head: readonly string[], page: string): string {
+  const lessons = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
+  return table(
+    head,
+    grouped(lessons).flatMap(({ group, entries }) =>
+      entries.map(({ name, lesson }, index) => [
+        index === 0 ? learn.groups[group] : '',
+        `[${lesson.title}](${page}${playgroundPath(language, { lesson: name })})`,
+        String(lesson.minutes),
+      ]),
+    ),
+  );
+}

@@ -1,5 +1,6 @@
 // The pages of the manual that have generated regions, and what goes into each.
-import { reading } from '../../src/i18n/en/reading';
+import { catalogue as en } from '../../src/i18n/en';
+import { catalogue as ko } from '../../src/i18n/ko';
 import { actions } from './actions';
 import { audit } from './audit';
 import { commandLine } from './commandLine';
@@ -18,13 +19,15 @@ import { settings } from './settings';
 import { failovers, timing } from './timing';
 import { traits } from './traits';
 
-const keys = reading.keys.map(([key, does]) => [`\`${key}\``, does]);
-const differences = reading.fidelity.differ.each.map(({ why }) => `- ${why}`);
+const keysIn = ({ reading }: typeof en) => reading.keys.map(([key, does]) => [`\`${key}\``, does]);
+const differences = en.reading.fidelity.differ.each.map(({ why }) => `- ${why}`);
 
 export const pages: Readonly<Record<string, Regions>> = {
-  'docs/guide.md': { keys: table(['key', 'what it does'], keys) },
+  'docs/guide.md': { keys: table(['key', 'what it does'], keysIn(en)) },
+  'docs/ko/guide.md': { keys: table(['키', '동작'], keysIn(ko)) },
   'docs/simulated.md': { timing },
-  'docs/class.md': { course },
+  'docs/class.md': { course: course(en, ['group', 'lesson', 'minutes'], '../index.html') },
+  'docs/ko/class.md': { course: course(ko, ['분류', '레슨', '시간(분)'], '../../index.html') },
   'docs/reference/differences.md': { differences: differences.join('\n'), constant: constantTable },
   'docs/versions.md': { failovers },
   'docs/reference/actions.md': actions,

@@ -1,6 +1,7 @@
 // The parameters in docs/reference/element.md. Source: runs/share/query.ts. The compiler asks for each new one.
 import { MAX_PRELOAD, MAX_SEED } from '../../src/engine/config';
 import { versions } from '../../src/engine/versions';
+import { optionNames } from '../../src/export/codeBlock/info';
 import { MOST_FOLLOWED } from '../../src/runs/share/followedKeys';
 import { languageCodes } from '../../src/runs/share/languages';
 import { firstPresets } from '../../src/runs/share/presets';
@@ -63,7 +64,13 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
 
 export const parameters: Regions = {
   parameters: table(
-    ['parameter', 'meaning', 'values', 'only in'],
-    entries(rows).map(([name, [meaning, values, only = '']]) => [code(name), meaning, values, only]),
+    ['parameter', 'meaning', 'values', 'only in', 'code block'],
+    entries(rows).map(([name, [meaning, values, only = '']]) => [
+      code(name),
+      meaning,
+      values,
+      only,
+      optionNames.includes(name) ? 'yes' : 'no',
+    ]),
   ),
 };

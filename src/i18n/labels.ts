@@ -128,8 +128,6 @@ export interface Labels {
     readonly director: string;
     readonly directorHelp: string;
   };
-  /** The title of an embedded stage, and of a picture of the stage. */
-  readonly frameTitle: (scenario: string) => string;
   readonly own: string;
 }
 

@@ -160,6 +160,5 @@ export const labels: Labels = {
     director: 'Slow down for events',
     directorHelp: 'Waiting passes quickly, events pass slowly',
   },
-  frameTitle: (scenario) => `Hashslot: ${scenario}`,
   own: 'Your own',
 };

@@ -155,6 +155,5 @@ export const labels: Labels = {
     director: '이벤트 구간은 느리게',
     directorHelp: '대기 구간은 빠르게, 이벤트 구간은 느리게 재생합니다',
   },
-  frameTitle: (scenario) => `Hashslot: ${scenario}`,
   own: '직접 구성',
 };

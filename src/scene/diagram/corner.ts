@@ -18,8 +18,6 @@ const WIDEST = 266;
 const NARROWEST = 154;
 const HEIGHT = 58;
 const STEP = 8;
-/** One line of the reply above the field. */
-export const REPLY_LINE = 24;
 
 export const SWITCH_BOX: Box = { left: 0, right: 250, top: 0, bottom: 24 };
 
