@@ -191,7 +191,7 @@ test('what is saved is what the preview shows', async ({ page, context }) => {
   await page.keyboard.press('Escape');
   const svg = await saved(page, 'SVG');
   expect([svg.name, svg.bytes.toString()]).toEqual(['pink-takes-over.svg', await shown(page)]);
-  expect(await shown(page)).toMatch(/width="560".*fill="#0f1318"/);
+  expect(await shown(page)).toMatch(/width="560"[^]*"#0f1318"/);
   expect(await shown(page)).not.toContain('>blue<');
   const png = await compare(page, 'png', (await saved(page, 'PNG')).bytes, await shown(page));
   expect(png).toEqual({ width: 1120, frames: 1, different: 0 });

@@ -15,3 +15,12 @@ test('every scenario, lesson and puzzle is within two presses of the open catalo
   expect(wanted.filter((name) => !targets.includes(name))).toEqual([]);
   expect(await seriousViolations(page)).toEqual([]);
 });
+
+test('the cards of learn/ have room for their pictures', async ({ page }) => {
+  await page.goto('learn/');
+  const [card, picture] = await Promise.all(
+    ['.topics > li', '.topics img'].map((part) => page.locator(part).first().boundingBox()),
+  );
+  expect(picture?.height).toBeGreaterThan(80);
+  expect(card?.height).toBeGreaterThan(picture?.height ?? Infinity);
+});

@@ -5,8 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
-import { topics } from '../../../src/runs/share/topics';
-import { previewPath } from '../../../src/web/site/metadata';
+import { previewPath, previews } from '../../../src/web/site/metadata';
 import { expect, jumpTo, node, openPage, test } from '../fixtures';
 
 test.use({ viewport: { width: 1180, height: 740 } });
@@ -86,16 +85,16 @@ test('the pictures of the README', async ({ page }) => {
   await expectPicture('classroom', page.locator('body'));
 });
 
-test('the link previews are the pictures of the catalogue', async ({ page }) => {
+test('the link previews are the figures of the gallery', async ({ page }) => {
   await page.setViewportSize({ width: 1200, height: 630 });
   const stored = join(root, 'e2e/docs/pictures/previews.txt');
   let hashes = '';
-  for (const { name } of topics) {
-    const svg = readFileSync(join(root, `dist/learn/topics/${name}.svg`));
+  for (const name of new Set(Object.values(previews))) {
+    const svg = readFileSync(join(root, `dist/editor/gallery/en/${name}.svg`));
     hashes += `${name} ${createHash('sha256').update(svg).digest('hex').slice(0, 12)}\n`;
     if (!isUpdating()) continue;
     await page.setContent(
-      `<body style="margin: 0; background: #fbfaf7"><img style="display: block; margin: 15px auto" height="600" src="data:image/svg+xml;base64,${svg.toString('base64')}">`,
+      `<body style="margin: 0; background: #fbfaf7"><img style="display: block; margin: 15px auto; object-fit: contain" width="1140" height="600" src="data:image/svg+xml;base64,${svg.toString('base64')}">`,
     );
     await page.screenshot({ path: join(root, 'public', previewPath(name)) });
   }

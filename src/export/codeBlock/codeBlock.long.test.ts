@@ -125,15 +125,16 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
     'replication replicas=1 latency=1ms\ncut n1 -> n2\nclient c1 SET a 1\nmark alone "<b> & I"\nrun for=1s\nkill n1\nnode n2 REPLICAOF NO ONE\nrun for=1s\nmark gone';
   const directed = (text: string, info = ''): string => `${page(`id=f ${info}`, MARKED)}\n${text}\n`;
 
-  test('draws a bare figure twice, at a mark, with the words of its author as text', () => {
+  test('draws a bare figure for phones, screens and paper, at a mark, with the words of its author as text', () => {
     const html = render(directed('', 'view=flow bare only=n1 until=alone'));
     const stills = stillsIn(html);
     expect(stills.map((svg) => /width="(\d+)" height="(\d+)"/.exec(svg)?.slice(1))).toEqual([
       ['350', '166'],
       ['680', '166'],
+      ['680', '166'],
     ]);
-    for (const svg of stills)
-      expect([svg.includes('>&lt;b&gt; &amp; I</text>'), svg.includes('>n2<')]).toEqual([true, false]);
+    expect(stills.map((svg) => svg.includes('>&lt;b&gt; &amp; I</text>'))).toEqual([false, false, true]);
+    expect(stills.join()).not.toContain('>n2<');
     expect(html).toMatch(/<picture><source media="[^"]+"[^>]* srcset="data:/);
   });
 
@@ -146,7 +147,7 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
     expect(stillsIn(html)).toEqual([expect.stringMatching(/^<svg [^>]*width="480".*<title>Given</)]);
     expect(stillsIn(html)[0]).not.toContain('SET a 1');
     expect(render(directed('', 'until=alone headline=Given'))).not.toContain('title="Given"');
-    expect(stillsIn(render(directed('', 'bare width=320')))).toHaveLength(1);
+    expect(stillsIn(render(directed('', 'bare width=320')))).toHaveLength(2);
   });
 
   test('draws several followed keys in Shards, unless the block names a view', () => {

@@ -90,18 +90,19 @@ test('text stays text, and code and bold words are marked', () => {
     '<p><code>**a**</code> <strong>b &lt;i&gt;</strong> &amp; <code>c</code></p>',
   );
   expect(page).toContain(
-    '<title>A &lt;b&gt;master&lt;/b&gt; &amp; &quot;its&quot; replica · Hashslot</title>',
+    '<title>A &lt;b&gt;master&lt;/b&gt; &amp; &quot;its&quot; replica · Redis simulator · Hashslot</title>',
   );
   expect(page).toContain('<meta name="description" content="What SET a &lt;b&gt; does." />');
   expect(page).not.toMatch(/<b>master|<old>|<why>|<master>/);
 });
 
 test('the story is told in its order: question, what is done, picture, why', () => {
-  const order = ['Read', 'Who is master?', 'n1 &lt;old&gt;', 'Show the answer', 'Kill n1', 'run for=1s'];
+  const order = ['Read', 'Who is master?', 'n1 &lt;old&gt;', 'Show the answer', 'Kill n1'];
   const later = ['2.svg', 'That is', 'Your turn', 'Your goal', 'n1 dead', 'Hint 1', 'Show a solution'];
   const places = [...order, ...later].map((text) => page.indexOf(text, page.indexOf('<main>')));
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   expect(places).not.toContain(-1);
+  expect(page).not.toContain('run for=');
   expect(page).toContain('<summary>Show the answer</summary><p>n4 <code>new</code></p></details>');
 });
 
@@ -144,7 +145,7 @@ test('absolute addresses and the preview picture need the address of the site', 
   const known = articlePage(article, { ...unknown, address: 'https://your.site/hashslot/' });
   expect(known).toContain('<link rel="canonical" href="https://your.site/hashslot/learn/lost/" />');
   expect(known).toContain(
-    '<meta property="og:image" content="https://your.site/hashslot/previews/loss.png" />',
+    '<meta property="og:image" content="https://your.site/hashslot/previews/lost-write.png" />',
   );
   expect(known).toContain('hreflang="ko" href="https://your.site/hashslot/learn/ko/lost/"');
 });

@@ -273,7 +273,7 @@ describe('what is exported opens again', () => {
 
   test('a name that the text no longer has is not exported', async () => {
     const options = liveOptions(await drawn({ only: 'n9', t: 'gone', until: 'gone', speed: '2' }));
-    expect(options).toEqual({ view: 'ring', t: '끝', speed: '2', width: '760', theme: 'light', lang: 'en' });
+    expect(options).toEqual({ view: 'ring', t: '끝', speed: '2', width: '760', lang: 'en' });
   });
 
   test('a run file becomes a text with the same run and marks', async () => {

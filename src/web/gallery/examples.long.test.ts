@@ -141,7 +141,7 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
   'split-brain': {
     'One master takes all writes': { roles: ['master', 'n1'], writers: ['all', 'none'] },
     'The master is cut off, with a client': { cutOff: ['n1', 'w1'] },
-    'Two masters take different writes': { writers: ['some', 'some'], keys: ['a b c d e f', 'a b x'] },
+    'Two masters take different writes': { writers: ['some', 'some'], keys: ['a b c d e f', 'a b x y'] },
   },
 };
 
@@ -166,7 +166,7 @@ describe.for(exampleNames)('%s', (name) => {
 
   test('is short, lets time pass after each mark, and has no warning', () => {
     expect(lines.length).toBeLessThanOrEqual(16);
-    expect(english.info).toMatch(/^view=\w+(?: width=\d+| follow=".*")?$/);
+    expect(english.info).toMatch(/^view=\w+ bare(?: width=\d+| follow=".*")?$/);
     expect(marks.filter(({ index }) => !lines[index + 1]?.startsWith('run '))).toEqual([]);
     expect([english, korean].flatMap(({ transcript }) => run(transcript).hints)).toEqual([]);
   });

@@ -42,7 +42,7 @@ describe('the article on clusters is right that', () => {
 
   test('in its opening figure, one server cannot keep up, and three masters can', () => {
     expect(outcome(upTo('opening', 'busy')).overloaded).toEqual(['n1']);
-    expect(outcome(upTo('opening', 'split'))).toMatchObject({ ...calm, masters: ['n1', 'n2', 'n3'] });
+    expect(outcome(upTo('opening', 'shared'))).toMatchObject({ ...calm, masters: ['n1', 'n2', 'n3'] });
   });
 
   test('at 150 a second, an answer takes half a second instead of a hundredth, and a third fail', () => {

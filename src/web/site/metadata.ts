@@ -4,6 +4,7 @@ import { escapeHtml } from '../../runs/share/escapeHtml.ts';
 import { languageCodes, languages } from '../../runs/share/languages.ts';
 import type { Language } from '../../runs/share/languages.ts';
 import { pathTo } from '../../runs/share/sitePaths.ts';
+import type { TopicName } from '../../runs/share/topics.ts';
 
 export interface PageMetadata {
   readonly language: Language;
@@ -14,13 +15,29 @@ export interface PageMetadata {
   readonly type: 'website' | 'article';
   /** The address of the same page in a language, if there is one. */
   readonly translation: (language: Language) => string | undefined;
-  /** The topic of the catalogue whose picture is its preview. */
-  readonly topic?: string | undefined;
+  /** Its topic in the catalogue, which chooses its preview. */
+  readonly topic?: TopicName | undefined;
 }
 
+/** Figures of the gallery. */
+export const previews: Readonly<Record<TopicName, string>> = {
+  failover: 'failover',
+  loss: 'lost-write',
+  slots: 'hash-slots',
+  load: 'hot-key',
+  growth: 'resharding',
+  partition: 'split-brain',
+  persistence: 'lost-write',
+  replication: 'replication',
+  resync: 'resync',
+  sentinel: 'sentinel',
+  splitBrain: 'split-brain',
+  operations: 'failover',
+};
+
 /** Previews take no SVG, so these files are in public/. */
-export const previewPath = (topic = 'failover'): string =>
-  topic === 'failover' ? 'failover.png' : `previews/${topic}.png`;
+export const previewPath = (figure: string): string =>
+  figure === 'failover' ? 'failover.png' : `previews/${figure}.png`;
 
 const meta = (property: string, content: string): string =>
   `<meta property="${property}" content="${escapeHtml(content)}" />`;
@@ -45,7 +62,7 @@ export function metadataTags(page: PageMetadata, address: string | null): string
       : [
           `<link rel="canonical" href="${escapeHtml(address + here)}" />`,
           meta('og:url', address + here),
-          meta('og:image', address + previewPath(page.topic)),
+          meta('og:image', address + previewPath(previews[page.topic ?? 'failover'])),
           '<meta name="twitter:card" content="summary_large_image" />',
         ];
   return [

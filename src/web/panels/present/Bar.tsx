@@ -1,6 +1,7 @@
 // The row of controls below a slide's picture. Above it stand the key field, or the counters that are not 0.
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
+import { presetNamed } from '../../../runs/share/presets';
 import { topics } from '../../../runs/share/topics';
 import { beside, controls, homeOf, useLive, useStore } from '../../store';
 import { useStepScene } from '../../store/stepScene';
@@ -22,7 +23,7 @@ const BackToLesson = part(() => import('../learn').then((parts) => parts.BackToL
 function Topic() {
   const words = useWords();
   const preset = useStore(({ run }) => run?.preset);
-  const from = useStore(({ opened }) => opened?.world.from ?? 0);
+  const from = presetNamed(preset ?? '')?.from ?? 0;
   const isAtStart = useLive(({ at }) => at <= from);
   const topic = topics.find(({ scenarios }) => scenarios[0] === preset);
   return isAtStart && topic && <b className="present-topic">{words.topics.questions[topic.name]}</b>;
