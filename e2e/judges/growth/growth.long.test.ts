@@ -55,12 +55,17 @@ test.each(sweep(90, 9))(
       writesAtRisk: 0,
       sentinels: [],
     });
-    expect(totals.unserved / 1e6).toSatisfy((seconds: number) => seconds >= 2 && seconds < 3);
+    // On 7.0 all three masters begin with slots, and a heartbeat that tells of them may take 2.5 s.
+    const most = config.version === 'redis-7.0' ? 4 : 3;
+    expect(totals.unserved / 1e6).toSatisfy((seconds: number) => seconds >= 2 && seconds < most);
     expect(simulation.violations()).toEqual([]);
   },
 );
 
-test.each(sweep(90, 9))(
+/** The target dies with its reply under way; with moved keys in the source's file; before its replica knows of a slot. */
+const duringMigrate = [270_101_007, 270_101_052, 270_101_070];
+
+test.each([...sweep(90, 9), ...duringMigrate])(
   '[O17] after a kill, the same line continues, and every loss is counted: seed %i',
   (seed) => {
     const run = grownWorld(seed);

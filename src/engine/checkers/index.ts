@@ -257,7 +257,7 @@ function judge(
     case 'writeAcknowledged':
       return judgeAcknowledgement({ ledger, promises }, watch, turn, { input, sentAt, asked });
     case 'keyMigrated':
-      return judgeMigration(ledger, world, turn, input);
+      return judgeMigration(ledger, world, turn, input, say);
     case 'voted':
       if (promises) checks?.checkVote(promises, world, process, turn.epoch, say);
       return;
@@ -315,10 +315,17 @@ function judgeAcknowledgement(
 
 const isClient = (kind: string): boolean => kind === 'workload' || kind === 'client' || kind === 'plain';
 
-/** W6. The target's reply has the key's place in the target's history. */
-function judgeMigration(ledger: Ledger, world: Observed, { by, process }: Turn, input: Input | null): void {
+/** W6. The target's reply has the key's place in the target's history. The target may have ended since. */
+function judgeMigration(
+  ledger: Ledger,
+  world: Observed,
+  { by, process }: Turn,
+  input: Input | null,
+  say: Say,
+): void {
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
   const { write } = (input.message as ReplyMessage).aside;
   const from = serverNamed(world, process);
-  if (write && from) move(ledger, from, { by, ...write });
+  if (!write || !from) return;
+  for (const moved of move(ledger, from, { by, ...write })) judgeLateReply(ledger, world, moved, say);
 }

@@ -14,8 +14,8 @@ export function handOver({ handed }: Ledger, to: Handed): void {
   handed.set(placeOf(to), to);
 }
 
-/** W6. The key has moved, so only its place in the target's history counts. */
-export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): void {
+/** W6. The key has moved, so only its place in the target's history counts. Returns the writes that it took along. */
+export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): Write[] {
   const { by, offset, replid, unheard } = to;
   const place = placeOf(to);
   const isHeld = (write: Write): boolean => isInMemory(ledger, from, write);
@@ -25,6 +25,7 @@ export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'b
     ? isHeld
     : (write: Write): boolean => !isDeletion(write) && includes(ledger.histories, from.server, write);
   const moved = (write: Write): Write => (isTaken(write) ? { ...write, by, offset, replid, unheard } : write);
+  const taken = known.filter(isTaken).map(moved);
   const earlier = ledger.earlier.writes.get(place);
   if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));
   ledger.handed.delete(place);
@@ -34,4 +35,5 @@ export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'b
     const write = settled.get(place);
     if (write) settled.set(place, moved(write));
   }
+  return taken;
 }

@@ -1,5 +1,7 @@
 // Whether the ledger is right: a write exists somewhere unless the ledger reports it lost, and a lost write exists nowhere.
 // Source: SPEC P13. Boundary: looks at the keys in memory, on disks and in messages; knows no histories.
+import { myShard } from '../cluster/cluster';
+import { ownerOf } from '../cluster/slots';
 import { isWorkloadName } from '../names';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
@@ -129,13 +131,16 @@ export function checkSurvival(
   return wrong;
 }
 
-/** Its client has sent it twice, so that the first request counts again. Or it is in a file that does not count (W3). */
+/** Its client has sent it twice, so that the first request counts again. Or it is in a file that does not count (W3, W6). */
 const mayReturn = (world: Observed, write: Write): boolean =>
   isComing(world, write) ||
-  serversOf(world).some(({ server }) => {
+  serversOf(world).some(({ server, cluster }) => {
     const { rdb, aof } = server.persistence.disk;
     const isGivenUp = server.erased.some(({ told, slots }) => told && slots?.includes(write.slot ?? -1));
-    return (isGivenUp ? [rdb, aof] : [forsakenFile(server)]).some(
+    const { slot = -1 } = write;
+    const hasLeft =
+      cluster && (cluster.migrating.has(slot) || ownerOf(cluster.ownership, slot) !== myShard(cluster));
+    return (isGivenUp || hasLeft ? [rdb, aof] : [forsakenFile(server)]).some(
       (file) => file && versionIn(file.dataset, write) === versionAt(write),
     );
   });

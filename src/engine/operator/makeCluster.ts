@@ -94,7 +94,7 @@ function* load(plan: ShardPlan): Program<LoadedNode[][]> {
 function* mastersOf(shards: readonly (readonly LoadedNode[])[]): Program<FoundNode[]> {
   const found = shards.flatMap((members) => {
     const masters = members.map(({ node }) => node).filter(isMaster);
-    return masters.find((node) => slotCount(node) > 0) ?? masters[0] ?? [];
+    return masters.toSorted((a, b) => slotCount(b) - slotCount(a))[0] ?? [];
   });
   if (found.length < shards.length) yield* abort('One of the new masters has become a replica.');
   return found;
@@ -143,13 +143,26 @@ export function* joinNodes({ plan, version }: Programs['joinNodes']['input']): P
 
 /** `replace`: an earlier attempt may have left a key at both ends. */
 function* spreadSlots(plan: ShardPlan, version: Version, replace: boolean): Program<void> {
-  const masters = yield* mastersOf(yield* load(plan));
-  const [source, ...targets] = masters;
+  const shards = yield* load(plan);
+  const targets = yield* mastersOf(shards);
+  const [source] = targets;
   if (!source) return;
-  if (coveredSlots(masters).includes(0)) yield* abort('Some slots belong to none of the three masters.');
+  // A replaced master returns with the slots of which its replica had not heard.
+  const replaced = shards
+    .flat()
+    .flatMap(({ node }) => (slotCount(node) > 0 && !targets.includes(node) ? node : []));
+  const masters = [...targets, ...replaced];
+  if (coveredSlots(masters).includes(0)) yield* abort('Some slots belong to no master.');
   const starter = starterIn(version);
-  const moves = targets
-    .map((target, index) => ({ source, target, starter, ranges: within(source.slots, thirds[index + 1]) }))
+  const moves = [source, ...replaced]
+    .flatMap((from) =>
+      targets.map((target, index) => ({
+        source: from,
+        target,
+        starter,
+        ranges: from === target ? [] : within(from.slots, thirds[index]),
+      })),
+    )
     .filter(({ ranges }) => ranges.length > 0);
   if (moves.length > 0)
     yield* report(
