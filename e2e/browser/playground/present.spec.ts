@@ -57,7 +57,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
     'n1 does not answer',
     'n1 has failed',
     'n4 asks for votes',
-    'already did',
+    'vote has arrived',
     'n4 is the new master',
   ]) {
     await page.keyboard.press('PageDown');
@@ -71,7 +71,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   expect(await page.locator('.sentence').textContent()).toContain('without service');
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
   await page.keyboard.press('PageUp');
-  await expect(page.locator('.sentence')).toContainText('already did');
+  await expect(page.locator('.sentence')).toContainText('vote has arrived');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
 
   await page.keyboard.press('b');

@@ -31,6 +31,13 @@ const node =
     return around({ x, y: y - (crown * r) / 2 }, 2.3 * r, (2.3 + crown) * r);
   };
 
+const leftOf =
+  (name: string): Find =>
+  (scene) => {
+    const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
+    return { left: x - r - 24, right: x - r - 1, top: y - 16, bottom: y + 20 };
+  };
+
 /** On the way from the ring's middle to a node. `radius` is in radii of the ring. */
 const towards =
   (name: string, radius: number, size: number): Find =>
@@ -66,14 +73,14 @@ const tile =
   };
 
 export const signPlaces: Readonly<Record<Sign, readonly [TopicName, Find]>> = {
-  master: ['slots', node('n1', 0.7)],
-  replica: ['operations', node('n4')],
-  dead: ['operations', node('n5')],
+  master: ['resync', node('n1', 0.7)],
+  replica: ['failover', node('n4')],
+  dead: ['loss', node('n1')],
   sentinel: ['sentinel', node('s1')],
   replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 56, 30)],
   requests: ['failover', towards('n2', 0.5, 36)],
-  failures: ['failover', towards('n1', 1.1, 32)],
-  cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 26)],
+  failures: ['loss', leftOf('n1')],
+  cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],
   arc: ['failover', arc(0.92)],
   unserved: ['failover', arc(0.26)],
   bar: ['slots', (scene) => shardsOf(scene).bar[0]?.box],

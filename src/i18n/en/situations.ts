@@ -109,7 +109,9 @@ function voting({ nodes, masters: gone, need, yes, refused }: SituationOf<'asksV
   const rule = `${capital(masters(need))} must say yes`;
   if (nodes.length > 1) return `${rule} to each of them. ${refusal(refused, gone, 'Meanwhile')}`;
   if (yes.length === 0) return `${rule}. ${refusal(refused, gone, 'Meanwhile')}`;
-  return yes.length === 1 ? `${rule}. ${yes[0]} already did.` : `${rule}. ${capital(few(yes.length))} have.`;
+  return yes.length === 1
+    ? `${rule}. ${yes[0]}’s vote has arrived.`
+    : `${rule}. ${capital(few(yes.length))} have.`;
 }
 
 const returns = {

@@ -31,7 +31,7 @@ const promised: Readonly<Record<PresetName, readonly RegExp[]>> = {
     /does not answer/,
     /agree/,
     /asks for votes/,
-    /already did/,
+    /vote has arrived/,
     /new master.* without service/,
     /n1 is a replica of n4/,
   ],
