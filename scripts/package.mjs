@@ -44,7 +44,7 @@ function removeLinksToManual(site) {
     name.endsWith('.html'),
   );
   for (const page of pages.map((name) => join(site, name)))
-    writeFileSync(page, readFileSync(page, 'utf8').replace(new RegExp(`^.* ${mark}>.*\n`, 'm'), ''));
+    writeFileSync(page, readFileSync(page, 'utf8').replace(new RegExp(`^.* ${mark}>.*\n`, 'gm'), ''));
 }
 
 /**

@@ -122,7 +122,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await open(paused);
     expect(await page.has('.popover')).toBe(false);
     await page.click('button', 'Menu');
-    await page.find('a', 'Glossary');
+    await page.find('a', 'Manual');
     await page.press(keys.escape);
     await soon(() => page.has('.popover')).toBe(false);
     await page.click('[role=tab]', 'Details');

@@ -94,4 +94,5 @@ export async function makeMove(tab: Tab, { moves }: Puzzle, move: number): Promi
 
 export const undoMove = (tab: Tab) => tab.press('.lesson-actions > .soft');
 export const takeSuggestion = (tab: Tab) => tab.press(SUGGESTION);
+export const hasTraffic = (tab: Tab) => tab.has(TRAFFIC);
 export const raiseTraffic = (tab: Tab) => tab.slideToEnd(TRAFFIC);

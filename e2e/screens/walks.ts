@@ -147,6 +147,7 @@ async function walkScenario(tab: Tab, look: Look, name: string): Promise<void> {
   await followSuggestions(tab, look, SUGGESTIONS);
   const preset = presetNamed(name);
   if (!preset || !isAboutLoad(preset.config, preset.timeline)) return;
+  if (name === 'grow' && !(await page.hasTraffic(tab))) return; // a phone has the field for keys in its place
   await tab.takeTrail();
   await page.raiseTraffic(tab);
   await tab.pass(MIDWAY_MS);
