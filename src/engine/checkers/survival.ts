@@ -137,7 +137,7 @@ const mayReturn = (world: Observed, write: Write): boolean =>
   serversOf(world).some(({ server, cluster }) => {
     const { rdb, aof } = server.persistence.disk;
     const isGivenUp = server.erased.some(({ told, slots }) => told && slots?.includes(write.slot ?? -1));
-    const { slot = -1 } = write;
+    const { slot } = write;
     const hasLeft =
       cluster && (cluster.migrating.has(slot) || ownerOf(cluster.ownership, slot) !== myShard(cluster));
     return (isGivenUp || hasLeft ? [rdb, aof] : [forsakenFile(server)]).some(
