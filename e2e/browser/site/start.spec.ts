@@ -92,7 +92,7 @@ for (const [name, response] of Object.entries({
     complaints.splice(0);
   });
 
-test('without JavaScript a page says only that it needs it, at its top', async ({
+test('without JavaScript a page says at its top that it needs it, and has only links besides', async ({
   page,
   site,
   host,
@@ -101,7 +101,9 @@ test('without JavaScript a page says only that it needs it, at its top', async (
   for (const address of pages) {
     await page.goto(`${host}?sandbox=&src=${site}${address}`);
     const frame = page.frameLocator('iframe');
-    expect(await frame.locator('body').innerText()).toMatch(/^[^.]*needs JavaScript\.\s*$/);
+    const [first, ...others] = (await frame.locator('body').innerText()).trim().split(/\s*\n+/);
+    expect(first).toMatch(/^[^.]*needs JavaScript\.$/);
+    expect(others).toEqual(await frame.locator('noscript a').allInnerTexts());
     expect((await frame.locator('noscript').boundingBox())?.y).toBeLessThan(100);
   }
   complaints.splice(0); // the browser logs what it refused to run
