@@ -18,9 +18,10 @@ import { scenarios } from './scenarios';
 import { settings } from './settings';
 import { failovers, timing } from './timing';
 import { traits } from './traits';
+import { fidelity } from '../../src/i18n/en/fidelity';
 
 const keysIn = ({ reading }: typeof en) => reading.keys.map(([key, does]) => [`\`${key}\``, does]);
-const differences = en.reading.fidelity.differ.each.map(({ why }) => `- ${why}`);
+const differences = fidelity.differ.each.map(({ why }) => `- ${why}`);
 
 export const pages: Readonly<Record<string, Regions>> = {
   'docs/guide.md': { keys: table(['key', 'what it does'], keysIn(en)) },

@@ -12,6 +12,8 @@ import { josa } from './josa';
 import { whoOf } from './who';
 import written from './testdata/notes.json';
 import { wrongIn } from './testdata/wrong';
+import { fidelity as en } from './en/fidelity';
+import { fidelity as ko } from './ko/fidelity';
 
 const korean = await loadCatalogue('ko');
 
@@ -221,8 +223,8 @@ test('the language is the one chosen, or the first of the browser’s that there
 
 test.each(['en', 'ko'] as const)(
   'what is simulated is said in %s with the figures of the last run',
-  async (language) => {
-    const { sections, differ } = (await loadCatalogue(language)).reading.fidelity;
+  (language) => {
+    const { sections, differ } = { en, ko }[language];
     const text = sections.map(([, part]) => part).join(' ');
     expect(text).toContain('7.0.15');
     expect(text).toContain((replies - differing).toLocaleString('en-US'));

@@ -16,7 +16,6 @@ export type { OfferGroup, OfferKind, OfferTexts, Offered } from './offers';
 export { offerGroups } from './offers';
 export { deployments } from './slotless';
 export type { LearnTexts } from './learn';
-export type { Reading } from './reading';
 export type { ShareTexts } from './share';
 export type { NetworkTexts } from './network';
 export type { Outage } from './outage';

@@ -1,7 +1,6 @@
 // The shape of a language's long explanations.
 import type { LossReason } from '../engine/survey/view';
 import type { Traits } from '../engine/versions';
-import type { Fidelity } from './fidelity';
 import type { TermId } from './terms';
 
 export interface GlossaryEntry {
@@ -26,8 +25,5 @@ export type Glossary = Readonly<Record<TermId, GlossaryEntry>>;
 export interface Reading {
   /** Why an acknowledged write is lost. */
   readonly ledger: { readonly why: Readonly<Record<LossReason, string>> };
-  readonly glossary: Glossary;
   readonly keys: readonly (readonly [keys: string, what: string])[];
-  /** What is simulated, and what is not. */
-  readonly fidelity: Fidelity;
 }

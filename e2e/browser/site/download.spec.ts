@@ -17,7 +17,6 @@ const onPage = [
   'd3-{selection,interpolate,color,ease}',
   'engine/*', // the tables and formats that the page shares with it
   'engine/{actions,client,server,survey,terminal,versions}',
-  'e2e/redis', // the totals of the recordings
   'worker/*',
   'worker/{director,frames,messages,page,time}',
   'runs/{timeline,transcript,share,rediscli}',

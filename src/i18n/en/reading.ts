@@ -1,10 +1,7 @@
-// What is explained at length in English: the glossary, the keys, what is simulated.
+// What is explained at length in English: why a write is lost, and the keyboard.
 import type { Reading } from '../reading';
-import { fidelity } from './fidelity';
-import { glossary } from './glossary';
 
 export const reading: Reading = {
-  glossary,
   ledger: {
     why: {
       unreplicated: 'no replica had received it',
@@ -42,5 +39,4 @@ export const reading: Reading = {
     ['Esc', 'close, or clear the selection'],
     ['?', 'this list'],
   ],
-  fidelity,
 };

@@ -1,10 +1,7 @@
-// What is explained at length in Korean: the glossary, the keys, what is simulated.
+// What is explained at length in Korean: why a write is lost, and the keyboard.
 import type { Reading } from '../reading';
-import { fidelity } from './fidelity';
-import { glossary } from './glossary';
 
 export const reading: Reading = {
-  glossary,
   ledger: {
     why: {
       unreplicated: '레플리카에 복제되지 않았음',
@@ -39,5 +36,4 @@ export const reading: Reading = {
     ['Esc', '닫기 또는 선택 해제'],
     ['?', '이 목록'],
   ],
-  fidelity,
 };

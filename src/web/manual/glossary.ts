@@ -12,6 +12,7 @@ import { siteTexts } from '../site/texts';
 import { figureEntry, lessonEntry, scenarioEntry } from './entries';
 import type { Entry } from './entries';
 import { synonyms } from './synonyms';
+import { glossaries } from '../../i18n/glossaries';
 
 type Shown =
   | readonly ['lesson', string]
@@ -92,10 +93,10 @@ function entryOf([kind, name]: Shown, words: Catalogue): Entry {
 export const entryShowing = (id: TermId, words: Catalogue): Entry => entryOf(shownBy[id], words);
 
 export function glossaryPage(words: Catalogue, site: Site): string {
-  const { language, reading, slotless } = words;
+  const { language, slotless } = words;
   const [here, texts] = [sectionsIn(language).glossary, siteTexts[language]];
   const item = (id: TermId): string => {
-    const entry = reading.glossary[id];
+    const entry = glossaries[language][id];
     const { href, kind, title } = entryShowing(id, words);
     const others = synonyms[language][id]?.join(', ');
     const also = others ? `<dd class="quiet">${texts.related}: ${escapeHtml(others)}</dd>` : '';
@@ -108,7 +109,7 @@ export function glossaryPage(words: Catalogue, site: Site): string {
     return `<div id="${id}"><dt>${escapeHtml(entry.word)}</dt><dd>${escapeHtml(entry.meaning)}</dd>${notes.join('')}${also}${link}</div>`;
   };
   const sorted = termIds.toSorted((a, b) =>
-    reading.glossary[a].word.localeCompare(reading.glossary[b].word, language),
+    glossaries[language][a].word.localeCompare(glossaries[language][b].word, language),
   );
   const [title, description] = [texts.sections.glossary, texts.aboutGlossary];
   const translation = (other: Language): string => sectionsIn(other).glossary;

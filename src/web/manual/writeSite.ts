@@ -22,6 +22,7 @@ import { deployments } from '../../i18n';
 import { entryShowing, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
 import { errors, synonyms } from './synonyms';
+import { glossaries } from '../../i18n/glossaries';
 
 type Read = (path: string) => string | null;
 
@@ -84,7 +85,7 @@ function ofArticle(markdown: string, folder: string, language: Language): Passag
 function passagesIn(words: Catalogue, read: Read): Passage[] {
   const { language } = words;
   const terms = termIds.map((id): Passage => {
-    const entry = words.reading.glossary[id];
+    const entry = glossaries[language][id];
     const summary = [entry.meaning, ...deployments.flatMap((name) => entry[name] ?? [])].join(' ');
     const href = `${sectionsIn(language).glossary}#${id}`;
     const others = new Set([synonyms[language][id], synonyms.en[id]].flatMap((list) => list ?? []));

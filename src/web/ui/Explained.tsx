@@ -6,6 +6,7 @@ import { Meaning } from './Meaning';
 import { usePause } from './pausing';
 import { closePopover, usePopover } from './popover';
 import { useWords } from './words';
+import { glossaries } from '../../i18n/glossaries';
 
 interface Props {
   readonly term: TermId;
@@ -14,7 +15,7 @@ interface Props {
 }
 
 export function Explained({ term, opener, onClose }: Props) {
-  const entry = useWords().reading.glossary[term];
+  const entry = glossaries[useWords().language][term];
   const popover = useRef<HTMLSpanElement>(null);
   usePause(true);
   usePopover(popover, opener, onClose);

@@ -1,5 +1,7 @@
 // The dialogs that explain: the list of keys, what is simulated.
-import type { Reading } from '../../../i18n';
+import { fidelity as en } from '../../../i18n/en/fidelity';
+import type { Fidelity } from '../../../i18n/fidelity';
+import { fidelity as ko } from '../../../i18n/ko/fidelity';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
 
@@ -21,7 +23,7 @@ export function KeysDialog() {
   );
 }
 
-function Times({ title, text, head, groups }: Reading['fidelity']['times']) {
+function Times({ title, text, head, groups }: Fidelity['times']) {
   const [what, ...whose] = head;
   return (
     <section>
@@ -60,7 +62,7 @@ function Times({ title, text, head, groups }: Reading['fidelity']['times']) {
   );
 }
 
-function Differences({ title, each }: Reading['fidelity']['differ']) {
+function Differences({ title, each }: Fidelity['differ']) {
   return (
     <section>
       <h3>{title}</h3>
@@ -81,8 +83,8 @@ function Differences({ title, each }: Reading['fidelity']['differ']) {
 }
 
 export function AboutDialog() {
-  const { labels } = useWords();
-  const fidelity = useWords().reading.fidelity;
+  const { labels, language } = useWords();
+  const fidelity = { en, ko }[language];
   return (
     <DialogFrame title={labels.page.about}>
       {fidelity.sections.map(([title, text]) => (

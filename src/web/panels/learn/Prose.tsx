@@ -7,6 +7,7 @@ import type { Markup } from '../../../lessons/format/markdown';
 import { Words } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { markTerms, termsOf } from './terms';
+import { glossaries } from '../../../i18n/glossaries';
 
 /** The link definitions of the open lesson. */
 export const Definitions = createContext('');
@@ -61,7 +62,7 @@ interface Props {
 }
 
 export function Prose({ text, wrap, hasTerms = true }: Props) {
-  const glossary = useWords().reading.glossary;
+  const glossary = glossaries[useWords().language];
   const definitions = use(Definitions);
   const terms = useMemo(() => termsOf(glossary), [glossary]);
   const blocks = useMemo(() => parseBlocks(text, { definitions }), [text, definitions]);

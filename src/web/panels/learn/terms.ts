@@ -1,7 +1,6 @@
 // Finds the words in a text that the glossary explains.
-import type { Reading, TermId, Text } from '../../../i18n';
-
-type Glossary = Reading['glossary'];
+import type { TermId, Text } from '../../../i18n';
+import type { Glossary } from '../../../i18n/reading';
 
 /** `gossip, heartbeat` is two words, and what is in brackets is another name. */
 const wordsOf = (entry: string): readonly string[] =>
