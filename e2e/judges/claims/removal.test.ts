@@ -55,3 +55,17 @@ test('the story says so if the harmless error leaves the masters uneven', () => 
   expect(story).toMatch(/uneven: n[12] has 5,5\d\d slots, n3 has 5,3\d\d\./);
   expect(judged(...drained).story).not.toContain('uneven');
 });
+
+test('no vote is promised while a voter is being emptied', () => {
+  const { coming } = judged(
+    'cluster cluster-node-timeout=2000 seed=1',
+    'server n1 10.0.1.1:6379 slots=200-8191',
+    'server n2 10.0.1.2:6379 slots=8192-16383',
+    'server n3 10.0.1.3:6379 slots=0-199',
+    'at 2s operator rebalance n1 --cluster-weight n3=0',
+    'run until=slotOpened',
+    'cut n2 | *',
+    'run for=10ms',
+  );
+  expect(coming).not.toContain('agrees');
+});

@@ -77,13 +77,13 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
 const mayRaiseEpochs = ({ notes }: Now): boolean =>
   notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
 
-/** redis-cli is removing a node, which may be the replica or a voter. */
+/** redis-cli is removing or emptying a node, which may be the replica or a voter. */
 function isRemovingNode({ nodes, notes }: Now): boolean {
   if (!nodes.some(({ relations }) => relations.operated)) return false;
   const lineOf = (note: Now['notes'][number]): string =>
     note.type === 'typed' ? note.line : note.type === 'command' ? note.argv.join(' ') : '';
   const latest = notes.findLast((note) => /--cluster\s/.test(lineOf(note)));
-  return latest !== undefined && lineOf(latest).includes('del-node');
+  return latest !== undefined && /del-node|--cluster-weight\s.*=0\b/.test(lineOf(latest));
 }
 
 function stepsOf(
