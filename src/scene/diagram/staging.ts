@@ -176,12 +176,11 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
 ): void {
   const { view, motion } = staging;
   const letters = { type, measure };
-  const streams = withLabels(
-    streamShapes(input, (server) => view.streamTo(server, scene, letters)),
+  const streams = streamShapes(input, (server) => view.streamTo(server, scene, letters));
+  staging.streams = withLabels(
+    isSequel && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
   );
-  staging.streams =
-    isSequel && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams;
   const { seats } = scene.layout;
   const messages = [
     ...messagesIn(input, motion.movers),

@@ -8,9 +8,22 @@ export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
     .selectAll<SVGTextElement, TextShape>('text')
     .data(texts, ({ key }) => key)
     .join('text')
-    .each(function place({ text, tone, pile, anchor, size, isStrong, isMono, isOutlined, x, y }) {
-      const classes = `hs-note hs-tone-${tone}${isStrong ? ' hs-strong' : ''}${isMono ? ' hs-mono' : ''}${isOutlined ? ' hs-outlined' : ''}${pile ? ` hs-pile hs-pile-${pile}` : ''}`;
-      setAll(this, { class: classes, 'text-anchor': anchor, 'font-size': size, x, y });
+    .each(function place({ key, text, tone, pile, anchor, size, isStrong, isMono, isOutlined, x, y }) {
+      const classes = [
+        `hs-note hs-tone-${tone}`,
+        isStrong && 'hs-strong',
+        isMono && 'hs-mono',
+        isOutlined && 'hs-outlined',
+        pile && `hs-pile hs-pile-${pile}`,
+        key === 'caption' && 'hs-legend',
+      ];
+      setAll(this, {
+        class: classes.filter(Boolean).join(' '),
+        'text-anchor': anchor,
+        'font-size': size,
+        x,
+        y,
+      });
       write(this, text);
     });
 }

@@ -19,7 +19,11 @@ const MOST_STREAMS = 6;
 /** The places along a stream that are tried. */
 const shares = [0.6, 0.5, 0.7, 0.8, 0.4, 0.9, 0.3];
 
-export function withLabels(streams: StreamShape[], request: Labelling): StreamShape[] {
+const withoutLabel = ({ label: _, ...stream }: StreamShape): StreamShape => stream;
+
+/** A stream that stands still gets its label anew, since other texts move. */
+export function withLabels(given: StreamShape[], request: Labelling): StreamShape[] {
+  const streams = given.map((stream) => (stream.label ? withoutLabel(stream) : stream));
   const { input, scene, type, measure } = request;
   if (streams.length < 2 || streams.length > MOST_STREAMS) return streams;
   const loads = streams.map((stream) => {

@@ -27,7 +27,9 @@ export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement |
     element.dataset['place'] = hasCards ? 'foot' : 'topLeft';
     if (hasCards) {
       if (element.offsetHeight > footOf(places.current)) element.dataset['place'] = 'below';
-      return;
+      const scene = element.parentElement;
+      scene?.toggleAttribute('data-progress-at-foot', element.dataset['place'] === 'foot');
+      return () => scene?.removeAttribute('data-progress-at-foot');
     }
     if (notes !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
     const size = { ...room, height: tallest.current };
