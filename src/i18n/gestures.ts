@@ -45,6 +45,7 @@ export interface GestureTexts {
   readonly running: (slots: number, total: number, keys: number) => string;
   /** Of make-cluster, until slots move. */
   readonly converting: string;
+  readonly slow: string;
   readonly timeLeft: (seconds: number) => string;
   readonly ended: Readonly<Record<'done' | 'stopped' | 'failed', (slots: number, keys: number) => string>>;
   /** The client of an atomic move was stopped. The servers do not need it. */

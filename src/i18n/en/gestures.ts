@@ -40,6 +40,7 @@ export const gestures: GestureTexts = {
   progress: 'Progress',
   reading: 'Reading the cluster',
   converting: 'Making it a cluster',
+  slow: 'Each slot takes several commands. To wait less, raise the playback speed.',
   timeLeft: (seconds) => `about ${number(seconds)} simulated seconds left`,
   running: (slots, total, keys) => `${number(slots)} of ${slotCount(total)}, ${keyCount(keys)} moved`,
   ended: {

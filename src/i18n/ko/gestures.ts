@@ -42,6 +42,7 @@ export const gestures: GestureTexts = {
   progress: '진행 상황',
   reading: '클러스터 상태 확인 중',
   converting: '클러스터로 전환하는 중',
+  slow: '슬롯마다 명령을 여러 번 보내야 합니다. 재생 속도를 높이면 빨리 끝납니다.',
   timeLeft: (seconds) => `시뮬레이션 시간으로 약 ${number(seconds)}초 남음`,
   running: (slots, total, keys) => `슬롯 ${number(total)}개 중 ${number(slots)}개, 키 ${number(keys)}개 이동`,
   ended: {

@@ -31,13 +31,16 @@ export function reshardText(
 export const pausedText = ({ total, slots, echoed }: Reshard, texts: GestureTexts): string | null =>
   total === null && slots === 0 && !echoed ? texts.paused : null;
 
-/** Below the line of a reshard that has ended. */
-export function reshardNotes(
-  { state, argv, error, down }: Reshard,
-  context: OfferContext,
-  texts: GestureTexts,
-): readonly string[] {
-  if (state === 'running') return [];
+/** A move that takes longer in all says why, µs. */
+const SLOW = 300_000_000;
+
+const isSlow = ({ slots, total, timeLeft = 0 }: Reshard): boolean =>
+  total !== null && slots >= SAMPLE && timeLeft * total > SLOW * (total - slots);
+
+/** Below the line of a reshard. */
+export function reshardNotes(seen: Reshard, context: OfferContext, texts: GestureTexts): readonly string[] {
+  const { state, argv, error, down } = seen;
+  if (state === 'running') return isSlow(seen) ? [texts.slow] : [];
   const open = openSlotAt(context);
   const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
   return [

@@ -85,6 +85,15 @@ function claimOf(
 ): readonly [kind: string, whyFalse: string | null] {
   const { server, cluster, named, isUp } = truthOf(screen.run.simulation);
   if (said === english.goesOn) return ['goesOn', whyNotGoingOn(screen, seen)];
+  if (said === english.slow)
+    return [
+      'slow',
+      firstFalse({
+        'it opens slots one by one': screen.run.notes.some(
+          ({ type, n }) => type === 'slotOpened' && n > seen.n,
+        ),
+      }),
+    ];
   const [, end, down = ''] = /^The (source|target), (\S+), went down during the move\.$/.exec(said) ?? [];
   if (end) return ['wentDown', whyNotDown(screen, seen, down, end === 'source')];
   const [, target = '', own, other] =
@@ -123,7 +132,7 @@ function claimOf(
 }
 
 /** A line without a claim of its own has to be one that the client has printed. */
-const endNotes = (screen: Screen, seen: Reshard, context: OfferContext): readonly Statement[] =>
+const noteClaims = (screen: Screen, seen: Reshard, context: OfferContext): readonly Statement[] =>
   reshardNotes(seen, context, english).map((said, at) => {
     const [kind, whyFalse] = claimOf(screen, seen, said);
     return {
@@ -192,6 +201,7 @@ export function progress(screen: Screen, context: OfferContext): readonly Statem
       check,
       ...(isNearEnd && { checkInFork }),
     },
-    ...(state === 'running' ? [paused(screen, seen)] : endNotes(screen, seen, context)),
+    ...(state === 'running' ? [paused(screen, seen)] : []),
+    ...noteClaims(screen, seen, context),
   ];
 }

@@ -178,3 +178,10 @@ test('a move to a server of 7.0 names the versions and both ends, and the sugges
   const open = contextOf(simulation).servers.flatMap(({ relations: r }) => [...r.importing, ...r.migrating]);
   expect(open).toEqual([]);
 });
+
+test('only a move that takes minutes says how to wait less', () => {
+  const saidWith = (time: string) => boxAfter(`${world} latency=${time}; at 1s ${move}; run for=20s`);
+  const slow = saidWith('50ms');
+  expect(slow.judged, slow.said()).toContain('slow');
+  expect(saidWith('5ms').said()).toMatch(/seconds left$/);
+});
