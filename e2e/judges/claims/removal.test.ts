@@ -69,3 +69,15 @@ test('no vote is promised while a voter is being emptied', () => {
   );
   expect(coming).not.toContain('agrees');
 });
+
+test('[W9] a replica does not lack a write that has left with its slot', () => {
+  const { screen } = judged(
+    'cluster version=redis-8.8 seed=1',
+    'node n1 SET b 1',
+    'node n2 CLUSTER MIGRATION IMPORT 3300 3300',
+    'run for=3s',
+    'kill n1',
+    'run for=1s',
+  );
+  expect(screen.look.nodes.find(({ name }) => name === 'n4')).toMatchObject({ unmeasured: 'unled' });
+});

@@ -38,7 +38,10 @@ export function stalenessOf(
 export function lacksLastWrite({ rows, histories }: Kept, replica: SeenServer, master: SeenServer): boolean {
   for (let at = rowCount(rows) - 1; at >= 0; at--) {
     const write = rowAt(rows, at);
-    if (write?.by === master.name) return !contains(histories, replica.server, { ...write, db: -1 });
+    if (write?.by !== master.name) continue;
+    // Only its place in the history counts: the key may have been deleted since, or have left with its slot.
+    const { replid, offset, unheard } = write;
+    return !contains(histories, replica.server, { replid, offset, unheard });
   }
   return false;
 }
