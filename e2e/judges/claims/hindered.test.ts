@@ -4,6 +4,7 @@ import { offer } from '../../../src/scene/offers/offer';
 import { isSafe } from '../../../src/scene/offers/safety';
 import { cluster, screenAfter, watched } from './labels/screenAfter';
 import { allOffers, contextOf } from './offers/press';
+import { nextOffers } from '../../../src/scene/offers/next';
 
 const contextAfter = (lines: string) => contextOf(screenAfter(lines).run.simulation);
 
@@ -42,4 +43,14 @@ test.each([
     `${cluster}; node n3 CONFIG SET cluster-node-timeout ${timeout}; node n2 DEBUG SLEEP 8 wait=no; run for=1s`,
   );
   expect(look.outlook.some(({ willFail }) => willFail)).toBe(expected);
+});
+
+test('no kill is suggested for a master whose only replica has not synced', () => {
+  const victimAfter = (wait: string) => {
+    const back = 'sentinel replicas=1 rate=10 repl-diskless-sync-delay=5; kill n2; restart n2 disk=no';
+    return nextOffers(contextAfter(`${back}; run for=${wait}`), null).find(({ kind }) => kind === 'kill')
+      ?.who;
+  };
+  expect(victimAfter('2s')).toBeUndefined();
+  expect(victimAfter('10s')).toBe('n1');
 });

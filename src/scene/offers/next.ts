@@ -46,7 +46,9 @@ const isReplaceable = (node: NodeView, context: OfferContext): boolean =>
   isMaster(node) &&
   hasSlots(node) &&
   isReached(node, context) &&
-  replicasOf(node, context).some((replica) => isReached(replica, context) && !replica.copyLoop);
+  replicasOf(node, context).some(
+    (replica) => isReached(replica, context) && replica.linkUp && !replica.copyLoop,
+  );
 
 /** A second master, or a replica that is locked out, takes the writes or is about to lose some. It is no time for another fault. */
 const isUnsettled = (node: ServerView): boolean =>
