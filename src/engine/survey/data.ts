@@ -77,10 +77,12 @@ function diskOf({ name, status, server }: SeenServer, now: Instant): DiskView {
   const kind = server.configFile.parameters.appendonly ? 'aof' : 'rdb';
   const file = disk[kind];
   const unsynced = aof.state === 'on' && aof.synced ? aof.changes - aof.synced.changes : 0;
+  // Until the first append-only file is written, a start finds no key, whatever a snapshot has.
+  const unlogged = file ? unsynced : Math.max(server.dirty, countKeys(server.dataset));
   return {
     name,
     file: file ? kind : null,
     keys: file ? countKeys(file.dataset) : 0,
-    pending: status === 'dead' || loading ? 0 : kind === 'aof' && file ? unsynced : server.dirty,
+    pending: status === 'dead' || loading ? 0 : kind === 'aof' ? unlogged : server.dirty,
   };
 }

@@ -24,6 +24,7 @@ import { fork } from '../../screens';
 import { claimJudges } from '..';
 import { truthOf } from '../labels/truth';
 import { contextOf, press, textOf } from './press';
+import { chaptersOf } from '../../../../src/scene/story/chapters';
 
 describe.each(menuWorlds)('in a calm $deployment', (config) => {
   const simulation = create(config, 7);
@@ -52,6 +53,22 @@ describe.each(menuWorlds)('in a calm $deployment', (config) => {
         expect(() => create(withSetting(simulation.config, name, values), 7), name).not.toThrow();
       }
   });
+});
+
+test('a setting is one step of the story', () => {
+  const context = contextOf(after('cluster'));
+  for (const name of settingsIn(context)) {
+    const actions = settingActions(name, choicesOf(name, context).at(-1) ?? {}, context);
+    const simulation = create({}, 7);
+    const { simulation: copy, notes } = fork({ run: { simulation } });
+    for (const action of actions) copy.act(action);
+    wait(copy, 0.2);
+    const chapters = chaptersOf(notes, { preset: null, setUp: [] });
+    expect(
+      chapters.map(({ summary }) => summary.type),
+      name,
+    ).toEqual(['did']);
+  }
 });
 
 test('a setting reaches a server that was dead, and one that joins', () => {
@@ -141,7 +158,7 @@ test.each(sweep(60, 6))(
   },
 );
 
-test.each(sweep(60, 8))(
+test.each([...sweep(60, 8), 270102021, 270102023])(
   'in a walk over the menus, each sentence holds, and no loss is unannounced: seed %i',
   (seed) => {
     const { plan, unannounced } = menuWalk(seed);

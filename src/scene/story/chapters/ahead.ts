@@ -12,6 +12,7 @@ import { afterJoin } from './joinAhead';
 import { byHand, bySentinels } from './slotlessAhead';
 
 export type { Coming, Now } from './coming';
+import { ALL_SERVERS } from '../../../engine/names';
 
 /** Steps that the servers or sentinels take by themselves, within their timeouts. */
 const awaited: ReadonlySet<Ahead> = new Set<Ahead>([
@@ -98,6 +99,7 @@ const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged'
 const IN_FLIGHT = 1_000_000;
 
 function settles(note: Note, { process, type, at }: Note): boolean {
+  if (process === ALL_SERVERS) return note.type === 'gaveUp';
   if (process !== note.process) return false;
   return type === 'exited' ? note.type !== 'gaveUp' : note.type === 'gaveUp' || note.at - at > IN_FLIGHT;
 }
@@ -113,7 +115,7 @@ function isCommandPending({ notes, nodes }: Now): boolean {
       for (const [n, each] of pending) if (settles(note, each)) pending.delete(n);
   }
   return [...pending.values()].some(({ process: to }) =>
-    nodes.some(({ name, process }) => name === to && process === 'up'),
+    nodes.some(({ name, process }) => (name === to || to === ALL_SERVERS) && process === 'up'),
   );
 }
 

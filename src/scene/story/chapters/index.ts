@@ -15,6 +15,7 @@ import { summarize } from './summarize';
 import { timeOf } from './time';
 
 export type { Chapter } from './chapter';
+import { replyText } from '../../../i18n/wire';
 
 const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 
@@ -31,7 +32,7 @@ export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly C
   const growth = growthChapters(notes);
   const told = [...typed, ...withCourses(chapters, notes), ...growth]
     .filter((chapter) => !isToldBy(growth, chapter) && !isStepOfScaleIn(chapter, notes))
-    .filter((chapter) => !isUpkeep(chapter, notes))
+    .filter((chapter) => !isUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
     .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
   return withRemedies(told, { notes, config: run.config, scripted });
@@ -63,6 +64,14 @@ function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   const isEarlier = (other: Note): boolean =>
     other.type === 'command' && other.process === '*' && other.n < note.n;
   return notes.some(isEarlier) && (note.argv[1] === 'REWRITE' || notes.some(starts));
+}
+
+/** A setting is one step. That each server accepts it is no news, nor is the pool that comes with slow servers. */
+function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
+  if (note?.type === 'workloadChanged' && note.connections !== undefined && note.rate === undefined)
+    return notes.some(({ type, process, at }) => type === 'cpuChanged' && process === '*' && at === note.at);
+  if (note?.type !== 'reply' || replyText(note.reply) !== 'OK') return false;
+  return notes.some(({ n, process }) => process === '*' && note.causes.includes(n));
 }
 
 /** A former master loses its own writes some time after it has become a replica. */
