@@ -54,7 +54,7 @@ test('a pasted text is tidied, two tabs keep both texts, and a saved file opens 
   await paste(page, 'Cluster slaves=0\nMark a “First one”');
   await expect(preview(page)).toHaveAttribute('alt', /^First one/);
   await expect(page.getByText('The text was tidied')).toBeVisible();
-  const file = await saved(page, 'Save as file');
+  const file = await saved(page, 'Save draft');
 
   const other = await context.newPage();
   await other.goto(page.url());
@@ -100,7 +100,7 @@ test('links are copied during the click, and the playground opens a link and a f
   });
   await write(page, 'replication\nserver blue');
   await page.getByRole('radio', { name: 'Shards' }).check();
-  const file = await saved(page, 'Save as file');
+  const file = await saved(page, 'Save draft');
   await write(page, FAILOVER);
   await page.getByRole('radio', { name: 'Flow' }).check();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());

@@ -149,7 +149,7 @@ export const summaries: ChapterTexts['summaries'] = {
   loaded: {
     title: ({ node, keys }) => `${node} has ${count(keys, 'key', 'keys')} again`,
     line: ({ from }) =>
-      `It has read its ${from === 'rdb' ? 'RDB file, which lacks any write since the save' : 'append-only file'}.`,
+      `It has read its ${from === 'rdb' ? 'RDB file, which lacks any write since the save' : 'append-only file, which Redis keeps only with appendonly yes'}.`,
   },
   ended,
   cut: {

@@ -21,7 +21,7 @@ export const followed = {
         : 'Clients follow',
   line: ({ by, to, isRedirect, isRefused }: SummaryOf<'followed'>) =>
     (isRedirect
-      ? `${by} redirected a client to ${to}.`
+      ? `A MOVED reply sent a client to ${to}.`
       : `A client learned from ${by} that ${by === to ? 'it' : to} is the master now.`) +
     (isRefused ? ` ${to} still answered CLUSTERDOWN at that time.` : ''),
 };

@@ -13,7 +13,7 @@ export const editor: EditorTexts = {
   drafts: 'Your drafts',
   draftsHint: (most) => `This browser keeps the last ${most}.`,
   opened: 'Opened or pasted',
-  save: 'Save as file',
+  save: 'Save draft',
   saved: (file) => `Saved as ${file}. To open it again, drop it here, or go to Examples.`,
   copyLink: 'Copy link to this draft',
   linkCopied: 'The link is on the clipboard. It opens this text in the editor.',

@@ -162,7 +162,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
       : `suspected · needs ${doubt?.need ?? 0} ${doubt?.need === 1 ? 'master' : 'masters'}`,
     'suspected',
   ],
-  failed: () => ['marked as failed'],
+  failed: ({ downBecause }) =>
+    downBecause === 'minority' ? ['refuses: no majority', 'no majority'] : ['marked as failed'],
   loading: () => ['loads its data', 'loading'],
   diskStalled: () => ['its disk is stalled', 'disk stalled'],
   busy: ({ busyWith }) => [...(busyWith === null ? [] : [`busy with ${busyWith}`]), 'busy'],

@@ -126,7 +126,7 @@ export const summaries: ChapterTexts['summaries'] = {
     line: ({ from }) =>
       from === 'rdb'
         ? 'RDB 파일에서 읽었습니다. 저장한 뒤의 쓰기는 들어 있지 않습니다.'
-        : 'AOF에서 읽었습니다.',
+        : 'AOF에서 읽었습니다. AOF는 appendonly yes로 켜야 기록됩니다.',
   },
   ended: {
     title: ({ node, how, ending }) =>
@@ -207,7 +207,10 @@ export const summaries: ChapterTexts['summaries'] = {
           ? `클라이언트 하나가 ${to} 주소를 안내받습니다`
           : '클라이언트가 새 마스터로 이동합니다',
     line: ({ by, to, isRedirect, isRefused }) =>
-      `${josa(by, '이/가')} 클라이언트에 ${isRedirect ? 'MOVED로 ' : ''}${by === to ? '자신의' : to} 주소를 알려 줬습니다.${isRefused ? ` ${josa(to, '은/는')} 이때 아직 CLUSTERDOWN 상태였습니다.` : ''}`,
+      (isRedirect
+        ? `클라이언트가 MOVED 응답으로 ${to} 주소를 알게 됐습니다.`
+        : `${josa(by, '이/가')} 클라이언트에 ${by === to ? '자신의' : to} 주소를 알려 줬습니다.`) +
+      (isRefused ? ` ${josa(to, '은/는')} 이때 아직 CLUSTERDOWN 상태였습니다.` : ''),
   },
   replaced: {
     title: ({ node, master, how }) =>

@@ -33,7 +33,7 @@ export const editor: EditorTexts = {
   drafts: '내 초안',
   draftsHint: (most) => `최근 ${most}개가 이 브라우저에 저장됩니다.`,
   opened: '열거나 붙여 넣은 그림',
-  save: '파일로 저장',
+  save: '초안 저장',
   saved: (file) => `${file} 파일로 저장했습니다. 이 화면에 끌어다 놓거나 ‘예제’에서 다시 열 수 있습니다.`,
   copyLink: '초안 링크 복사',
   linkCopied: '링크를 클립보드에 복사했습니다. 링크를 열면 이 내용을 이어서 편집할 수 있습니다.',

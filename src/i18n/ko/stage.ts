@@ -168,7 +168,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
     process === 'frozen' ? `${state.frozen} · 장애 의심` : `장애 의심 · 마스터 ${doubt?.need ?? 0}대 필요`,
     '장애 의심',
   ],
-  failed: () => ['장애 확정'],
+  failed: ({ downBecause }) =>
+    downBecause === 'minority' ? ['과반수와 끊겨 요청 거부', '과반수와 끊김'] : ['장애 확정'],
   loading: () => ['데이터 로딩 중', '로딩 중'],
   diskStalled: () => ['디스크 정지'],
   busy: ({ busyWith }) => [...(busyWith === null ? [] : [`${busyWith} 처리 중`]), '긴 작업 중'],

@@ -146,13 +146,15 @@ function ofServer(
     const role = [node, { ...node, master: null }].map((each) => end ?? texts.role(each, told));
     const rivalry = world.rivalries.get(node.name);
     if (rivalry?.by === 'epoch') role.push(texts.role({ ...node, zone: null }, 'master'));
+    // On a new master, "0 keys" would read as a loss.
+    const omitsZero = look === 'outside' || (told === 'promoted' && !slotted);
     return {
       status,
       rivalry: rivalry && texts[rivalry.by](rivalry.value),
       role: [...new Set(role)],
       isToldByRole,
       state: texts.state(node, status),
-      keys: look === 'outside' && node.keys === 0 ? null : keyCountOf(node, input),
+      keys: omitsZero && node.keys === 0 ? null : keyCountOf(node, input),
     };
   };
   return [own, say];

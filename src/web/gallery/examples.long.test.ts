@@ -43,6 +43,7 @@ function factsOf(transcript: string) {
     elections: nodes.flatMap(({ name, election }) => (election?.phase === 'waitingVotes' ? name : [])),
     watched: sentinels.map(({ follows }) => follows),
     failed: nodes.flatMap(({ name, failed }) => (failed ? name : [])),
+    step: nodes[0]?.sentinelOutlook?.step,
     cutOff: cuts.flatMap(({ from }) => from),
     writers: nodes.map(({ relations }) => relations.writers),
     popular: data.hot?.key,
@@ -135,8 +136,9 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
   sentinel: {
     'Three sentinels watch the master': { roles: ['master', 'n1', 'n1'], watched: ['n1', 'n1', 'n1'] },
     'The master dies': { roles: ['dead', 'n1', 'n1'] },
-    'The sentinels agree that it is down': { failed: ['n1'] },
-    'The sentinels promote a replica': { roles: ['dead', 'master', 'n1'] },
+    'The sentinels agree, and elect a leader': { failed: ['n1'], step: 'election' },
+    'The leader promotes a replica': { roles: ['dead', 'n1', 'n1'], step: 'promotion' },
+    'The replica is the new master': { roles: ['dead', 'master', 'n1'] },
   },
   'split-brain': {
     'One master takes all writes': { roles: ['master', 'n1'], writers: ['all', 'none'] },

@@ -136,7 +136,10 @@ export const states: { readonly [Kind in StateKind]: Claim } = {
       (note) => note.type === 'voteRefused' && note.process === name && note.why === refusedVote,
     ),
   }),
-  failed: ({ name }, truth) => ({ 'it is marked as failed': accusers(name, truth, true).length > 0 }),
+  failed: ({ name, node }, truth) => ({
+    'it is marked as failed': accusers(name, truth, true).length > 0,
+    'it refuses': node.downBecause !== 'minority' || truth.cluster(name).state === 'fail',
+  }),
   loading: ({ name }, truth) => ({ 'it loads': truth.server(name).persistence.loading !== null }),
   diskStalled: ({ name }, truth) => ({
     'its disk is stalled':
