@@ -35,7 +35,10 @@ const slotsOf = ({ simulation }: Growing) =>
   simulation.survey().ring.map(({ first, served }) => [first, served]);
 const thirds = [0, 5461, 10_923].map((first) => [first, true]);
 
-test.each(sweep(90, 9))(
+/** A busy master sees the end of a copy before it has sent the last part. */
+const lateCopy = 270_102_029;
+
+test.each([...sweep(90, 9), lateCopy])(
   '[O17] [N24] [C95] no write is lost, and types and TTLs are kept: seed %i',
   (seed) => {
     const run = grownWorld(seed);

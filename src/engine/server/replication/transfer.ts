@@ -216,6 +216,10 @@ export function onCopyDone(server: ServerState, child: Child, out: Outbox): void
     if (replica.state !== 'waitEnd' && !isMain) continue;
     if (child.isKilled) closeClient(server, client, out);
     else if (child.target === 'replicas') {
+      // On a busy server, the cron can come before the overdue timer of the last part.
+      const rest = { upTo: child.file.bytes, isLast: true, size: null };
+      if (!isMain && replica.sent < rest.upTo)
+        sendToReplica(server, connection, createPart(replica, child.file, rest), out);
       putOnline(server, client, out);
       replica.startsOnAck = !isMain;
     } else {
