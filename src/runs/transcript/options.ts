@@ -90,7 +90,9 @@ function setOnce<Value>(map: Map<string, Value>, name: string, value: Value): vo
   map.set(name, value);
 }
 
-const isValue = (value: unknown): boolean => Number.isFinite(value) || typeof value === 'boolean';
+/** A transcript cannot write -0, so it is read as its text. */
+const isValue = (value: unknown): boolean =>
+  (Number.isFinite(value) && !Object.is(value, -0)) || typeof value === 'boolean';
 
 function spell(name: string, value: unknown): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
