@@ -116,4 +116,11 @@ export function disturb(run: Growing, seed: number): void {
   for (const { name: id, process } of [...nodes, ...sentinels])
     if (process === 'dead') act(run, { type: 'restart', id });
   rest(run, 14);
+  if (simulation.config.deployment === 'cluster') return;
+  // A restart forgets REPLICAOF, and make-cluster refuses a second master.
+  const [master, ...others] = simulation.survey().nodes.filter(({ role }) => role === 'master');
+  if (master?.name !== 'n1' || others.length === 0) return;
+  for (const { name: id } of others)
+    act(run, { type: 'command', id, argv: ['REPLICAOF', '127.0.0.1', '7000'] });
+  rest(run, 7);
 }

@@ -114,7 +114,11 @@ export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
 export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Away {
   if (process === 'up') return 'cutOff';
   if (process === 'frozen') return 'frozen';
-  const end = notes.findLast((note) => note.process === name && isProcessEnd(note));
+  // The story has one note for all that make-cluster shuts down.
+  const end = notes.findLast((note) =>
+    note.type === 'conversionStep' ? note.step === 'stopping' : note.process === name && isProcessEnd(note),
+  );
+  if (end?.type === 'conversionStep') return 'exited';
   return end ? (end.type as Away) : 'killed';
 }
 
