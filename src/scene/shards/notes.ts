@@ -70,7 +70,7 @@ export function captionOf(squares: readonly SquaresShape[], request: ShardsReque
   // Below a single row, the arrows of a migration need the place.
   const isTaken =
     layout.isHeavy && layout.cards.every(({ row }) => row === 0) && arrowsOf(request).length > 0;
-  const [scale] = isTaken ? [] : squares;
+  const [scale] = isTaken ? [] : squares.filter(({ count }) => count > 0);
   const moved = servers
     .filter(({ name }) => layout.modulo > 0 && layout.seats.get(name)?.front)
     .reduce((sum, { movedByModulo = 0 }) => sum + movedByModulo, 0);

@@ -206,7 +206,10 @@ export function Progress({ layout }: { readonly layout: Layout }) {
   const run = useRunState((state) => state.run?.number);
   const actions = useRunState(({ strip }) => strip.actions);
   const notes = useRunState((state) => state.notes);
-  const last = useRunLive(({ at }) => actions.findLast((each) => each.at <= at));
+  // The Traffic slider leaves the box open, or the picture would change its size during a drag.
+  const last = useRunLive(({ at }) =>
+    actions.findLast((each) => each.at <= at && each.action.type !== 'workload'),
+  );
   const isOperated = actions.some(({ action }) => action.type === 'operate');
   const seen = useLook(isOperated ? { kind: 'reshard', withFixes: true } : null);
   const migrated = useMemo(() => migratedIn(notes), [notes]);
