@@ -125,6 +125,13 @@ function ofTwoInstants(
     config.servers.filter(({ name }) => !/^s\d+$/.test(name)).length;
   if (count(model) > Math.max(world.survey.nodes.length, count(alone), count(together(earlier) ?? alone)))
     return 'more servers than exist';
+  // Without the list of nodes, the masters of two shards look like rivals.
+  if (
+    verdictIn(alone) === 'twoMasters' &&
+    model.config.deployment === 'cluster' &&
+    alone.config.deployment !== 'cluster'
+  )
+    return null;
   const named = model.assumptions.find(({ key }) => key === 'earlier');
   if (verdictIn(model) === verdictIn(alone) || named?.isGuess) return null;
   // Later texts need not show a change. If they show new trouble that still lasts, a calm verdict must at least be a guess.
