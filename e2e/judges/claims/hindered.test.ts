@@ -5,6 +5,7 @@ import { isSafe } from '../../../src/scene/offers/safety';
 import { cluster, screenAfter, watched } from './labels/screenAfter';
 import { allOffers, contextOf } from './offers/press';
 import { nextOffers } from '../../../src/scene/offers/next';
+import { fasterOffers } from '../../../src/scene/offers/loadOffers';
 
 const contextAfter = (lines: string) => contextOf(screenAfter(lines).run.simulation);
 
@@ -53,4 +54,15 @@ test('no kill is suggested for a master whose only replica has not synced', () =
   };
   expect(victimAfter('2s')).toBeUndefined();
   expect(victimAfter('10s')).toBe('n1');
+});
+
+test('a slow master that came back empty is not sped up while its replicas have the last copy', () => {
+  const speedUpsAfter = (lines: string) => {
+    const context = contextAfter(
+      `sentinel rate=20; run for=1s; ${lines}; cpu n1 command-time=250ms; run for=10ms`,
+    );
+    return fasterOffers(context.servers, context).map(({ kind }) => kind);
+  };
+  expect(speedUpsAfter('run for=1s')).toEqual(['processor']);
+  expect(speedUpsAfter('kill n1; restart n1')).toEqual([]);
 });

@@ -20,7 +20,12 @@ const isFull = (node: ServerView): boolean =>
   node.condition === 'outOfMemory' || Boolean(strainOn(node, 'eviction'));
 
 /** A server that a person has slowed down gets its usual speed back in one step. */
-export function fasterOffers(nodes: readonly ServerView[], { config }: OfferContext): readonly Offer[] {
+export function fasterOffers(
+  nodes: readonly ServerView[],
+  { config, servers }: OfferContext,
+): readonly Offer[] {
+  // A master that came back with fewer writes would only overwrite its replicas sooner.
+  if (servers.some(({ relations }) => relations.outlivedMaster && relations.hasLastCopy)) return [];
   const usual = config?.['command-time'] ?? 0;
   const slowed = nodes.find(({ commandTime }) => commandTime > 2 * usual);
   if (slowed)
