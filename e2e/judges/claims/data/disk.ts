@@ -23,6 +23,9 @@ function restarted(screen: Screen, id: string, type: 'kill' | 'unplug') {
   const { simulation } = fork(screen);
   const server = () => serverNamed(simulation.state, id)?.server as ServerState;
   simulation.act({ type, id });
+  // A write that waits for the load would run in the same step as its end.
+  const to = simulation.processes.filter((name) => name !== id);
+  simulation.act({ type: 'cut', from: [id], to, oneWay: false });
   simulation.act({ type: 'restart', id });
   let source: string | null = null;
   while (server().runId === '' || server().persistence.loading) {
