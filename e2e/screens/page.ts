@@ -16,6 +16,9 @@ export const SOLVED = '.lesson .over, .lesson .won';
 /** The next suggested action of a scenario. The first match counts. */
 export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt button, .next-acts .primary';
 
+/** Present rests at each result, until this is pressed. */
+export const CONTINUE = '.present-skip';
+
 export const TRAFFIC = '.traffic input';
 
 export const LESSON_LIST = '.topics';

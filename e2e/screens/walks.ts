@@ -23,6 +23,7 @@ const SUGGESTS_WITHIN_MS = 30_000;
 /** The next suggestion may appear before the outcome is told. */
 const OUTCOME_MS = 3000;
 const SUGGESTIONS = 3;
+const RESTS = 8;
 
 const STOPPED = { lacks: page.PLAYING };
 
@@ -130,6 +131,11 @@ async function followSuggestions(tab: Tab, look: Look, count: number): Promise<v
   const playOut = async (name: string): Promise<void> => {
     await tab.pass(MIDWAY_MS);
     if (!(await tab.has(page.SUGGESTION))) await look(`${name} playing`);
+    for (let rest = 1; rest <= RESTS && (await tab.has(page.CONTINUE)); rest++) {
+      await tab.press(page.CONTINUE);
+      await tab.pass(MIDWAY_MS);
+      await look(`${name} continued ${rest}`);
+    }
     if (await tab.pass(SUGGESTS_WITHIN_MS, { has: page.SUGGESTION })) await tab.pass(OUTCOME_MS);
     await look(`${name} after`);
   };
