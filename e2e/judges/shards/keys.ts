@@ -92,12 +92,12 @@ export function wrongSquares({ squares, cards, texts }: ShardsScene, memories: M
   const scale = Number(/= ([\d,]+) key/.exec(caption)?.[1]?.replaceAll(',', ''));
   return squares.flatMap(({ server, count, columns, pitch, x, y }) => {
     const keys = memories.get(server)?.keys.length ?? NaN;
+    if (keys === 0 && count === 0) return []; // on any scale
     const excess = count * scale - keys;
     if (!(excess >= 0 && excess < scale))
       return `${server} has ${keys} keys, not ${count} squares of ${scale}`;
     const { right = 0, bottom = 0 } = cards.find(({ name }) => name === server)?.box ?? {};
-    const isInside =
-      count === 0 || (x + columns * pitch <= right && y + Math.ceil(count / columns) * pitch <= bottom);
+    const isInside = x + columns * pitch <= right && y + Math.ceil(count / columns) * pitch <= bottom;
     return isInside ? [] : `the squares of ${server} leave its card`;
   });
 }
