@@ -84,7 +84,7 @@ const figure: Table['figure'] = {
     'a transcript': { argv: 'run.txt --out a.svg', ...still },
     'standard input': { argv: '- --out a.svg', ...still },
     'a mark with a headline': { argv: 'marks.txt --out a.svg', ...still },
-    'a lab': { argv: 'lab.txt --out a.svg', ...still, examples: { only: '--only 7000' } },
+    'a lab': { argv: 'lab.txt --out a.svg', ...still, warns: ['mesh'], examples: { only: '--only 7000' } },
     'a saved run': { argv: 'saved.json --out a.svg', ...still },
     'a link': { argv: 'LINK --out a.svg', ...still, warns: ['encoding'] },
     Flow: { argv: 'run.txt --out a.svg --view flow', ...still, warns: ['mesh'] },

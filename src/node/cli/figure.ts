@@ -78,6 +78,12 @@ export async function figure(args: Arguments): Promise<number> {
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
   if (made.isEmpty)
     warn(['the sequence diagram is empty, since it leaves out heartbeats; add a command or a fault']);
+  if (
+    options.mesh &&
+    options.view === 'ring' &&
+    figureOf(input.run, { ...options, mesh: null }).svg === made.svg
+  )
+    warnIgnored(args, ['mesh'], 'it adds no line to this picture');
   save(out, (isMermaid && made.mermaid) || made.svg);
   if (site !== null) process.stdout.write(await codeFor(input, options, { site, made, file: basename(out) }));
   return 0;
