@@ -31,7 +31,6 @@ import type { KeyTexts } from './key';
 import type { SlotTexts } from './slots';
 import type { TerminalTexts } from './terminal';
 import type { TimeTexts } from './time';
-import type { WhyTexts } from './why';
 import type { WritesTexts } from './writes';
 import type { ArticleTexts } from './articles';
 import type { EmbedTexts } from './embed';
@@ -127,7 +126,6 @@ export interface Catalogue {
   readonly key: KeyTexts;
   readonly terminal: TerminalTexts;
   readonly time: TimeTexts;
-  readonly why: WhyTexts;
   readonly writes: WritesTexts;
   readonly articles: ArticleTexts;
   readonly served: ServedTexts;

@@ -29,7 +29,6 @@ import { share } from './share';
 import { slots } from './slots';
 import { terminal } from './terminal';
 import { time } from './time';
-import { why } from './why';
 import { writes } from './writes';
 import { articles } from './articles';
 import { served } from './served';
@@ -79,7 +78,6 @@ export const catalogue: Catalogue = {
   slots,
   terminal,
   time,
-  why,
   writes,
   articles,
   served,

@@ -30,7 +30,6 @@ import { share } from './share';
 import { slots } from './slots';
 import { terminal } from './terminal';
 import { time } from './time';
-import { why } from './why';
 import { writes } from './writes';
 import { articles } from './articles';
 import { served } from './served';
@@ -73,7 +72,6 @@ export const catalogue: Catalogue = {
   slots,
   terminal,
   time,
-  why,
   writes,
   articles,
   served,

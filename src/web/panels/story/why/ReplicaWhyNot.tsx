@@ -1,10 +1,10 @@
 // In the details of a replica: why it does not take over. Folded at first.
 import { useId, useState } from 'react';
 import { Conditions } from './Conditions';
-import { useWords } from '../../../ui/words';
+import { useWhyTexts } from './texts';
 
 export function ReplicaWhyNot({ name }: { readonly name: string }) {
-  const texts = useWords().why;
+  const texts = useWhyTexts();
   const [isOpen, setOpen] = useState(false);
   const id = useId();
   return (

@@ -12,7 +12,7 @@ import { isHindered } from '../../../../scene/story/rows';
 import { Conditions } from './Conditions';
 import { intoSight } from './inSight';
 import { Step } from './Step';
-import { useWords } from '../../../ui/words';
+import { useWhyTexts } from './texts';
 
 type Seen = AnswerTo<{ readonly kind: 'why'; readonly note: number }>;
 type Cause = Seen['cause'];
@@ -74,7 +74,7 @@ function Hindrances({
   readonly loss: NoteOf<'writeLost'>;
   readonly among: readonly Note[];
 }) {
-  const texts = useWords().why;
+  const texts = useWhyTexts();
   const stores = useRunStores();
   const [found, setFound] = useState<readonly Note[]>([]);
   useEffect(() => {
@@ -104,7 +104,7 @@ function Hindrances({
 }
 
 export function Why({ note }: { readonly note: Note }) {
-  const texts = useWords().why;
+  const texts = useWhyTexts();
   const stores = useRunStores();
   const [seen, setSeen] = useState<Seen | null>(null);
   useEffect(() => {

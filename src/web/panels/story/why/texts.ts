@@ -1,0 +1,7 @@
+// The texts of "Why?". They load with the component, in both languages.
+import type { WhyTexts } from '../../../../i18n';
+import { why as en } from '../../../../i18n/en/why';
+import { why as ko } from '../../../../i18n/ko/why';
+import { useWords } from '../../../ui/words';
+
+export const useWhyTexts = (): WhyTexts => ({ en, ko })[useWords().language];
