@@ -31,7 +31,7 @@ export function reshardText(
 export const pausedText = ({ total, slots, echoed }: Reshard, texts: GestureTexts): string | null =>
   total === null && slots === 0 && !echoed ? texts.paused : null;
 
-/** A move that takes longer in all says why, µs. */
+/** A move that takes longer than this gets a hint, µs. */
 const SLOW = 300_000_000;
 
 const isSlow = ({ slots, total, timeLeft = 0 }: Reshard): boolean =>

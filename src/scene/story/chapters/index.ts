@@ -66,7 +66,7 @@ function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   return notes.some(isEarlier) && (note.argv[1] === 'REWRITE' || notes.some(starts));
 }
 
-/** A setting is one step. That each server accepts it is no news, nor is the pool that comes with slow servers. */
+/** A setting is one step. The story omits each server's OK, and the pool that comes with slow servers. */
 function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   if (note?.type === 'workloadChanged' && note.connections !== undefined && note.rate === undefined)
     return notes.some(({ type, process, at }) => type === 'cpuChanged' && process === '*' && at === note.at);

@@ -1,6 +1,6 @@
 // A box in a free corner of the stage, at its foot, or below it: how far a reshard or a moved replica has come, or what an atomic migration
 // has moved, and on request the commands that were sent. It stays until it is closed, or until the next action after its end.
-// An interrupted reshard comes back when it can be finished.
+// A change of traffic does not count. An interrupted reshard comes back when it can be finished.
 import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
