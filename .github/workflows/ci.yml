@@ -75,7 +75,7 @@ jobs:
         with:
           node-version: 22
           cache: npm
-      - uses: mamba-org/setup-micromamba@v2 # for Redis 8.8, Valkey 9.1 and Firefox 115
+      - uses: mamba-org/setup-micromamba@v3 # for Redis 8.8, Valkey 9.1 and Firefox 115
       - run: sudo apt-get update
       - run: sudo apt-get install -y --no-install-recommends fonts-noto-cjk redis-server webkit2gtk-driver xvfb libdbus-glib-1-2
       - run: sudo systemctl stop redis-server
