@@ -1,7 +1,7 @@
 // The number of the engine's rules under which a run was computed. It is raised by one when the same triple comes to another hash
 // than before. A frozen link (testdata/links.txt) of the present number then fails, and frozen.test.ts says what to do.
 
-export const RULES = 7;
+export const RULES = 8;
 
 /** Before these rules, a slot counted as served while its master was up, whatever clients got. */
 export const SERVICE_BY_CLIENTS_SINCE = 4;
