@@ -77,6 +77,27 @@ export const clusterLines = {
     'Node {node} ({nodeName}) is now a replica of node {by} ({byName}) in shard {shard}',
   ),
 
+  /** A master checks its keys against its slots at startup, and on Valkey also after a promotion. Each line is about one slot. */
+  strayKeysDeleted: line(
+    '-**',
+    'I have keys for slot {slot}, but the slot is assigned to another node. Deleting keys in the slot.',
+    {
+      also: [
+        'I am importing keys from node {by} ({byName}) in shard {detail} to slot {slot}, but the slot is now owned by node {node} ({nodeName}) in shard {shard}. Deleting keys in the slot',
+      ],
+    },
+  ),
+  strayKeysImporting: line(
+    '#--',
+    'I have keys for slot {slot}, but the slot is assigned to another node. Setting it to importing state.',
+  ),
+  unassignedSlotTaken: line('#**', 'I have keys for unassigned slot {slot}. Taking responsibility for it.'),
+  /** A running master has lost the slot to a higher epoch. `node` is the writer. Redis deletes these keys without a line. */
+  dirtySlotDeleted: line(
+    '--*',
+    'Deleting keys in dirty slot {slot} on node {node} ({nodeName}) in shard {shard}',
+  ),
+
   ownAddress: line('#**', 'IP address for this node updated to {host}'),
   nodeMoved: line('#**', 'Address updated for node {node}, now {address}', {
     redis88: 'Address updated for node {node} ({nodeName}), now {address}',
