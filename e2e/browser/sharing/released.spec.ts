@@ -162,3 +162,46 @@ test.describe('of rules 6', () => {
     await expect(page.getByText('Handed in on this device (3)')).toBeVisible();
   });
 });
+
+test.describe('of rules 7', () => {
+  test('a link has its settings and its named client', async ({ page }) => {
+    await openPage(page, linkIn('runs/share', 'rules-7-settings'));
+    await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+    for (const name of ['n3', 'n4', 'n5'])
+      await expect(node(page, name)).toHaveAttribute('data-role', 'master');
+    await expect(page.getByText('shop', { exact: true }).first()).toBeVisible();
+    await expect(page.locator('.trouble')).toHaveText('');
+  });
+
+  test('a live figure begins at its mark', async ({ page }) => {
+    await openPage(page, `embed.html${linkIn('node/cli', 'rules-7-figure').replace('?', '?autoplay=no&')}`);
+    await expect(page.locator('.headline')).toHaveText('Both keys live on n1');
+  });
+
+  test('the editor opens a link with its text and its choices', async ({ page }) => {
+    await page.goto(`editor/${linkIn('node/cli', 'rules-7-editor')}`);
+    await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText(/^# Grown by hand/);
+    await expect(page.getByRole('radio', { name: 'Shards' })).toBeChecked();
+  });
+
+  test('the editor keeps its drafts, also an unfinished one', async ({ page }) => {
+    await restoreStorage(page, 'rules-7-editor-storage.txt');
+    await page.goto('editor/');
+    await expect(preview(page)).toHaveAttribute('alt', /^키는 그대로/);
+    await page.getByRole('button', { name: /^Examples/ }).click();
+    await press(page, 'An unfinished draft');
+    await expect(page.getByRole('textbox', { name: 'Transcript' })).toContainText('kil n1');
+  });
+
+  test('a browser keeps its grown run, its progress and its handed-in work', async ({ page }) => {
+    await restoreStorage(page, 'rules-7-browser-storage.txt');
+    await openPage(page, './');
+    await page.getByRole('button', { name: 'Back to your run' }).click();
+    await expect(page.locator('[data-node][data-role="master"]')).toHaveCount(3);
+    await expect(page.locator('[data-key="after"]').first()).toBeVisible();
+    await press(page, 'Learn');
+    await expect(page.locator('.lessons li').filter({ hasText: 'Stop the cluster' })).toContainText(/done/i);
+    await openPage(page, '?class');
+    await expect(page.getByText('Handed in on this device (1)')).toBeVisible();
+  });
+});

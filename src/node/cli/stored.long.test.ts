@@ -129,6 +129,26 @@ describe('what was made under rules 6', () => {
   });
 });
 
+describe('what was made under rules 7', () => {
+  test('work keeps its mark and its number', async () => {
+    const { out } = await call('check rules-7-handed-puzzle-stop.txt --json');
+    expect(JSON.parse(out)).toMatchObject({
+      number: 12,
+      verdict: { goal: 'reached', actions: 2, remarks: [] },
+    });
+  });
+
+  test.each(['editor-draft.md', 'editor.link.txt', 'figure.link.txt', 'figure-element.txt'])(
+    'a figure keeps its run and its marks: %s',
+    async (name) => {
+      const { out } = await call(`run rules-7-${name} --json`);
+      expect(out).toContain('"hash":"ed635805af5ef7a7"');
+      expect(await call(`figure rules-7-${name} --at three --out three.svg`)).toMatchObject({ code: 0 });
+      expect(read('three.svg')).toContain('키는 그대로 &amp; &lt;three masters&gt;');
+    },
+  );
+});
+
 describe('a study of rules 3', () => {
   const STUDY = 'study study.txt --vary cluster-node-timeout=1000,2000 --threads 1';
   const MERGE = 'study --merge study-shard-1.jsonl study-shard-2.jsonl';

@@ -22,11 +22,13 @@ const frozen = readFileSync(file, 'utf8')
   .filter((line) => line !== '')
   .map((line) => line.split(' ') as [rules: string, name: string, link: string]);
 
-function hashOf({ config, seed, timeline: actions, at }: SharedRun): string {
+function simulationOf({ config, seed, timeline: actions, at }: SharedRun) {
   const player = createPlayer(create, { config, seed, actions });
   runUntil(player, at);
-  return player.simulation.hash();
+  return player.simulation;
 }
+
+const hashOf = (run: SharedRun): string => simulationOf(run).hash();
 
 async function opened(link: string): Promise<SharedRun> {
   const run = await readLink(link);
@@ -50,6 +52,18 @@ describe('what people saved with earlier releases', () => {
       expect(isSameRun(hashOf(run), run.hash ?? '')).toBe(!changed.has(name));
     },
   );
+
+  test.each([
+    { name: 'rules-7-grown', masters: ['n1', 'n3', 'n4'], outageSeconds: 2 },
+    { name: 'rules-7-settings', masters: ['n3', 'n4', 'n5'], outageSeconds: 2.6 },
+  ])('keeps its outcome: $name', ({ name, masters, outageSeconds }) => {
+    const run = readFile(readFileSync(join(released, name + FILE_ENDING), 'utf8')) as SharedRun;
+    const { nodes, totals } = simulationOf(run).survey();
+    const running = nodes.filter((node) => node.role === 'master' && node.process === 'up');
+    expect(running.map((node) => node.name)).toEqual(masters);
+    expect(totals.unserved / 1e6).toBeCloseTo(outageSeconds, 1);
+    expect(totals.writesLost).toBe(0);
+  });
 });
 
 describe('a link that is out in the world', () => {
