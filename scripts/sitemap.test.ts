@@ -9,6 +9,8 @@ import { withMetadata } from './vite/metadata';
 const SITE = 'https://your.site/hashslot/';
 const folder = tempFolder();
 const front = (address: string | null) => withMetadata(readFileSync('index.html', 'utf8'), '', address);
+const editor = (address: string | null) =>
+  withMetadata(readFileSync('src/web/editor/index.html', 'utf8'), 'editor/', address);
 
 test('the front page links to lessons, articles and manual without a script', () => {
   expect(front(null).match(/(?<=<a href=")[^"]+/g)).toEqual(
@@ -16,9 +18,12 @@ test('the front page links to lessons, articles and manual without a script', ()
   );
 });
 
-test('with SITE, its preview and its translation have absolute addresses', () => {
+test('with SITE, its preview has an absolute address', () => {
   expect(front(SITE)).toContain(`property="og:image" content="${SITE}failover.png"`);
-  expect(front(SITE)).toContain(`hreflang="ko" href="${SITE}?lang=ko"`);
+});
+
+test.each([SITE, null])('neither names a translation, since ?lang=ko is the same file (SITE=%s)', (site) => {
+  expect(front(site) + editor(site)).not.toContain('hreflang');
 });
 
 test('the sitemap has each canonical address, and needs SITE', () => {
@@ -27,10 +32,7 @@ test('the sitemap has each canonical address, and needs SITE', () => {
   writeSitemap(folder);
   expect(existsSync(sitemap)).toBe(false);
   writeFileSync(join(folder, 'index.html'), front(SITE));
-  writeFileSync(
-    join(folder, 'editor.html'),
-    withMetadata(readFileSync('src/web/editor/index.html', 'utf8'), 'editor/', SITE),
-  );
+  writeFileSync(join(folder, 'editor.html'), editor(SITE));
   writeSitemap(folder);
   expect(readFileSync(sitemap, 'utf8').match(/(?<=<loc>)[^<]+/g)).toEqual([SITE, `${SITE}editor/`]);
 });

@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 import { languageCodes } from '../../src/runs/share/languages.ts';
 import type { Language } from '../../src/runs/share/languages.ts';
 import { MANUAL_LINK, WHOLE_SITE } from '../../src/runs/share/siteFiles.ts';
-import { playgroundPath, sectionsIn } from '../../src/runs/share/sitePaths.ts';
+import { sectionsIn } from '../../src/runs/share/sitePaths.ts';
 import type { Section } from '../../src/runs/share/sitePaths.ts';
 import { metadataTags } from '../../src/web/site/metadata.ts';
 import { siteTexts } from '../../src/web/site/texts.ts';
@@ -23,7 +23,7 @@ const marked = (tags: readonly string[]): string =>
 export function withMetadata(html: string, here: string, address: string | null): string {
   const [, title = ''] = /<title>(.*)<\/title>/.exec(html) ?? [];
   const [, description = ''] = /name="description"\s+content="(.*)"/.exec(html) ?? [];
-  const translation = (language: Language): string => here + playgroundPath(language);
+  const translation = () => undefined; // one file serves all languages
   const topic = here === '' ? 'failover' : 'slots';
   const tags = metadataTags(
     { language: 'en', type: 'website', title, description, here, translation, topic },
