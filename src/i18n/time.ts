@@ -48,4 +48,5 @@ export interface TimeTexts {
   readonly kept: (run: string, actions: number, at: string) => string;
   readonly goBack: string;
   readonly discard: string;
+  readonly notKept: string;
 }

@@ -7,6 +7,8 @@ import { expectBranches, expect, node, openPage, test } from '../fixtures';
 
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
 
+const ownRun = (page: Page) => page.evaluate(() => sessionStorage.getItem('hashslot.run'));
+
 async function kill(page: Page, id: string): Promise<void> {
   await node(page, id).click();
   await page
@@ -21,9 +23,7 @@ async function work(page: Page, seed: number, id: string): Promise<void> {
   await openPage(page, `?scenario=three-masters&seed=${seed}&autoplay=no&t=2s`);
   await expect(page.locator('.transport .clock')).toHaveText('0:02.0');
   await kill(page, id);
-  await expect
-    .poll(() => page.evaluate(() => sessionStorage.getItem('hashslot.run')))
-    .toContain(`kill ${id}`);
+  await expect.poll(() => ownRun(page)).toContain(`kill ${id}`);
 }
 
 const deadNodes = async (page: Page): Promise<string> => {
@@ -42,19 +42,22 @@ async function expectBack(page: Page, dead: string): Promise<void> {
   await expect.poll(() => deadNodes(page)).toBe(dead);
 }
 
-test('a reload gives each tab its own run back, and a new tab is offered the latest', async ({
+test('a reload gives each tab its own run back, and a new tab is offered the one with the last action', async ({
   page,
   context,
 }) => {
   await work(page, 5, 'n1');
   const other = await context.newPage();
   await work(other, 6, 'n2');
-  await page.reload();
-  await expect.poll(() => deadNodes(page)).toBe('n1');
-  await expect.poll(() => latestRun(page)).toContain('kill n1');
   await other.reload();
   await expect.poll(() => deadNodes(other)).toBe('n2');
-  await expect.poll(() => latestRun(other)).toContain('kill n2');
+  await other.close();
+  await page.reload();
+  await expect.poll(() => deadNodes(page)).toBe('n1');
+  const paused = await ownRun(page);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect.poll(() => ownRun(page)).not.toBe(paused);
+  await page.close();
   const third = await context.newPage();
   await openPage(third, '?scenario=smallest');
   await expectBack(third, 'n2');
@@ -104,6 +107,22 @@ test('where other pages of the site have filled the storage, a reload still find
   await work(page, 5, 'n1');
   await page.reload();
   await expect.poll(() => deadNodes(page)).toBe('n1');
+});
+
+test('where storage is forbidden, the page says so after the first action', async ({ page }) => {
+  await page.addInitScript(() => {
+    const get = () => {
+      throw new DOMException('forbidden', 'SecurityError');
+    };
+    for (const place of ['localStorage', 'sessionStorage']) Object.defineProperty(window, place, { get });
+  });
+  await openPage(page, '?scenario=three-masters&autoplay=no&t=2s');
+  const notice = page.locator('.notice', { hasText: 'This browser does not keep your run.' });
+  await expect(node(page, 'n1')).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await kill(page, 'n1');
+  await notice.getByRole('button', { name: 'Close' }).click();
+  await expect(notice).toHaveCount(0);
 });
 
 test("the offer is one line in a phone's closed drawer", async ({ page }) => {

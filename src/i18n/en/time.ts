@@ -77,4 +77,5 @@ export const time: TimeTexts = {
   kept: (run, actions, at) => `${run}, ${count(actions, 'action', 'actions')}, at ${at}`,
   goBack: 'Back to your run',
   discard: 'Discard it',
+  notKept: 'This browser does not keep your run. Save it with Share before you leave the page.',
 };

@@ -77,4 +77,6 @@ export const time: TimeTexts = {
   kept: (run, actions, at) => `${run} · 조작 ${actions}회 · ${at}`,
   goBack: '하던 실습 계속하기',
   discard: '저장된 실행 삭제',
+  notKept:
+    '이 브라우저에는 실습이 저장되지 않습니다. 페이지를 닫기 전에 공유에서 링크나 파일로 저장해 두세요.',
 };

@@ -16,14 +16,17 @@ export interface KeptRun extends Authored, Pick<SharedRun, 'rules' | 'config' | 
   /** How many of the first branch's actions came with the world. */
   readonly given: number;
   readonly branches: readonly PrintedBranch[];
+  /** When a person last acted in it, in Unix milliseconds. Releases before 1.1 did not record that. */
+  readonly actedAt?: number;
   /** The world that it was compared with. */
   readonly beside?: KeptRun;
 }
 
-export function printKept({ preset, current, given, branches, beside, ...kept }: KeptRun): string {
+export function printKept({ preset, current, given, branches, actedAt, beside, ...kept }: KeptRun): string {
   const run = printRun({ ...kept, timeline: [], view: readView(null) });
   const printed = branches.map((branch) => ({ ...branch, own: branch.own.map(printTimed) }));
   return JSON.stringify({
+    actedAt,
     ...run,
     preset,
     current,
@@ -47,7 +50,7 @@ export function readKept(text: string): KeptRun | null {
       branches.push(branch);
       lengths.set(branch.id, branch.shared + branch.own.length);
     }
-    const { preset, current } = given;
+    const { preset, current, actedAt } = given;
     if (typeof current !== 'number' || !lengths.has(current)) return null;
     if (branches.reduce((sum, { own }) => sum + own.length, 0) > limits.actions) return null;
     const { rules, config, seed, at, hash } = run;
@@ -65,6 +68,7 @@ export function readKept(text: string): KeptRun | null {
       current,
       given: Math.min(most, count),
       branches,
+      ...(isCount(actedAt) && { actedAt }),
       ...authoredIn(run),
     };
     return beside ? { ...own, beside } : own;

@@ -1,6 +1,6 @@
 // After a reload: opens the runs that were handed over, in the place of what the address names.
 import { hasActed } from '../panels/time/acted';
-import { openingOf, resumed } from '../panels/time/keeping';
+import { compareHash, openingOf } from '../panels/time/keeping';
 import { useStore } from '../store';
 import type { HandedOver } from '../store/handOver';
 import { presentEntry, yoursEntries } from '../store/yoursEntry';
@@ -16,6 +16,6 @@ export function resume(handed: HandedOver, named: FirstRun, begin: (first: First
   if (entry) yoursEntries.set(opening.timeline, entry);
   begin({ opening, beside: second && openingOf(second), playing, speed, director });
   useStore.setState({ compared });
-  resumed(first);
+  compareHash(first);
   return true;
 }

@@ -9,7 +9,9 @@ import { translated } from '../../scene/offers/translation';
 import type { Cluster } from '../../scene/offers/translation';
 import { answerFrom } from './look';
 import type { RunRecord } from './look';
+import { nextActionTime } from './runStorage';
 import { session, send } from './session';
+import type { Message } from './session';
 import { beside, front } from './stores';
 import type { RunStores } from './stores';
 
@@ -19,6 +21,12 @@ export function clusterIn(stores: RunStores): Cluster | null {
   const opened = stores === front ? session.front : session.beside;
   if (!opened || run?.config.deployment !== 'cluster') return null;
   return { version: versionOfWorld(opened.opening), servers: nodes.filter(isServer), notes };
+}
+
+/** Sends a person's action to a run, and records when they acted. */
+export function sendAction(message: Extract<Message, { type: 'act' }>, to = session.front): void {
+  if (to) front.state.setState({ actedAt: nextActionTime() });
+  send(message, to);
 }
 
 /** While two runs are compared, both get every action, each in the words of its version. */
@@ -38,7 +46,7 @@ export function pastActions({ state, frames }: RunStores): Action[] {
 function actOn(stores: RunStores, given: Action): void {
   const group = stores.state.getState().run?.config.masterName ?? 'mymaster';
   for (const action of withStandingSettings(given, pastActions(stores), group))
-    send({ type: 'act', action }, stores === front ? session.front : session.beside);
+    sendAction({ type: 'act', action }, stores === front ? session.front : session.beside);
 }
 
 /** Any action, as it is. */
@@ -56,8 +64,8 @@ export const command = (id: string, argv: readonly string[]): void => act({ type
 /** The same from the terminal: while the run is paused, time passes until the reply has come. */
 export function typeCommand(id: string, argv: readonly string[]): void {
   const message = { type: 'act', action: { type: 'command', id, argv }, isTyped: true } as const;
-  send(message);
-  send(message, session.beside);
+  sendAction(message);
+  sendAction(message, session.beside);
 }
 
 /** Changes a packet of the bus that is under way; `by` is the length of a delay in µs. */

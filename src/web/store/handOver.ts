@@ -23,7 +23,7 @@ export interface HandedOver {
 
 /** Null for a run whose engine threw: it would throw again. Null for a served run, too: the servers keep it. */
 export function keptRunOf(
-  { run, branches, problem, opened }: ReturnType<RunStores['state']['getState']>,
+  { run, branches, problem, opened, actedAt }: ReturnType<RunStores['state']['getState']>,
   frames: RunStores['frames'],
 ): KeptRun | null {
   const { at, hash = null } = frames.current() ?? {};
@@ -40,6 +40,7 @@ export function keptRunOf(
     current,
     given,
     branches: all,
+    ...(actedAt > 0 && { actedAt }),
     ...authoredIn(opened?.world),
   };
 }

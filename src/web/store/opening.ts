@@ -102,6 +102,7 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
     ...(isElsewhere && { settings: { ...settings, panels: withPanel(settings, home) } }),
     run: null,
     opened: { world: opening, other: null },
+    actedAt: opening.actedAt ?? 0,
     problem: null,
     comparing: false,
     compared: null,
@@ -193,6 +194,7 @@ export const again = (): void => restartAs((opening) => opening);
 /** The opening without a served run's servers, and without what a person did: branches, and actions repeated from another world. */
 const anew = ({
   branches: _,
+  actedAt: _actedAt,
   served: _served,
   isStandIn: _standIn,
   repeated,

@@ -11,7 +11,7 @@ export function replaceTimeline(opening: Opening, until: number | null = null, i
   const { config, seed } = first?.opening ?? {};
   if (first && !beside && config === opening.config && seed === opening.seed) {
     session.front = { run: first.run, opening };
-    useStore.setState({ opened: { world: opening, other: null }, problem: null });
+    useStore.setState({ opened: { world: opening, other: null }, actedAt: 0, problem: null });
     showHome(opening);
   } else {
     const { speed, director } = useStore.getState();

@@ -25,6 +25,8 @@ export interface Opening extends Authored {
   readonly postponed?: Message[];
   /** All branches of a run that goes on. They replace `timeline`. */
   readonly branches?: Kept;
+  /** When a person last acted in those branches: see `State`. */
+  readonly actedAt?: number;
   /** The step of a lesson that the run shows. */
   readonly lesson?: LessonPlace;
   /** It is the run of `hashslot serve`, which grows. */

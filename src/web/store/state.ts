@@ -136,6 +136,8 @@ export interface State extends RunView {
   /** Names of the nodes on which running processes disagree; read only while a panel shows them. */
   readonly disputed: readonly string[];
   readonly settings: Settings;
+  /** When a person last acted in this run, in Unix milliseconds, or 0. Playing, rewinding and undoing do not count. */
+  readonly actedAt: number;
   readonly problem: Problem | null;
   readonly shared: Shared | null;
   /** What stands on the stage. Null: the usual view of the deployment. */

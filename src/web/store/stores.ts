@@ -48,6 +48,7 @@ export const createRunStores = (settings: Settings): RunStores => {
     speed: 1,
     director: true,
     settings,
+    actedAt: 0,
     problem: null,
     shared: null,
     unsimulated: null,

@@ -7,7 +7,7 @@ import { controls, frames, useStore } from '../../store';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
 import { discard, goOn, keepRuns, offer } from './keeping';
-import { keptTexts } from './storage';
+import { keptTexts } from '../../store/runStorage';
 
 const page = { frames: [] as (() => void)[], stop: () => undefined as void, leave: () => undefined as void };
 /** On a slow machine, time passes whenever the engine looks at the clock. */

@@ -1,7 +1,7 @@
 // Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. Reload and Back
 // return to it. When another run has taken its place, it is offered until the next action.
-// A new tab is offered the latest run of all tabs.
-// Boundary: a run is saved from a person's first action on; storage.ts knows where.
+// A new tab is offered the run in which a person acted last.
+// Boundary: a run is saved from a person's first action on; store/runStorage.ts knows where.
 import type { HandedOver } from '../../store/handOver';
 import { isConfigError } from '../../../engine/config';
 import { presentEntry } from '../../store/yoursEntry';
@@ -20,18 +20,22 @@ import { createStore } from 'zustand';
 import {
   keepAddress,
   textShownAt,
-  discardText,
+  discardLatest,
+  discardOwn,
   keepText,
   keptTexts,
   keepPlayback,
   keptPlayback,
-} from './storage';
+} from '../../store/runStorage';
 
 const EVERY_MS = 1000;
 const MOST_LEFT = 8;
 
 /** The run that can be opened again. */
 export const offer = createStore<KeptRun | null>(() => null);
+
+/** The notice that the browser keeps no run. It appears once in a visit. */
+export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'none');
 
 /** The run of `hashslot serve` was left, when `offer` had `before`. It is not saved: store/served.ts keeps it. */
 export const servedOffer = createStore<{ readonly before: KeptRun | null } | null>(() => null);
@@ -80,8 +84,13 @@ function findKept(): KeptRun | null {
 }
 
 export function discard(): void {
-  forget(offer.getState());
-  if (!hasActed(useStore.getState())) discardText(); // else the present run is saved there
+  const run = offer.getState();
+  forget(run);
+  discardLatest((text) => {
+    const latest = readKept(text);
+    return run !== null && latest !== null && latest.actedAt === run.actedAt && isSameWorld(latest, run);
+  });
+  if (!hasActed(useStore.getState())) discardOwn(); // else the present run is saved there
 }
 
 /** Null when no person has done anything, or when the engine threw: it would throw again. */
@@ -132,14 +141,6 @@ export function returnToRun(opening: Opening): boolean {
   return Boolean(run);
 }
 
-const start = { isWithSavedRun: false };
-
-/** The page has begun with this run, so it is not offered as well. */
-export function resumed(run: KeptRun): void {
-  start.isWithSavedRun = hasActed({ branches: { given: run.given, all: run.branches } });
-  if (run.rules !== RULES) compareHash(run);
-}
-
 const actionsIn = ({ all }: Pick<State['branches'], 'all'>): number =>
   all.reduce((sum, { own }) => sum + own.length, 0);
 
@@ -149,15 +150,13 @@ function isAct({ branches, opened }: State, before: State): boolean {
   return actionsIn(branches) > Math.max(atFirst, actionsIn(before.branches));
 }
 
+function keep(run: KeptRun | null): void {
+  const isRefused = run !== null && !keepText(printKept(run));
+  if (isRefused && run.actedAt && storageNotice.getState() === 'none') storageNotice.setState('shown', true);
+}
+
 /** Returns a function that stops saving. */
 export function keepRuns(): () => void {
-  const kept = { text: '' };
-
-  function keep(run: KeptRun | null): void {
-    const text = run && printKept(run);
-    if (text !== null && text !== kept.text && keepText(text)) kept.text = text;
-  }
-
   // A run that is still on the way to its saved instant would be saved with an earlier one.
   function present(): KeptRun | null {
     const state = useStore.getState();
@@ -165,7 +164,9 @@ export function keepRuns(): () => void {
     return run && !hasArrived() && run.at < (state.opened?.world.from ?? 0) ? null : run;
   }
 
-  const found = start.isWithSavedRun ? null : findKept();
+  // A page that has begun with its saved run does not offer it as well.
+  const branches = useStore.getState().opened?.world.branches;
+  const found = branches && hasActed({ branches }) ? null : findKept();
   left.runs = found ? [found] : [];
   offer.setState(found, true);
   function save(): void {
@@ -205,6 +206,7 @@ export const openingOf = ({
   current,
   given,
   branches,
+  actedAt = 0,
   ...kept
 }: KeptRun): Opening => ({
   ...authoredIn(kept),
@@ -214,6 +216,7 @@ export const openingOf = ({
   from: at,
   preset: presetNamed(preset ?? '')?.name ?? null,
   branches: { current, given, all: branches },
+  actedAt,
 });
 
 export function goOn(kept: KeptRun): void {
@@ -222,12 +225,12 @@ export function goOn(kept: KeptRun): void {
   const { speed, director } = useStore.getState();
   const other = kept.beside && openingOf({ ...kept.beside, at: kept.at });
   controls.openAt({ playing: false, speed, director }, openingOf(kept), other);
-  if (kept.rules !== RULES) compareHash(kept);
+  compareHash(kept);
 }
 
 /** Once the run is at its instant, the page says so if today's rules have made another run of it. */
-function compareHash({ rules, at, hash }: KeptRun): void {
-  if (hash === null) return;
+export function compareHash({ rules, at, hash }: KeptRun): void {
+  if (rules === RULES || hash === null) return;
   const { opened } = useStore.getState();
   const stop = frames.subscribe((frame) => {
     const { opened: now, run } = useStore.getState();

@@ -1,6 +1,6 @@
 // The browser's storage as several tabs see it: each finds its own run again, and a new one finds the latest.
 import { afterEach, expect, test, vi } from 'vitest';
-import { discardText, keepText, keptTexts } from './storage';
+import { discardLatest, discardOwn, keepText, keptTexts } from './runStorage';
 
 interface Tab {
   /** Does something in this tab. */
@@ -40,8 +40,19 @@ function openBrowser({ ofTab = 1000, ofAll = 1000 }: Quota = {}) {
   return { openTab, all };
 }
 
-const offered = (tab: Tab): string | undefined => tab.in(() => keptTexts()[0]);
-const keep = (tab: Tab, text: string): boolean => tab.in(() => keepText(text));
+const clock = { now: 0 };
+const runIn = (text: string | undefined) => JSON.parse(text ?? '{}') as { name?: string; actedAt?: number };
+const offered = (tab: Tab): string | undefined => tab.in(() => runIn(keptTexts()[0]).name);
+
+/** Saves a run in which a person has just acted. */
+const keep = (tab: Tab, name: string): boolean =>
+  tab.in(() => keepText(JSON.stringify({ actedAt: ++clock.now, name })));
+
+const discard = (tab: Tab): void =>
+  tab.in(() => {
+    discardLatest((text) => text === keptTexts()[0]);
+    discardOwn();
+  });
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -65,7 +76,7 @@ test('a duplicated tab begins with a copy, and goes its own way from then on', (
 test('a hundred closed tabs leave one run behind', () => {
   const { openTab, all } = openBrowser();
   for (let i = 1; i <= 100; i++) keep(openTab(), `run ${i}`);
-  expect([...all.values()]).toEqual(['run 100']);
+  expect([...all.values()].map(runIn)).toMatchObject([{ name: 'run 100' }]);
 });
 
 test('what is discarded is not offered again, and the run of another tab stays', () => {
@@ -73,23 +84,31 @@ test('what is discarded is not offered again, and the run of another tab stays',
   const [a, b] = [openTab(), openTab()];
   keep(a, 'n1 killed');
   keep(b, 'n2 killed');
-  a.in(discardText);
+  discard(a);
   expect([a, b, openTab()].map(offered)).toEqual([undefined, 'n2 killed', 'n2 killed']);
-  b.in(discardText);
+  discard(b);
   expect([b, openTab()].map(offered)).toEqual([undefined, undefined]);
 });
 
+test('a run without the time of an action, as release 1.0 kept it, replaces no other run', () => {
+  const { openTab } = openBrowser();
+  for (const name of ['first', 'second']) openTab().in(() => keepText(JSON.stringify({ name })));
+  expect(offered(openTab())).toBe('first');
+  keep(openTab(), 'n1 killed');
+  expect(offered(openTab())).toBe('n1 killed');
+});
+
 test.each<[string, Quota, string | undefined]>([
-  ['the storage of tabs is full', { ofTab: 9 }, 'n1 killed, n2 killed'],
+  ['the storage of tabs is full', { ofTab: 40 }, 'n1 killed, n2 killed'],
   ['the storage of tabs is forbidden', { ofTab: null }, 'n1 killed, n2 killed'],
-  ['the storage of all is full', { ofAll: 9 }, 'n1 killed, n2 killed'],
+  ['the storage of all is full', { ofAll: 40 }, 'n1 killed, n2 killed'],
   ['the storage of all is forbidden', { ofAll: null }, 'n1 killed, n2 killed'],
-  ['both are full', { ofTab: 9, ofAll: 9 }, 'n1 killed'],
+  ['both are full', { ofTab: 40, ofAll: 40 }, 'n1 killed'],
   ['both are forbidden', { ofTab: null, ofAll: null }, undefined],
 ])('where %s, the tab finds the newest run that fits', (_, quota, found) => {
   const tab = openBrowser(quota).openTab();
   keep(tab, 'n1 killed');
   const isKept = keep(tab, 'n1 killed, n2 killed');
   expect(offered(tab)).toBe(found);
-  expect(isKept).toBe(found === 'n1 killed, n2 killed');
+  expect(isKept).toBe(quota.ofAll === undefined);
 });
