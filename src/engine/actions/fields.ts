@@ -165,7 +165,7 @@ export const actionTable = {
    * With shell-rules, the line does what it did in the release with those rules (SPEC T19).
    */
   type: {
-    takes: { ...terminal, line: { kind: 'line' }, shellRules: may(count(4, 6)) },
+    takes: { ...terminal, line: { kind: 'line' }, shellRules: may(count(4, 7)) },
     note: 'typed',
     harmless: true,
   },

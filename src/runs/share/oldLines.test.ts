@@ -87,6 +87,14 @@ describe('a stored transcript', () => {
     expect(meaningOf(asWrittenUnder(6, text))).toEqual(expected);
   });
 
+  test('[T19] of rules 7 is marked if it runs a benchmark', () => {
+    const benchmark = 'lab\n$ redis-benchmark --cluster';
+    expect(meaningOf(asWrittenUnder(7, benchmark))[1]?.statement).toMatchObject({
+      action: { line: 'redis-benchmark --cluster', shellRules: 7 },
+    });
+    expect(asWrittenUnder(RULES, benchmark)).toBe(benchmark);
+  });
+
   test.each([
     [7, text],
     [6, text.replace('printf', 'echo')],

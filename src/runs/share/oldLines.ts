@@ -8,9 +8,12 @@ import { isMistake } from '../transcript/script';
 import { printTimed } from '../transcript/timed';
 import type { Line, Script, Triple } from '../transcript/script';
 
-/** Rules 5 and 7 run lines that were refused before. Rules 6 added only to the lab's logs and hints. */
+/** The latest rules that changed what a typed line does. */
+const LATEST_SHELL_RULES = 8;
+
+/** Marks a typed line with the rules of its run. The shell is the same under rules 2 to 4. */
 export function asTypedUnder(rules: number, action: Action): Action {
-  if (action.type !== 'type' || action.shellRules !== undefined || rules > 6) return action;
+  if (action.type !== 'type' || action.shellRules !== undefined || rules >= LATEST_SHELL_RULES) return action;
   return { ...action, shellRules: Math.max(4, rules) };
 }
 
@@ -30,15 +33,23 @@ export function asBegunIn({ seed, timeline }: Pick<Triple, 'seed' | 'timeline'>,
   return { ...script, world: { config, seed }, lines };
 }
 
-/** The programs, options and paths that came with rules 7, and the ways to write a null byte, which $(...) drops since. */
-const SINCE_RULES_7 =
-  /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0|^[ \t]*seq /;
+/** Matches the typed lines that may do something else since those rules. A new hint does not count. */
+const CHANGED_LINES: readonly { readonly since: number; readonly pattern: RegExp }[] = [
+  // New programs, options and paths, and the ways to write a null byte, which $(...) now drops.
+  {
+    since: 7,
+    pattern:
+      /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0|^[ \t]*seq /,
+  },
+  { since: 8, pattern: /\b(?:benchmark|(?:big|mem|hot)keys)\b/ },
+];
 
-function mayHaveChanged({ statement }: Line): boolean {
+function mayHaveChanged(rules: number, { statement }: Line): boolean {
   if (!statement || !('action' in statement)) return false;
   const { action } = statement;
   const text = action.type === 'type' ? action.line : action.type === 'save' ? action.text : '';
-  return SINCE_RULES_7.test(text.replaceAll(/["']/g, ''));
+  const unquoted = text.replaceAll(/["']/g, '');
+  return CHANGED_LINES.some(({ since, pattern }) => rules < since && pattern.test(unquoted));
 }
 
 function lineUnder(rules: number, { statement, show }: Line): string | null {
@@ -57,8 +68,9 @@ function lineUnder(rules: number, { statement, show }: Line): string | null {
  * that the shell has got since, all its typed lines are marked, because one line may run what another has written.
  */
 export function asWrittenUnder(rules: number, text: string): string {
-  const script = rules > 6 ? null : parseTranscript(text);
-  if (script === null || isMistake(script) || !script.lines.some(mayHaveChanged)) return text;
+  const script = rules >= LATEST_SHELL_RULES ? null : parseTranscript(text);
+  if (script === null || isMistake(script) || !script.lines.some((line) => mayHaveChanged(rules, line)))
+    return text;
   const texts = linesOf(text);
   for (const line of script.lines) texts[line.number - 1] = lineUnder(rules, line) ?? line.text;
   return texts.join('\n');
