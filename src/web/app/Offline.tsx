@@ -1,7 +1,8 @@
-// What the page shows of offline use: a notice below the header, and the last lines of the menu.
+// The notices below the header, and the last lines of the menu, which are about offline use.
 import { useState } from 'react';
 import { SINGLE_FILE_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
+import { StorageNotice } from '../panels/time/KeptRun';
 import { useStore } from '../store';
 import { reloadWithRun } from '../store/handOver';
 import { useOffline } from '../store/offline';
@@ -12,7 +13,7 @@ import { useIsOnline } from '../ui/online';
 import { closePopover } from '../ui/popover';
 import { useWords } from '../ui/words';
 
-/** An update does not interrupt a talk, and stays in the menu when its notice is closed. */
+/** A notice does not interrupt a talk. An update stays in the menu when its notice is closed. */
 export function PageNotices() {
   const { offline, page } = useWords().labels;
   const hasUpdate = useOffline((state) => state.hasUpdate);
@@ -22,6 +23,7 @@ export function PageNotices() {
   return (
     <div className="page-notices" aria-live="polite">
       {!hasDialog && <MissingNotice />}
+      {!isBusy && <StorageNotice />}
       {hasUpdate && !isClosed && !isBusy && (
         <Notice text={offline.update} onClose={() => setClosed(true)}>
           <button type="button" onClick={reloadWithRun}>

@@ -1,6 +1,7 @@
 // The followed key, and commands from the field on the stage. Boundary: following a key changes nothing in a run.
 import { senderOf } from '../../scene/key/sender';
 import { readCommand } from '../../scene/key/typed';
+import { sendAction } from './acting';
 import { send, session } from './session';
 import type { Opened } from './session';
 import { beside, front, useStore } from './stores';
@@ -38,7 +39,7 @@ export function tryCommand(argv: readonly string[], server?: string): void {
     [session.beside, beside],
   ] as const) {
     const id = server ?? senderOf(state.getState(), live.getState().clients);
-    send({ type: 'act', action: { type: 'command', id, argv }, isTyped: true, lingers: true }, opened);
+    sendAction({ type: 'act', action: { type: 'command', id, argv }, isTyped: true, lingers: true }, opened);
   }
 }
 

@@ -1,13 +1,15 @@
 // Offers the run that was left, in this visit or the last one, for as long as a person may want it back.
+// Also says if the browser keeps no run.
 import type { ReactNode } from 'react';
 import { versionedIn } from '../../../engine/config';
 import { versionNames } from '../../../engine/versions';
 import type { KeptRun as Kept } from '../../../runs/share/kept';
 import { presetNamed } from '../../../runs/share/presets';
+import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
-import { discard, goOn, goOnServed, offer, servedOffer } from './keeping';
+import { discard, goOn, goOnServed, offer, servedOffer, storageNotice } from './keeping';
 
 /** The versions with which its servers began, and those that they were given later. */
 function versionsOf({ config, branches, beside }: Kept): string {
@@ -42,6 +44,12 @@ function Offer({ onOpen, onDiscard, children }: OfferProps) {
       </button>
     </aside>
   );
+}
+
+export function StorageNotice() {
+  const { notKept } = useWords().time;
+  const isShown = useStore(storageNotice) === 'shown';
+  return isShown && <Notice text={notKept} onClose={() => storageNotice.setState('closed', true)} />;
 }
 
 export function KeptRun() {

@@ -91,9 +91,12 @@ class Tab {
     this.focus().load('navigate');
   }
 
-  set(key: string): void {
+  set(key: string, source = 'button'): void {
     vi.advanceTimersByTime(1);
-    this.page.controls.command('c1', ['SET', key, '1']);
+    const { command, typeCommand, tryCommand } = this.page.controls;
+    const argv = ['SET', key, '1'];
+    if (source === 'keyField') tryCommand(argv);
+    else (source === 'terminal' ? typeCommand : command)('c1', argv);
     this.settle();
   }
 
@@ -130,6 +133,8 @@ afterEach(() => {
 const otherWorld = { config: { deployment: 'standalone' }, seed: 2, timeline: [], from: 0, preset: null };
 const link = { ...otherWorld, timeline: [{ at: 0 as never, action: { type: 'kill', id: 'n1' } as const }] };
 
+const sources = ['button', 'terminal', 'keyField'];
+
 /** What a person can do in a tab without acting on a run. */
 const passiveSteps: Readonly<Record<string, (tab: Tab) => void>> = {
   play: (tab) => tab.play(),
@@ -152,14 +157,14 @@ const passiveSteps: Readonly<Record<string, (tab: Tab) => void>> = {
 };
 
 test('a new tab is offered the run with the last action, whatever both tabs have done since', () => {
-  const steps = fc.constantFrom('act', 'act', 'play', ...Object.keys(passiveSteps));
+  const steps = fc.constantFrom(...sources, 'play', ...Object.keys(passiveSteps));
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.boolean(), steps), { maxLength: 20, size: 'max' }), (walk) => {
       const { left, right } = openBrowser();
       let lastKey: string | null = null;
       for (const [index, [isLeft, step]] of walk.entries()) {
         const tab = (isLeft ? left : right).focus();
-        if (step === 'act') tab.set((lastKey = `key${index}`));
+        if (sources.includes(step)) tab.set((lastKey = `key${index}`), step);
         else passiveSteps[step]?.(tab);
         tab.settle();
       }
