@@ -6,15 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
-import { create } from '../../src/engine';
-import type { Instant } from '../../src/engine';
-import type { Config } from '../../src/engine/config';
+import type { Instant, Simulation } from '../../src/engine';
 import { composeOf } from '../../src/export/compose';
-import { sentinelsOf, serversOf } from '../../src/export/places';
-import type { ServerPlace } from '../../src/export/places';
+import type { ExportedDeployment } from '../../src/export/compose/deployment';
+import { sentinelsOf, serversOf } from '../../src/export/compose/places';
+import type { ServerPlace } from '../../src/export/compose/places';
+import { changedRuns, runToEnd } from '../../src/export/compose/testdata/runs';
 import type { Reply } from '../../src/runs/rediscli';
 import { readTopology } from '../../src/audit/read';
-import { isMistake, parseTranscript } from '../../src/runs/transcript';
 import { replyOf, until } from './formation';
 import { hasRedisCli } from './operator';
 import { claimPlace } from './place';
@@ -25,14 +24,11 @@ import { withRedis } from './needs';
 const program = hasRedisCli() ? findRedis() : null;
 const PATIENCE_MS = 60_000;
 
-function worldOf(...lines: readonly string[]): Config {
-  const script = parseTranscript(lines.join('\n'));
-  if (isMistake(script)) throw new Error(script.message);
-  return script.world.config;
-}
-
 /** Starts the servers, runs the lines in a shell, and then asks. */
-async function atHome(config: Config, use: (servers: readonly Server[]) => Promise<void>): Promise<void> {
+async function atHome(
+  deployment: ExportedDeployment,
+  use: (servers: readonly Server[]) => Promise<void>,
+): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-home-'));
   const { ip, release } = await claimPlace();
   const site = ({ name, port }: ServerPlace) => ({
@@ -42,13 +38,14 @@ async function atHome(config: Config, use: (servers: readonly Server[]) => Promi
     folder: join(folder, name),
   });
   const here = { bind: ip, 'bind-source-addr': ip, logfile: 'log' };
-  const linesOf = ({ directives }: ServerPlace) => Object.entries({ ...directives, ...here });
-  const servers = serversOf(config).map((place) => {
+  const linesOf = ({ directives }: ServerPlace) =>
+    Object.entries({ ...directives, ...here }).map(([name, value]) => [name, JSON.stringify(value)] as const);
+  const servers = serversOf(deployment).map((place) => {
     const server = createServer(site(place), null);
     writeDirectives(server, new Map(linesOf(place)));
     return server;
   });
-  const sentinels = sentinelsOf(config).map((place) =>
+  const sentinels = sentinelsOf(deployment).map((place) =>
     createSentinel(
       site(place),
       linesOf(place).map((line) => line.join(' ')),
@@ -57,7 +54,7 @@ async function atHome(config: Config, use: (servers: readonly Server[]) => Promi
   const all = [...servers, ...sentinels];
   try {
     await Promise.all(all.map(start));
-    const script = composeOf(config)
+    const script = composeOf(deployment)
       .steps.join('\n')
       .replaceAll(/10\.177\.\d+\.\d+/g, ip);
     const { stdout } = await promisify(execFile)('bash', ['-c', script], { timeout: PATIENCE_MS });
@@ -70,22 +67,23 @@ async function atHome(config: Config, use: (servers: readonly Server[]) => Promi
   }
 }
 
-function simulated(config: Config, id: string, ...argv: readonly string[]): Reply | null {
+function simulated(simulation: Simulation, id: string, ...argv: readonly string[]): Reply | null {
   let heard: Reply | null = null;
   const note = (said: { type: string; reply?: Reply }) => {
     if (said.type === 'reply') heard = said.reply ?? null;
   };
-  const simulation = create(config, 1, { listener: { note } });
+  simulation.listen({ note });
   simulation.act({ type: 'command', id, argv });
-  simulation.runUntil(1_000_000 as Instant);
+  simulation.runUntil((simulation.now + 100_000) as Instant);
   return heard;
 }
 
-/** Each server by its place in the list: what it copies, its slots and its epoch. */
-function rolesIn(reply: Reply | null, firstPort: number) {
+/** Each server by its place in the list of ports: what it copies, its slots and its epoch. */
+function rolesIn(reply: Reply | null) {
   const topology = readTopology(reply?.type === 'bulk' ? (reply.value ?? '') : '');
   if ('why' in topology) return topology.why;
-  const numbers = new Map(topology.servers.map(({ name, port }) => [name, port - firstPort]));
+  const byPort = topology.servers.toSorted((a, b) => a.port - b.port);
+  const numbers = new Map(byPort.map(({ name }, index) => [name, index]));
   return topology.servers
     .map(({ name, master, slots, epoch }) => ({
       server: numbers.get(name),
@@ -97,21 +95,23 @@ function rolesIn(reply: Reply | null, firstPort: number) {
 }
 
 withRedis.test('a cluster has the same masters, replicas, slots and epochs', async () => {
-  const config = worldOf(
-    'cluster cluster-node-timeout=3s cluster-require-full-coverage=no',
-    'server a epoch=7 slots=0-99,200-5460,16000',
-    'server b epoch=2 slots=5461-15000',
-    'server empty epoch=3',
-    'server a1 master=a epoch=7',
-    'server a2 master=a epoch=7 replica-priority=5',
-    'server b1 master=b epoch=2',
+  const { simulation, deployment } = runToEnd(
+    [
+      'cluster cluster-node-timeout=3s cluster-require-full-coverage=no',
+      'server a epoch=7 slots=0-99,200-5460,16000',
+      'server b epoch=2 slots=5461-15000',
+      'server empty epoch=3',
+      'server a1 master=a epoch=7',
+      'server a2 master=a epoch=7 replica-priority=5',
+      'server b1 master=b epoch=2',
+    ].join('\n'),
   );
-  await atHome(config, async ([first, , , replica]) => {
+  await atHome(deployment, async ([first, , , replica]) => {
     if (!first || !replica) throw new Error('no server');
     // Else nobody could take over.
     expect(JSON.stringify(await replyOf(replica, 'INFO', 'replication'))).toContain('master_link_status:up');
-    const wanted = rolesIn(simulated(config, 'a', 'CLUSTER', 'NODES'), 7000);
-    const real = async () => rolesIn(await replyOf(first, 'CLUSTER', 'NODES'), 7101);
+    const wanted = rolesIn(simulated(simulation, 'a', 'CLUSTER', 'NODES'));
+    const real = async () => rolesIn(await replyOf(first, 'CLUSTER', 'NODES'));
     expect(wanted).toHaveLength(6);
     await until('the roles', async () => JSON.stringify(await real()) === JSON.stringify(wanted)).catch(
       () => undefined, // the comparison says more
@@ -123,6 +123,41 @@ withRedis.test('a cluster has the same masters, replicas, slots and epochs', asy
   });
 });
 
+for (const name of ['grown', 'scaled', 'reconfigured'] as const)
+  withRedis.test(
+    `a ${name} cluster has the roles, slots, epochs and settings that it ends with`,
+    async () => {
+      const { simulation, deployment } = runToEnd(changedRuns[name]);
+      const ask = [
+        'CONFIG',
+        'GET',
+        'cluster-node-timeout',
+        'cluster-require-*',
+        'appendonly',
+        'save',
+        'maxmemory',
+      ];
+      const settings = pairsIn(simulated(simulation, 'n3', ...ask));
+      // The file starts a dead master too, so the simulation has to show what becomes of it.
+      if (name === 'reconfigured') simulation.act({ type: 'restart', id: 'n1' });
+      simulation.runUntil((simulation.now + 10_000_000) as Instant);
+      const wanted = rolesIn(simulated(simulation, 'n3', 'CLUSTER', 'NODES'));
+      expect(wanted).toHaveLength(name === 'scaled' ? 3 : 6);
+      await atHome(deployment, async (all) => {
+        const server = all[deployment.servers.findIndex((each) => each.name === 'n3')];
+        if (!server) throw new Error('no server');
+        const real = async () => rolesIn(await replyOf(server, 'CLUSTER', 'NODES'));
+        await until('the roles', async () => JSON.stringify(await real()) === JSON.stringify(wanted)).catch(
+          () => undefined,
+        );
+        expect(await real()).toEqual(wanted);
+        expect(pairsIn(await replyOf(server, ...ask))).toEqual(settings);
+        const info = async () => JSON.stringify(await replyOf(server, 'CLUSTER', 'INFO'));
+        await until('service', async () => (await info()).includes('cluster_state:ok'));
+      });
+    },
+  );
+
 const told = [
   'quorum',
   'down-after-milliseconds',
@@ -132,25 +167,39 @@ const told = [
   'num-other-sentinels',
 ];
 
-/** Names and values in turn. */
-function watchIn(reply: Reply | null): readonly (string | null)[] {
+/** Reads a reply that has names and values in turn. */
+function pairsIn(reply: Reply | null): Readonly<Record<string, string | null>> {
   const words = reply?.type === 'array' ? (reply.items ?? []) : [];
   const texts = words.map((word) => (word.type === 'bulk' ? word.value : null));
-  return told.map((name) => texts[texts.indexOf(name) + 1] ?? null);
+  return Object.fromEntries(texts.flatMap((text, at) => (at % 2 === 0 ? [[text, texts[at + 1]]] : [])));
 }
 
-withRedis.test('sentinels watch the same master with the same settings', async () => {
-  const config = worldOf(
+const watchIn = (reply: Reply | null) => told.map((name) => pairsIn(reply)[name]);
+
+const watchedRuns = [
+  [
+    'at the start',
     'sentinel replicas=2 sentinels=3 quorum=3 down-after-milliseconds=7s failover-timeout=90s',
-  );
-  await atHome(config, async (all) => {
-    const sentinel = all.at(-1);
-    if (!sentinel) throw new Error('no sentinel');
+    ['3', '7000', '90000', '1', '2', '2'],
+  ],
+  ['after a failover and SENTINEL SET', changedRuns.watched, ['3', '7000', '20000', '2', '2', '2']],
+] as const;
+
+for (const [when, transcript, wanted] of watchedRuns)
+  withRedis.test(`sentinels watch the same master with the same settings ${when}`, async () => {
+    const { simulation, deployment } = runToEnd(transcript);
     const ask = ['SENTINEL', 'MASTER', 'mymaster'] as const;
-    const wanted = watchIn(simulated(config, 's3', ...ask));
-    expect(wanted).toEqual(['3', '7000', '90000', '1', '2', '2']);
-    const real = async () => watchIn(await replyOf(sentinel, ...ask));
-    await until('the sentinels', async () => String(await real()) === String(wanted)).catch(() => undefined);
-    expect(await real()).toEqual(wanted);
+    const simulatedMaster = simulated(simulation, 's2', ...ask);
+    expect(watchIn(simulatedMaster)).toEqual(wanted);
+    await atHome(deployment, async (all) => {
+      const sentinel = all.at(-2);
+      if (!sentinel) throw new Error('no sentinel');
+      const real = async () => watchIn(await replyOf(sentinel, ...ask));
+      await until('the sentinels', async () => String(await real()) === String(wanted)).catch(
+        () => undefined,
+      );
+      expect(await real()).toEqual(wanted);
+      const { port } = pairsIn(await replyOf(sentinel, ...ask));
+      expect(Number(port) - 7101).toBe(Number(pairsIn(simulatedMaster)['port']) - 7000);
+    });
   });
-});

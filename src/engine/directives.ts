@@ -22,7 +22,11 @@ export const versionsWith = (name: string): Version[] =>
 /** Whether the redis.conf of any version has a parameter of that name. */
 export const isParameter = (name: string): boolean => versionsWith(name).length > 0;
 
-/** All those names, sorted. */
+/** The main name of a parameter, in lower case, for any of its names. */
+export const canonicalDirective = (name: string, version: Version): string =>
+  parameterNamed(name, version) ?? name.toLowerCase();
+
+/** The names of all parameters of any version, sorted. */
 export const directiveNames = (): string[] =>
   [
     ...new Set(versions.flatMap((version) => [...namesAndAliasesOf(version), ...allUnsimulatedOf(version)])),

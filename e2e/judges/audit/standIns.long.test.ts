@@ -15,6 +15,7 @@ import {
   watchedReplica,
 } from '../../../src/audit/testdata/reading';
 import { composeOf } from '../../../src/export/compose';
+import { deploymentAtStart } from '../../../src/export/compose/atStart';
 import { catalogue as en } from '../../../src/i18n/en';
 import { isWaitForLoss } from '../../../src/audit/trials/rows';
 import { printScenario } from '../../../src/audit/trials/printScenario';
@@ -106,7 +107,7 @@ test.each([...damaged, ...thinned(samples, 6)])(
       Object.entries(settings),
     );
     const assumed = model.assumptions.map(({ key, value }) => [key, value]);
-    const { compose } = composeOf(model.config);
+    const { compose } = composeOf(deploymentAtStart(model.config));
     for (const [, name = '', value] of compose.matchAll(
       /"--((?:cluster-)?replica-(?!valid)[\w-]+|m[ai][xn][\w-]+)", "(.*?)"/g,
     ))

@@ -8,11 +8,30 @@ import { read, watchedMaster } from '../testdata/reading';
 import { catalogue } from '../../i18n/en';
 import { catalogue as korean } from '../../i18n/ko';
 import { composeOf } from '../../export/compose';
+import { deploymentAtStart } from '../../export/compose/atStart';
+import { presentDeployment } from '../../export/compose/present';
+import { create } from '../../engine';
+import type { Action, Config, Instant } from '../../engine';
+import { readDeployment } from '../../engine/insight/deployment';
+import { toAll } from '../../scene/offers/standing';
 import { guessesOf } from './guesses';
 
 const topOf = (compose: string): string => compose.slice(0, compose.indexOf('name: hashslot'));
-const commented = (model: Model, { config = model.config, words = catalogue, hasNames = true } = {}) =>
-  topOf(composeOf(config, guessesOf(model, { config, words, hasNames })).compose);
+function commented(model: Model, { config = model.config, words = catalogue, past = [] as Action[] } = {}) {
+  const deployment = past.length > 0 ? deploymentAfter(config, past) : deploymentAtStart(config);
+  const guesses = guessesOf(model, { config, deployment, words, hasNames: true });
+  return topOf(composeOf(deployment, words.language, guesses).compose);
+}
+
+function deploymentAfter(config: Config, past: readonly Action[]) {
+  const simulation = create(config, 1);
+  for (const action of past) simulation.act(action);
+  simulation.runUntil(10_000 as Instant);
+  return presentDeployment(
+    simulation.read((seen) => readDeployment({ ...seen, notes: [] })),
+    past,
+  );
+}
 
 const group = read(watchedMaster('shop', '10.0.0.1', { 'num-slaves': 2 }));
 
@@ -37,6 +56,10 @@ test('an answer is no guess, nor is a value that the run has changed', () => {
   expect(commented(model, { config: { ...model.config, 'cluster-node-timeout': 5000 } })).not.toContain(
     guess,
   );
+  expect(commented(model, { past: [toAll('PING')] })).toContain(guess);
+  expect(commented(model, { past: [toAll('CONFIG', 'SET', 'cluster-node-timeout', '900')] })).not.toContain(
+    guess,
+  );
 });
 
 test.each(samples)('without names, the comment on $file has none', (sample) => {
@@ -45,6 +68,7 @@ test.each(samples)('without names, the comment on $file has none', (sample) => {
   const servers = config.servers.map((server) => ({ ...server, name: aliases.name(server.name) }));
   const { lines } = guessesOf(sample.model, {
     config: { ...config, servers },
+    deployment: deploymentAtStart({ ...config, servers }),
     words: catalogue,
     hasNames: false,
   });
@@ -53,6 +77,9 @@ test.each(samples)('without names, the comment on $file has none', (sample) => {
 
 test('no text can leave the comment', () => {
   const { config } = sampleNamed('03-dead-replica.txt').model;
-  const { compose } = composeOf(config, { settings: [], lines: ['a\nb\rc\u2028d\u0085e'] });
+  const { compose } = composeOf(deploymentAtStart(config), 'en', {
+    settings: [],
+    lines: ['a\nb\rc\u2028d\u0085e'],
+  });
   expect(compose).toContain('# a b c d e\n');
 });

@@ -1,16 +1,19 @@
 // What had to be assumed about a pasted deployment, for the comments of its compose.yaml.
-// Boundary: audit/texts has the sentences, and compose.ts the file.
+// Boundary: audit/texts has the sentences, and export/compose the file.
 import { assumedSettingsOf, hideNames, modelOf, namesIn } from '../verdict';
 import type { Assumption, AssumptionKey, Model } from '../verdict';
 import type { Config } from '../../engine/config';
 import type { Catalogue } from '../../i18n';
 import { auditTexts } from '../texts';
 import type { Guesses } from '../../export/compose';
+import { deploymentAtStart } from '../../export/compose/atStart';
+import type { ExportedDeployment } from '../../export/compose/deployment';
 
-interface Options {
+export interface ComposeSource {
   /** The world of the file: that of the model or of one of its runs, with the servers in the same order. */
   readonly config: Config;
-  readonly words: Catalogue;
+  /** What the file describes: that world at its start, or at a later instant. */
+  readonly deployment: ExportedDeployment;
   readonly hasNames: boolean;
 }
 
@@ -38,11 +41,28 @@ function hidden({ topology, answers }: Model): Model {
   return model;
 }
 
-export function guessesOf(named: Model, { config, words, hasNames }: Options): Guesses {
+/** The names of the settings that a run has changed on some server or sentinel. */
+function changedSettings({ config, deployment }: ComposeSource): ReadonlySet<string> {
+  const start = deploymentAtStart(config);
+  const before = new Map(
+    [...start.servers, ...start.sentinels].map(({ name, settings }) => [name, settings]),
+  );
+  return new Set(
+    [...deployment.servers, ...deployment.sentinels].flatMap(({ name, settings }) => {
+      const old = before.get(name) ?? settings;
+      return Object.keys({ ...old, ...settings }).filter((key) => old[key] !== settings[key]);
+    }),
+  );
+}
+
+export function guessesOf(named: Model, source: ComposeSource & { readonly words: Catalogue }): Guesses {
+  const { config, words, hasNames } = source;
+  const changed = changedSettings(source);
   const model = hasNames ? named : hidden(named);
   const inFile = new Map(model.config.servers.map(({ name }, i) => [name, config.servers[i]?.name ?? name]));
   const rename = (names: readonly string[]) => names.map((name) => inFile.get(name) ?? name);
-  const isKept = (key: string): boolean => config[key as keyof Config] === named.config[key as keyof Config];
+  const isKept = (key: string): boolean =>
+    !changed.has(key) && config[key as keyof Config] === named.config[key as keyof Config];
   const sentence = (one: Assumption): string =>
     auditTexts[words.language].yours.assumption({
       ...one,

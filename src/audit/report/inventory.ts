@@ -4,8 +4,11 @@ import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import { rangeText } from '../../i18n/format';
-import { commonOf, isDecided, serversOf } from '../../export/places';
-import type { Directives, ServerPlace } from '../../export/places';
+import { deploymentAtStart } from '../../export/compose/atStart';
+import { isDecided } from '../../export/compose/deployment';
+import type { Directives } from '../../export/compose/deployment';
+import { commonOf, serversOf } from '../../export/compose/places';
+import type { ServerPlace } from '../../export/compose/places';
 import type { ReportData, ReportServer } from './report';
 
 export const inventoryOf = (model: Model): Pick<ReportData, 'servers' | 'settings'> => ({
@@ -39,7 +42,7 @@ const usual: Directives = { 'cluster-node-timeout': '15000' };
 
 /** First what all servers have, then what only some have. */
 function settingsOf({ config, topology }: Model): ReportData['settings'] {
-  const servers = serversOf(config);
+  const servers = serversOf(deploymentAtStart(config));
   const printed = new Map(topology.servers.map(({ name, settings }) => [name, settings]));
   const common = commonOf(servers);
   const linesOf = (directives: Directives) =>

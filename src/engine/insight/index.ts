@@ -4,6 +4,8 @@ import { readBeliefs } from './beliefs';
 import type { Beliefs, BeliefsQuestion } from './beliefs';
 import { readCommand } from './command';
 import type { CommandQuestion, SeenCommand } from './command';
+import { readDeployment } from './deployment';
+import type { DeploymentQuestion, DeploymentSnapshot } from './deployment';
 import { readDisk } from './disk';
 import type { DiskQuestion, SeenDisk } from './disk';
 import { readDisputes } from './disputes';
@@ -52,6 +54,7 @@ import type { SeenWhyNot, WhyNotQuestion } from './whyNot';
 export type Question =
   | BeliefsQuestion
   | CommandQuestion
+  | DeploymentQuestion
   | DiskQuestion
   | DisputesQuestion
   | FactsQuestion
@@ -77,6 +80,7 @@ export type Question =
 export type Answer =
   | Beliefs
   | SeenCommand
+  | DeploymentSnapshot
   | Disputes
   | SeenDisk
   | SeenFacts
@@ -104,6 +108,7 @@ export type AnswerTo<Q extends Question> = Extract<Answer, { readonly kind: Q['k
 
 export type { Looked } from './looked';
 export type { Beliefs } from './beliefs';
+export type { DeploymentSnapshot } from './deployment';
 export type { Dispute, Disputes, Held } from './disputes';
 export type { SeenFacts } from './facts';
 export type { KeysPage, SeenKey } from './keys';
@@ -129,6 +134,8 @@ export function answer(question: Question, looked: Looked): Answer | null {
       return readBeliefs(question, looked);
     case 'command':
       return readCommand(question);
+    case 'deployment':
+      return readDeployment(looked);
     case 'disputes':
       return readDisputes(question, looked);
     case 'disk':

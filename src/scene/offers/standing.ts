@@ -18,7 +18,7 @@ export function standingSettings(past: readonly Action[], ofSentinels: boolean):
 }
 
 /** Whether the process may have missed a setting: it is new, has lost its files, or was not seen to run at the last one. */
-function hasMissed(action: Action, past: readonly Action[]): boolean {
+export function hasMissed(action: Action, past: readonly Action[]): boolean {
   if (action.type !== 'restart') return action.type === 'add' && !action.sentinels;
   const ended = past.findLastIndex(
     (each) => (each.type === 'kill' || each.type === 'unplug') && each.id === action.id,

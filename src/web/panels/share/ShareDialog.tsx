@@ -1,5 +1,5 @@
 // All ways to share the run as it was when the dialog opened: link, figure, file, text.
-import { useState } from 'react';
+import { useId, useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
 import { hasPrograms } from '../../../runs/share/nameless';
@@ -16,6 +16,7 @@ import { LinkPart } from './LinkPart';
 import { openFile } from './opening';
 import type { Replay } from '../../store/replay';
 import { Choice, Part } from './controls';
+import { ComposeOmissions } from './ComposeOmissions';
 import { FigurePart } from './FigurePart';
 import { ServedPart } from './ServedPart';
 import { saveCompose, saveLedger, saveNotes, saveRun } from './sharing';
@@ -97,8 +98,10 @@ function TextPart({
 }: PartProps & { readonly isNamed: boolean }) {
   const words = useWords();
   const { attempt } = copying;
+  const [isOpen, setOpen] = useState(false);
+  const omissionsId = useId();
   return (
-    <Part heading={text.heading}>
+    <Part heading={text.heading} onOpen={setOpen}>
       <div className="actions">
         <button
           type="button"
@@ -107,7 +110,11 @@ function TextPart({
           {text.transcript}
         </button>
         {!run.config.lab && (
-          <button type="button" onClick={() => attempt(() => saveCompose(run, words, isNamed))}>
+          <button
+            type="button"
+            aria-describedby={omissionsId}
+            onClick={() => attempt(() => saveCompose(shared, words, isNamed))}
+          >
             {text.compose}
           </button>
         )}
@@ -122,6 +129,7 @@ function TextPart({
         </button>
       </div>
       <p className="muted">{text.transcriptHint}</p>
+      {isOpen && !run.config.lab && <ComposeOmissions shared={shared} id={omissionsId} />}
     </Part>
   );
 }

@@ -16,7 +16,7 @@ import type { Script } from '../../../runs/transcript';
 import { createStill } from '../../../scene/draw/still';
 import { createOnPage } from '../../../worker/page/onPage';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
-import { ledgerOf, notesOf, transcriptOf } from './texts';
+import { deploymentOf, ledgerOf, notesOf, transcriptOf } from './texts';
 
 const SECRET = 'swordfish';
 const REAL_ID = '9414449cb5f4bcfb9342fe6c1c47686f6be17ff4';
@@ -57,7 +57,7 @@ describe.each(samples)('$file', (sample) => {
       notes: await notesOf(shared, 'text'),
       json: await notesOf(shared, 'json'),
       ledger: await ledgerOf(shared),
-      compose: composeOf(run.config).compose,
+      compose: composeOf(await deploymentOf(shared)).compose,
       picture: JSON.stringify(
         [scene.nodes, scene.tags, scene.centre, scene.clients, scene.pills],
         (_, value: unknown) => (typeof value === 'number' ? 0 : value),

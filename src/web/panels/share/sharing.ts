@@ -19,7 +19,7 @@ import { isPlaying } from '../../ui/pausing';
 import { saveBlob, saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
 import { presetOf } from './config';
-import { ledgerOf, notesOf, transcriptInParts } from './texts';
+import { deploymentOf, ledgerOf, notesOf, transcriptInParts } from './texts';
 import { printKey, printQuery } from '../../../runs/share/query';
 import { defaultView } from '../../../runs/share/defaultView';
 
@@ -90,15 +90,13 @@ export async function saveRun(run: SharedRun, onProgress: (share: number) => voi
 }
 
 /** The file of a pasted deployment also says what was assumed. */
-export async function saveCompose({ config }: SharedRun, words: Catalogue, hasNames: boolean): Promise<void> {
+export async function saveCompose(shared: Replay, words: Catalogue, hasNames: boolean): Promise<void> {
   const { opened } = useStore.getState();
-  if (opened && yoursEntries.has(opened.world.timeline))
-    (await later(() => import('../yourCluster/taking'), whenMissing('export'))).saveCompose(
-      words,
-      config,
-      hasNames,
-    );
-  else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(config).compose));
+  const deployment = await deploymentOf(shared);
+  if (opened && yoursEntries.has(opened.world.timeline)) {
+    const taking = await later(() => import('../yourCluster/taking'), whenMissing('export'));
+    taking.saveCompose(words, { config: shared.run.config, deployment, hasNames });
+  } else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(deployment, words.language).compose));
 }
 
 export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promise<void> {

@@ -1,4 +1,6 @@
-// A run as text: transcript, notes, ledger. Boundary: no DOM; the run answers on the page, or in a replay without names.
+// A run as text: transcript, notes, ledger, and the deployment for compose.yaml. Boundary: no DOM; the run answers on the page, or in a replay without names.
+import type { ExportedDeployment } from '../../../export/compose/deployment';
+import { presentDeployment } from '../../../export/compose/present';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import type { SharedRun } from '../../../runs/share/run';
 import { linesOfRun } from '../../../runs/transcript/copy';
@@ -49,6 +51,13 @@ export async function notesOf({ run, look }: Asked, format: 'text' | 'json'): Pr
     format === 'text' ? printNote(note) : [noteToJson(note, run.seed)],
   );
   return lines.map((line) => `${line}\n`).join('');
+}
+
+export async function deploymentOf({ run, look }: Asked): Promise<ExportedDeployment> {
+  const answer = await look({ kind: 'deployment' });
+  if (answer?.kind !== 'deployment') throw new Error('the run has not sent its deployment');
+  const past = run.timeline.filter(({ at }) => at <= answer.at).map(({ action }) => action);
+  return presentDeployment(answer, past);
 }
 
 const ALL = 1_000_000;

@@ -1,9 +1,10 @@
 // Saves a cluster as a report, a compose.yaml or a transcript, with or without its names. Boundary: export/ writes the texts.
 import { crashOf, presentOf } from '../../../audit/verdict';
-import type { Config } from '../../../engine';
 import { composeOf } from '../../../export/compose';
+import { deploymentAtStart } from '../../../export/compose/atStart';
 import { factsOf } from '../../../audit/report/facts';
 import { guessesOf } from '../../../audit/report/guesses';
+import type { ComposeSource } from '../../../audit/report/guesses';
 import { reportOf } from '../../../audit/report/report';
 import type { ReportData } from '../../../audit/report/report';
 import { withoutNames } from '../../../audit/trials/hiddenRows';
@@ -33,14 +34,15 @@ function toTake(hasNames = useYours.getState().hasNames): Judged {
   return hasNames ? { audit, rows, summaries } : withoutNames({ audit, rows, summaries }, question);
 }
 
-/** `config` is that of a run of this cluster, and has names only if `hasNames` says so. */
-export function saveCompose(
-  words: Catalogue,
-  config: Config = toTake().audit.model.config,
-  hasNames = useYours.getState().hasNames,
-): void {
-  const guesses = guessesOf(toTake(true).audit.model, { config, words, hasNames });
-  save('compose.yaml', 'application/yaml', composeOf(config, guesses).compose);
+function pastedSource(): ComposeSource {
+  const { config } = toTake().audit.model;
+  return { config, deployment: deploymentAtStart(config), hasNames: useYours.getState().hasNames };
+}
+
+/** Saves a run of this cluster, or by default the cluster as it was pasted. */
+export function saveCompose(words: Catalogue, source = pastedSource()): void {
+  const guesses = guessesOf(toTake(true).audit.model, { ...source, words });
+  save('compose.yaml', 'application/yaml', composeOf(source.deployment, words.language, guesses).compose);
 }
 
 /** Ready for `hashslot run`: the loss of the verdict or of the first row, else the present state. */

@@ -1,30 +1,32 @@
 // The redis-cli lines that make a world of empty servers, for a shell such as bash. Source: the commands of Redis 7.0.
 // Boundary: the servers run already, each with its own settings.
-import type { Config } from '../engine/config';
-import { traitsOf } from '../engine/versions';
+import { traitsOf } from '../../engine/versions';
+import { GROUP } from './deployment';
+import type { ExportedDeployment } from './deployment';
 import { sentinelsOf, serversOf } from './places';
-import type { ServerPlace, RealServer } from './places';
+import type { RealSentinel, RealServer, ServerPlace } from './places';
 
-const GROUP = 'mymaster';
 /** Without its master's password, for example, a replica never gets the data. */
 const PATIENCE_MS = 60_000;
 
-/** One client talks to all: that of the world's version. */
-export const clientOf = (config: Config): string => `${traitsOf(config).programPrefix}-cli`;
+/** One client talks to all: that of the deployment's version. */
+export const clientOf = (deployment: ExportedDeployment): string =>
+  `${traitsOf(deployment).programPrefix}-cli`;
 
 type Called<Process> = Process & { readonly client: string };
 type Server = Called<RealServer>;
 
 const calledIn = <Process extends ServerPlace>(
-  config: Config,
+  deployment: ExportedDeployment,
   all: readonly Process[],
-): readonly Called<Process>[] => all.map((process) => ({ ...process, client: clientOf(config) }));
+): readonly Called<Process>[] => all.map((process) => ({ ...process, client: clientOf(deployment) }));
 
-export function stepsOf(config: Config): readonly string[] {
-  const servers = calledIn(config, serversOf(config));
-  return config.deployment === 'cluster'
-    ? clusterSteps(servers.filter(({ isMember }) => isMember))
-    : [...copySteps(servers), ...syncSteps(servers), ...watchSteps(config, servers)];
+export function stepsOf(deployment: ExportedDeployment): readonly string[] {
+  const servers = calledIn(deployment, serversOf(deployment));
+  const sentinels = calledIn(deployment, sentinelsOf(deployment));
+  return deployment.isCluster
+    ? clusterSteps(servers)
+    : [...copySteps(servers), ...syncSteps(servers), ...watchSteps(sentinels, servers)];
 }
 
 /** As one word of a shell. */
@@ -44,7 +46,6 @@ const cli = (
 /** Epochs come first: a node that knows others refuses to be given one. */
 function clusterSteps(servers: readonly Server[]): readonly string[] {
   const epochs = epochsOf(servers);
-  const [first, ...others] = servers;
   const owners = servers.filter(({ slots }) => slots.length > 0);
   return [
     ...servers.flatMap((server) => {
@@ -52,14 +53,23 @@ function clusterSteps(servers: readonly Server[]): readonly string[] {
       return epoch === 0 ? [] : [cli(server, 'CLUSTER SET-CONFIG-EPOCH', epoch)];
     }),
     ...owners.map((server) => cli(server, 'CLUSTER ADDSLOTSRANGE', ...server.slots.flat())),
-    ...others.flatMap(({ ip, port }) => (first ? [cli(first, 'CLUSTER MEET', ip, port)] : [])),
-    ...withMaster(servers).map(
+    ...meetSteps(servers),
+    ...withMaster(servers, servers).map(
       ([server, master]) =>
         // A replica may not have heard of its master yet. With -e, an error counts as one.
         `until ${cli(server, '-e CLUSTER REPLICATE', `$(${cli(master, 'CLUSTER MYID')})`)}; do sleep 1; done`,
     ),
     ...syncSteps(servers),
   ];
+}
+
+/** Two nodes that are each other's peer meet once. */
+function meetSteps(servers: readonly Server[]): readonly string[] {
+  const byName = new Map(servers.map((server) => [server.name, server]));
+  return servers.flatMap(({ name, ip, port, peer: peerName }) => {
+    const peer = byName.get(peerName ?? '');
+    return peer && !(peer.peer === name && peer.port > port) ? [cli(peer, 'CLUSTER MEET', ip, port)] : [];
+  });
 }
 
 /** A replica that never had its master's data cannot take over. A master takes 5 s before it sends them. */
@@ -78,7 +88,7 @@ function epochsOf(servers: readonly Server[]): ReadonlyMap<string, number> {
   const epochs = new Map(masters.map(({ name, epoch }) => [name, epoch]));
   const taken = new Set(epochs.values());
   let free = 1;
-  for (const [{ name }, { epoch }] of withMaster(servers)) {
+  for (const [{ name }, { epoch }] of withMaster(servers, servers)) {
     if (epoch === 0) continue;
     while (taken.has(free)) free++;
     epochs.set(name, free++);
@@ -86,39 +96,42 @@ function epochsOf(servers: readonly Server[]): ReadonlyMap<string, number> {
   return epochs;
 }
 
-const withMaster = (servers: readonly Server[]): readonly (readonly [Server, Server])[] => {
+/** Pairs each process that has a master with that server. */
+function withMaster<Process extends Pick<Server, 'master'>>(
+  processes: readonly Process[],
+  servers: readonly Server[],
+): readonly (readonly [Process, Server])[] {
   const byName = new Map(servers.map((server) => [server.name, server]));
-  return servers.flatMap((server) => {
-    const master = byName.get(server.master ?? '');
-    return master ? [[server, master] as const] : [];
+  return processes.flatMap((process) => {
+    const master = byName.get(process.master ?? '');
+    return master ? [[process, master] as const] : [];
   });
-};
+}
 
 /** Rewritten, its redis.conf says so after a restart, too. */
 const copySteps = (servers: readonly Server[]): readonly string[] =>
-  withMaster(servers).flatMap(([server, { ip, port }]) => [
+  withMaster(servers, servers).flatMap(([server, { ip, port }]) => [
     cli(server, 'REPLICAOF', ip, port),
     cli(server, 'CONFIG REWRITE'),
   ]);
 
-function watchSteps(config: Config, servers: readonly Server[]): readonly string[] {
-  const master = servers.find((server) => server.master === null);
-  if (!master) return [];
-  const watched = {
-    'down-after-milliseconds': config['down-after-milliseconds'],
-    'failover-timeout': config['failover-timeout'],
-    'parallel-syncs': config['parallel-syncs'],
-    ...(master.password !== '' && { 'auth-pass': word(master.password) }),
-  };
-  const sentinels = calledIn(config, sentinelsOf(config));
+function watchSteps(all: readonly Called<RealSentinel>[], servers: readonly Server[]): readonly string[] {
+  const sentinels = withMaster(all, servers);
+  // Sentinels find each other through the master, so they need its password.
+  const connected = sentinels
+    .filter(([{ settings }, { password }]) => password === '' || settings['auth-pass'] === password)
+    .map(([sentinel]) => sentinel);
   return [
-    ...sentinels.flatMap((sentinel) => [
-      cli(sentinel, 'SENTINEL MONITOR', GROUP, master.ip, master.port, config.quorum),
-      cli(sentinel, 'SENTINEL SET', GROUP, ...Object.entries(watched).flat()),
-    ]),
-    // They find each other through the master. If it failed before, none of them could replace it.
-    ...(config.quorum > sentinels.length ? [] : sentinels).map(
-      (sentinel) => `until ${cli(sentinel, '-e SENTINEL CKQUORUM', GROUP)}; do sleep 1; done`,
-    ),
+    ...sentinels.flatMap(([sentinel, { ip, port }]) => {
+      const { quorum = '', ...options } = sentinel.settings;
+      return [
+        cli(sentinel, 'SENTINEL MONITOR', GROUP, ip, port, word(quorum)),
+        cli(sentinel, 'SENTINEL SET', GROUP, ...Object.entries(options).flat().map(word)),
+      ];
+    }),
+    // If the master failed before they have met, none of them could replace it.
+    ...connected
+      .filter(({ settings }) => Number(settings['quorum']) <= connected.length)
+      .map((sentinel) => `until ${cli(sentinel, '-e SENTINEL CKQUORUM', GROUP)}; do sleep 1; done`),
   ];
 }

@@ -1,10 +1,13 @@
-// A world of the simulation as real servers: a compose.yaml that starts them and puts them together, and the lines that do so.
+// A deployment of the simulation as real servers: a compose.yaml that starts them and puts them together, and the lines that do so.
 // Source: the Compose specification; the images redis and valkey/valkey. Boundary: text only; docs/home.md says how to use it.
-import type { Config } from '../engine/config';
-import { traitsOf, versionsAmong } from '../engine/versions';
-import type { Version } from '../engine/versions';
+import { traitsOf, versionsAmong } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import type { Language } from '../../i18n';
+import { compose as en } from '../../i18n/en/compose';
+import { compose as ko } from '../../i18n/ko/compose';
+import type { Directives, ExportedDeployment } from './deployment';
 import { commonOf, sentinelsOf, serversOf } from './places';
-import type { ServerPlace, Directives } from './places';
+import type { ServerPlace } from './places';
 import { clientOf, stepsOf } from './steps';
 import { comment, key, literal, quoted } from './yaml';
 
@@ -24,17 +27,27 @@ export interface Guesses {
   readonly lines: readonly string[];
 }
 
-const WITHOUT_DATA = 'The servers start empty: the keys that the simulation begins with are not exported.';
+export const composeTexts = { en, ko } as const;
 
-export function composeOf(config: Config, guesses: Guesses = { settings: [], lines: [] }): Home {
-  const steps = stepsOf(config);
-  const servers = serversOf(config);
-  const sentinels = sentinelsOf(config);
+function omissionLines({ omissions }: ExportedDeployment, language: Language): readonly string[] {
+  const { omitted, omission } = composeTexts[language];
+  return omissions.length > 0 ? [omitted, ...omissions.map((each) => `- ${omission(each)}`)] : [];
+}
+
+/** `language` is that of the comment about what is left out. */
+export function composeOf(
+  deployment: ExportedDeployment,
+  language: Language = 'en',
+  guesses: Guesses = { settings: [], lines: [] },
+): Home {
+  const steps = stepsOf(deployment);
+  const servers = serversOf(deployment);
+  const sentinels = sentinelsOf(deployment);
   const common = commonOf(servers);
   const kindOf = (kind: string, version: Version): string =>
-    version === config.version ? kind : `${kind}-${version.replace('.', '-')}`;
+    version === deployment.version ? kind : `${kind}-${version.replace('.', '-')}`;
   const parts = [
-    head([...guesses.lines, ...(config.preload > 0 ? [WITHOUT_DATA] : [])]),
+    head([...guesses.lines, ...omissionLines(deployment, language)]),
     ...versionsAmong(servers).map((version) => anchor(kindOf('server', version), version, common)),
     ...versionsAmong(sentinels).map((version) =>
       anchor(kindOf('sentinel', version), version, {}, ['"--sentinel"']),
@@ -42,7 +55,7 @@ export function composeOf(config: Config, guesses: Guesses = { settings: [], lin
     'services:',
     ...servers.map((server) => serviceOf(kindOf('server', server.version), server, common)),
     ...sentinels.map((sentinel) => serviceOf(kindOf('sentinel', sentinel.version), sentinel, {})),
-    ...(steps.length > 0 ? [builder(nameBeside(servers), config, steps)] : []),
+    ...(steps.length > 0 ? [builder(nameBeside(servers), deployment, steps)] : []),
     network,
   ];
   return { compose: withGuessesMarked(parts.join('\n'), guesses.settings), files: {}, steps };
@@ -60,9 +73,9 @@ const withGuessesMarked = (compose: string, assumed: readonly string[]): string 
     return names ? `${indent}# A guess, not from the pasted text: ${names}\n${line}` : line;
   });
 
-const head = (guesses: readonly string[]): string => `# A world of Hashslot as real servers.
+const head = (comments: readonly string[]): string => `# A world of Hashslot as real servers.
 # Start: docker compose up      End, and delete all data: docker compose down -v
-${guesses.map((line) => `${comment(line)}\n`).join('')}name: hashslot
+${comments.map((line) => `${comment(line)}\n`).join('')}name: hashslot
 `;
 
 /** Values that can be changed without an editor: ENDPOINT=ip docker compose up. */
@@ -109,11 +122,11 @@ function nameBeside(servers: readonly ServerPlace[]): string {
 /** Runs the lines once. Servers that are not up yet refuse the first tries. */
 const builder = (
   name: string,
-  config: Config,
+  deployment: ExportedDeployment,
   steps: readonly string[],
 ): string => `  # Puts the servers together, and ends.
   ${name}:
-    image: ${traitsOf(config).image}
+    image: ${traitsOf(deployment).image}
     entrypoint:
       - bash
       - -c
@@ -123,7 +136,7 @@ const builder = (
           echo 'These servers belong to another world. Run: docker compose down -v'
           exit 1
         fi
-        ${clientOf(config)}() { command ${clientOf(config)} -e "$$@"; }
+        ${clientOf(deployment)}() { command ${clientOf(deployment)} -e "$$@"; }
         for line; do
           echo "$$line"
           for try in {1..60}; do eval "$$line" && continue 2; sleep 1; done

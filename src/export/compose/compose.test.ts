@@ -1,23 +1,25 @@
 // What compose.yaml says, and that no text from outside can change its shape. e2e/redis/home.nightly.test.ts starts it with real servers.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { create } from '../engine';
-import { isConfigError, parseConfig } from '../engine/config';
-import type { Config } from '../engine/config';
-import { assumedSettingsOf, modelOf } from '../audit/verdict';
-import type { Model } from '../audit/verdict';
-import { sampleNamed } from '../audit/testdata/private';
-import { readTopology } from '../audit/read';
-import type { Topology } from '../audit/read';
-import { composeOf } from './compose';
-import { serversOf } from './places';
+import { create } from '../../engine';
+import { isConfigError, parseConfig } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { assumedSettingsOf, modelOf } from '../../audit/verdict';
+import type { Model } from '../../audit/verdict';
+import { sampleNamed } from '../../audit/testdata/private';
+import { readTopology } from '../../audit/read';
+import type { Topology } from '../../audit/read';
+import { composeOf } from '.';
+import { deploymentAtStart } from './atStart';
 import { quoted } from './yaml';
 
-function world(input: Readonly<Record<string, unknown>>): Config {
+function configOf(input: Readonly<Record<string, unknown>>): Config {
   const config = parseConfig(input);
   if (isConfigError(config)) throw new Error(`${config.field}: ${config.allowed}`);
   return config;
 }
+
+const world = (input: Readonly<Record<string, unknown>>) => deploymentAtStart(configOf(input));
 
 test('each server has the image and the program of its version', () => {
   const servers = [{ name: 'n1' }, { name: 'n2', master: 'n1', version: 'redis-8.8' }];
@@ -92,9 +94,9 @@ test('nodes that have not met stay apart', () => {
 });
 
 test.each([1, 3, 7, 11, 13, 48])('%d masters share the slots as in the simulation', (masters) => {
-  const config = world({ masters, replicas: 1 });
+  const config = configOf({ masters, replicas: 1 });
   const simulated = create(config, 1).survey().nodes;
-  expect(serversOf(config).map(({ master, slots }) => ({ master, slots }))).toEqual(
+  expect(deploymentAtStart(config).servers.map(({ master, slots }) => ({ master, slots }))).toEqual(
     simulated.map(({ master, slots }) => ({ master, slots })),
   );
 });
@@ -137,7 +139,9 @@ describe('any text', () => {
 test('a pasted deployment keeps an empty save, and what each server has set for itself', () => {
   const { text, model } = sampleNamed('02-nofailover');
   const pasted = `${text}\n192.0.2.11:6379> CONFIG GET save\n1) "save"\n2) ""\n`;
-  const { compose } = composeOf((modelOf(readTopology(pasted) as Topology) as Model).config);
+  const { compose } = composeOf(
+    deploymentAtStart((modelOf(readTopology(pasted) as Topology) as Model).config),
+  );
   expect(compose).toContain('    "--save", "",\n');
   const barred = model.config.servers.map(({ parameters }) => 'cluster-replica-no-failover' in parameters);
   const commands = compose.match(/command: \[.*/g) ?? [];
@@ -149,7 +153,8 @@ test('a setting that is neither from the text nor from an answer is marked as a 
   const { topology } = sampleNamed('03-dead-replica.txt').model;
   const composed = (answers = {}): string => {
     const model = modelOf(topology, answers) as Model;
-    return composeOf(model.config, { settings: assumedSettingsOf(model), lines: [] }).compose;
+    return composeOf(deploymentAtStart(model.config), 'en', { settings: assumedSettingsOf(model), lines: [] })
+      .compose;
   };
   const marked = /# A guess.*: cluster-node-timeout\n +"--cluster-node-timeout"/;
   expect(composed()).toMatch(marked);

@@ -1,0 +1,95 @@
+// The deployment as it is now, with the settings of every server and sentinel. Source: SPEC X1 to X4, Q17.
+// Boundary: reports facts. export/compose decides what real servers can take over.
+import { nodesOf, serversOf } from '../checkers/world';
+import type { SeenNode, SeenServer } from '../checkers/world';
+import { knows } from '../cluster/table';
+import type { Config } from '../config';
+import type { SentinelProcess } from '../sentinel/state';
+import {
+  defaultsOf,
+  definitionsOf,
+  isObjection,
+  parameterNamed,
+  printValue,
+  readParameter,
+} from '../server/config/parameters';
+import { unsimulatedValue } from '../server/config/unsimulated';
+import { splitArguments } from '../server/quoting';
+import { survey } from '../survey/survey';
+import type { Survey } from '../survey/view';
+import type { Looked } from './looked';
+
+export interface DeploymentQuestion {
+  readonly kind: 'deployment';
+}
+
+export interface DeploymentSnapshot {
+  readonly kind: 'deployment';
+  readonly at: number;
+  readonly config: Config;
+  readonly survey: Survey;
+  /** For each server, the lines of a redis.conf that gives it its present settings. */
+  readonly settings: ReadonlyMap<string, Config['parameters']>;
+  /** For each sentinel, the words after `sentinel` in each such line of its sentinel.conf. */
+  readonly sentinelLines: ReadonlyMap<string, readonly (readonly string[])[]>;
+  /** For each node that has joined others, the first one that it knows and that knows it. */
+  readonly peers: ReadonlyMap<string, string>;
+  /** An action has changed the latency or the loss of some link. */
+  readonly hasChangedLinks: boolean;
+  readonly hasChaos: boolean;
+}
+
+export function readDeployment({ run, config }: Looked): DeploymentSnapshot {
+  const nodes = nodesOf(run);
+  const sentinels = run.processes.filter(({ kind }) => kind === 'sentinel');
+  return {
+    kind: 'deployment',
+    at: run.now,
+    config,
+    survey: survey(run, config),
+    settings: new Map(serversOf(run).map((seen) => [seen.name, settingsOf(seen, config)])),
+    sentinelLines: new Map(sentinels.map(({ name, state }) => [name, linesOf(state as SentinelProcess)])),
+    peers: new Map(nodes.flatMap((node) => peerOf(node, nodes).map(({ name }) => [node.name, name]))),
+    hasChangedLinks: run.paths.special.size > 0,
+    hasChaos: run.chaos !== null,
+  };
+}
+
+/** A line of the world's configuration that still holds keeps its spelling, such as `4mb`. */
+function settingsOf({ name: serverName, server }: SeenServer, config: Config): Config['parameters'] {
+  const { parameters, version, digits } = server;
+  const listed = config.servers.find(({ name }) => name === serverName);
+  const given = Object.entries({ ...config.parameters, ...listed?.parameters });
+  const lines = new Map(given.map((line) => [parameterNamed(line[0], version), line]));
+  const simulated = [...definitionsOf(version).keys()].flatMap((name): [string, string][] => {
+    const value = parameters[name];
+    const line = lines.get(name);
+    const read = line && readParameter(...line, version);
+    const isStandIn = name === 'maxmemory' && value === listed?.full; // it only makes the server full
+    if (isStandIn || (read && !isObjection(read) && read.value === value)) return line ? [line] : [];
+    const isUnused = name.startsWith('cluster-') && !parameters['cluster-enabled'];
+    if (isUnused || (value === defaultsOf(version)[name] && name !== 'cluster-node-timeout')) return [];
+    const isRounded = typeof value === 'number' && !Number.isSafeInteger(value);
+    return [[name, (isRounded && digits.get(name)) || printValue(value)]];
+  });
+  const unsimulated = Object.entries(parameters.kept).filter(
+    ([name]) => unsimulatedValue(name, undefined, version) !== undefined,
+  );
+  return Object.fromEntries([...simulated, ...unsimulated]);
+}
+
+/** A sentinel rewrites its file at every change, so the file is up to date whether or not it runs. */
+const linesOf = ({ sentinel }: SentinelProcess): readonly (readonly string[])[] =>
+  sentinel.file.text.split('\n').flatMap((line) => {
+    const [directive, ...words] = splitArguments(line) ?? [];
+    return directive === 'sentinel' ? [words] : [];
+  });
+
+/** A stopped node cannot forget another, so it counts only if the node knows no running one. */
+function peerOf(node: SeenNode, nodes: readonly SeenNode[]): readonly SeenNode[] {
+  const isKnown = (other: SeenNode): boolean => other !== node && knows(node.cluster.table, other.cluster.id);
+  const running = nodes.filter((other) => other.status === 'up' && isKnown(other));
+  const candidates = running.length > 0 ? running : nodes.filter(isKnown);
+  const peer = candidates.find(({ cluster }) => knows(cluster.table, node.cluster.id));
+  return peer ? [peer] : [];
+}

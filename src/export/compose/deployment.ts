@@ -1,0 +1,45 @@
+// The deployment that compose.yaml describes: servers, sentinels, their roles and settings, and what is left out.
+// Boundary: types, and the settings that the file decides itself. atStart.ts and present.ts make a deployment.
+import type { PlacedServer } from '../../engine/servers';
+import type { Version } from '../../engine/versions';
+import type { Omission } from '../../i18n/compose';
+
+export type Directives = Readonly<Record<string, string>>;
+
+export interface ExportedServer extends Pick<PlacedServer, 'name' | 'master' | 'slots' | 'epoch'> {
+  readonly version: Version;
+  /** The node through which it joins its cluster. Null if it has met no other. */
+  readonly peer: string | null;
+  /** Its lines of redis.conf, without those that the file decides. */
+  readonly settings: Directives;
+}
+
+export interface ExportedSentinel {
+  readonly name: string;
+  readonly version: Version;
+  /** The server that it monitors, or null. */
+  readonly master: string | null;
+  /** The quorum, and the other options of SENTINEL SET. */
+  readonly settings: Directives;
+}
+
+export interface ExportedDeployment {
+  readonly isCluster: boolean;
+  /** The version of most processes, and of the redis-cli that joins them. */
+  readonly version: Version;
+  readonly servers: readonly ExportedServer[];
+  readonly sentinels: readonly ExportedSentinel[];
+  readonly omissions: readonly Omission[];
+}
+
+/** The name by which sentinels know the master. */
+export const GROUP = 'mymaster';
+
+/** Matches the settings that say where a server is and how it is started. compose.yaml decides those. */
+const decided =
+  /^(?:port|bind.*|dir|daemonize|supervised|pidfile|logfile|syslog-.*|unixsocket.*|aclfile|.*_cpulist|tls-.*|protected-mode|replicaof|slaveof|(?:replica|slave)-announce-(?:ip|port)|cluster-(?:enabled|port|config-file|announce-.*|preferred-endpoint-type))$/i;
+
+export const isDecided = (name: string): boolean => decided.test(name);
+
+export const withoutDecided = (settings: Directives): Directives =>
+  Object.fromEntries(Object.entries(settings).filter(([name]) => !isDecided(name)));

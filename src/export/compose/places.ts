@@ -1,0 +1,64 @@
+// Gives every server and sentinel of a deployment an address, a port and its lines of redis.conf.
+// Boundary: no texts; steps.ts and index.ts write them.
+import { SENTINEL_PORT } from '../../engine/config';
+import type { Version } from '../../engine/versions';
+import type { Directives, ExportedDeployment, ExportedSentinel, ExportedServer } from './deployment';
+
+export interface ServerPlace {
+  readonly name: string;
+  readonly ip: string;
+  readonly port: number;
+  readonly password: string;
+  readonly version: Version;
+  /** What is in its redis.conf when it starts. */
+  readonly directives: Directives;
+}
+
+export type RealServer = ServerPlace & ExportedServer;
+export type RealSentinel = ServerPlace & ExportedSentinel;
+
+/** Not 7000, which macOS uses for AirPlay. Each server has a port of its own, since all of them share those of the host. */
+const FIRST_PORT = 7101;
+/** Below are the gateway and whatever else Docker places there. */
+const FIRST_HOST = 11;
+
+/** Third and fourth part of the address count on: 10.177.0.255, 10.177.1.0. */
+const addressOf = (index: number): string =>
+  `10.177.${(FIRST_HOST + index) >> 8}.${(FIRST_HOST + index) & 255}`;
+
+export const serversOf = ({ servers, isCluster }: ExportedDeployment): readonly RealServer[] =>
+  servers.map((server, index) => {
+    const port = FIRST_PORT + index;
+    const directives: Directives = {
+      port: String(port),
+      'protected-mode': 'no',
+      ...(isCluster && clustered),
+      ...server.settings,
+    };
+    return { ...server, ip: addressOf(index), port, password: directives['requirepass'] ?? '', directives };
+  });
+
+/**
+ * The host reaches the servers through its own ports only, on macOS and Windows. So clients are sent to 127.0.0.1, while the
+ * servers use the addresses of their network among themselves.
+ */
+const clustered: Directives = {
+  'cluster-enabled': 'yes',
+  'cluster-announce-hostname': '127.0.0.1',
+  'cluster-preferred-endpoint-type': 'hostname',
+};
+
+export const sentinelsOf = ({ servers, sentinels }: ExportedDeployment): readonly RealSentinel[] =>
+  sentinels.map((sentinel, index) => {
+    const port = SENTINEL_PORT + index;
+    const directives = { port: String(port) };
+    return { ...sentinel, ip: addressOf(servers.length + index), port, password: '', directives };
+  });
+
+/** What is in every redis.conf. */
+export const commonOf = ([first, ...others]: readonly ServerPlace[]): Directives =>
+  Object.fromEntries(
+    Object.entries(first?.directives ?? {}).filter(
+      ([name, value]) => name !== 'port' && others.every(({ directives }) => directives[name] === value),
+    ),
+  );
