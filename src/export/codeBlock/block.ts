@@ -1,7 +1,10 @@
 // A ```hashslot block as the element with its still, for any Markdown parser. Boundary: the plugins find the blocks and write the HTML.
+import { rulesNamedIn } from '../../runs/share/blockRules';
 import { leadIn, parseFigureScript } from '../../runs/share/figureScript';
 import { isLanguage, languageCodes } from '../../runs/share/languages';
+import { asWrittenUnder } from '../../runs/share/oldLines';
 import { limits } from '../../runs/share/refusal';
+import { RULES } from '../../runs/share/rules';
 import { OUTCOME, parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { describeHint, isMistake, marksOf, runTranscript } from '../../runs/transcript';
@@ -68,7 +71,13 @@ interface Animating {
   readonly cache: PictureCache;
 }
 
-function embed({ info, transcript }: Block, site: Attributes, animating: Animating): Embedded | Mistake {
+function embed(
+  { info, transcript: written }: Block,
+  site: Attributes,
+  animating: Animating,
+): Embedded | Mistake {
+  // An article is built again with each release, so its blocks follow the present rules unless they name others.
+  const transcript = asWrittenUnder(rulesNamedIn(written) ?? RULES, written);
   const options = parseInfo(withStraightQuotes(info, transcript));
   if (isMistake(options)) return options;
   const { animate, ...given } = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));

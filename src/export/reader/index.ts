@@ -1,5 +1,6 @@
 // Reads a figure back from each form that Hashslot writes. The editor, the playground and the command line all use this.
 // Boundary: gives the transcript or the run, with the options. Each caller takes the options that apply to it.
+import { transcriptOfBlock } from '../../runs/share/blockRules';
 import { isTranscriptLink, readLink } from '../../runs/share/codec';
 import { withSettings } from '../../runs/share/figureScript';
 import { parseQuery } from '../../runs/share/query';
@@ -7,7 +8,7 @@ import { isRefusal, wrongLine } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';
 import { readTranscriptLink } from '../../runs/share/transcriptLink';
-import { isMistake } from '../../runs/transcript';
+import { isMistake, linesOf } from '../../runs/transcript';
 import { PICTURE } from '../../runs/transcript/saved';
 import { allowedInstead, optionNames, parseInfo, withStraightQuotes } from '../codeBlock/info';
 import type { Form } from './forms';
@@ -57,8 +58,11 @@ export async function readFigure(found: Form): Promise<ReadFigure | ShareRefusal
       return { why: 'notText', reason: { why: 'notText', likely: PICTURE } };
     case 'reference':
       return { why: 'noTranscript' };
-    case 'block':
-      return readBlock(found.text, found.info, found.line);
+    case 'block': {
+      const text = transcriptOfBlock(found.text);
+      const removedLines = linesOf(found.text).length - linesOf(text).length;
+      return { ...readBlock(text, found.info, found.line), linesBefore: found.line + removedLines };
+    }
     case 'element':
       return written(found.text, found.search);
     case 'link':

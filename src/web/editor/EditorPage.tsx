@@ -7,7 +7,7 @@ import { MANUAL_META } from '../../runs/share/siteFiles';
 import { printTranscriptLink } from '../../runs/share/transcriptLink';
 import { exampleOf } from '../gallery/examples';
 import { metaContent } from '../offline/register';
-import { codeBlock } from '../panels/figure/codes';
+import { draftFile } from '../panels/figure/codes';
 import { fileNameOf } from '../panels/figure/pictures';
 import { Outcome, useCopying } from '../ui/copying';
 import type { Copying } from '../ui/copying';
@@ -41,7 +41,7 @@ function Head({ draft, copying, onExamples }: HeadProps) {
   }
   function save(): void {
     const name = fileNameOf({ title: nameOf(draft) }, '.hashslot.md');
-    saveBlob(name, new Blob([codeBlock(draft.text, options)], { type: 'text/markdown' }));
+    saveBlob(name, new Blob([draftFile(draft.text, options)], { type: 'text/markdown' }));
     copying.say(texts.saved(name));
   }
   return (

@@ -1,6 +1,9 @@
 // Keeps what was written: the tab's draft for a reload, and the drafts of all tabs for a later visit.
 // An edit replaces only the very version that it began with, so a tab never overwrites what another has written.
 // Boundary: storage may throw, and may hold anything; both count as "nothing kept".
+import { UNNUMBERED_DRAFT_RULES } from '../../runs/share/blockRules';
+import { asWrittenUnder } from '../../runs/share/oldLines';
+import { RULES } from '../../runs/share/rules';
 import { exampleNames } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
 import type { Draft } from './draft';
@@ -19,6 +22,9 @@ export interface KeptDraft extends Draft {
  * Both begin another draft. `followed`: the editor has adapted the options to the text.
  */
 export type Edit = 'edited' | 'replaced' | 'pasted' | 'followed';
+
+/** A draft in storage names the rules that it was written under. */
+type StoredDraft = KeptDraft & { readonly rules?: unknown };
 
 type Store = () => Pick<Storage, 'getItem' | 'setItem'>;
 
@@ -39,7 +45,7 @@ export const isSame = (a: Draft, b: Draft): boolean =>
   a.text === b.text &&
   Object.keys({ ...a.options, ...b.options }).every((name) => a.options[name] === b.options[name]);
 
-function isDraft(value: unknown): value is KeptDraft {
+function isDraft(value: unknown): value is StoredDraft {
   const { id, text, options, example } = (value ?? {}) as Readonly<Record<string, unknown>>;
   return (
     typeof id === 'string' &&
@@ -50,6 +56,13 @@ function isDraft(value: unknown): value is KeptDraft {
     (example === undefined || exampleNames.some((name) => name === example))
   );
 }
+
+const toStored = (draft: KeptDraft): StoredDraft => ({ ...draft, rules: RULES });
+
+const fromStored = ({ rules, ...draft }: StoredDraft): KeptDraft => ({
+  ...draft,
+  text: asWrittenUnder(typeof rules === 'number' ? rules : UNNUMBERED_DRAFT_RULES, draft.text),
+});
 
 function read(store: Store, key: string): unknown {
   try {
@@ -89,7 +102,7 @@ export class Drafts {
     this.tab = tab;
     this.browser = browser;
     const kept = read(tab, OF_TAB);
-    this.current = isDraft(kept) ? kept : null;
+    this.current = isDraft(kept) ? fromStored(kept) : null;
   }
 
   get isAllKept(): boolean {
@@ -104,7 +117,7 @@ export class Drafts {
 
   /** Makes it the tab's draft. Other tabs see nothing of that. */
   show(draft: KeptDraft): KeptDraft {
-    this.isInTab = write(this.tab, OF_TAB, draft);
+    this.isInTab = write(this.tab, OF_TAB, toStored(draft));
     return (this.current = draft);
   }
 
@@ -135,7 +148,7 @@ export class Drafts {
 
   private stored(): readonly KeptDraft[] {
     const kept = read(this.browser, OF_BROWSER);
-    return Array.isArray(kept) ? kept.filter(isDraft) : [];
+    return Array.isArray(kept) ? kept.filter(isDraft).map(fromStored) : [];
   }
 
   /** In a full storage, unchanged drafts make room for a written one. */
@@ -143,7 +156,8 @@ export class Drafts {
     const isOther = (draft: KeptDraft): boolean => draft.id !== before.id || !isSame(draft, before);
     const own = isWorthKeeping(after) ? [after] : [];
     const all = [...own, ...this.stored().filter(isOther)];
-    const store = (mostUnchanged: number) => write(this.browser, OF_BROWSER, latest(all, mostUnchanged));
+    const store = (mostUnchanged: number) =>
+      write(this.browser, OF_BROWSER, latest(all, mostUnchanged).map(toStored));
     const isStored = store(MOST_DRAFTS) || (!after.isUnchanged && store(0));
     this.refused = [...(isStored ? [] : own), ...this.refused.filter(isOther)];
   }

@@ -3,15 +3,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { figureOf } from '../../export/figure';
+import { createEmbedder } from '../../export/codeBlock/block';
 import { catalogue as korean } from '../../i18n/ko';
 import { figure as figureCommand } from '../../node/cli/figure';
 import { runInputOf } from '../../node/cli/runInput';
 import { tempFolder } from '../../node/cli/testdata/program';
 import { pack } from '../../runs/share/codec';
 import { isRefusal } from '../../runs/share/refusal';
+import { RULES } from '../../runs/share/rules';
 import { printTranscriptLink } from '../../runs/share/transcriptLink';
 import { isMistake, runTranscript } from '../../runs/transcript';
-import { codeBlock, codeForms, codeOf } from '../panels/figure/codes';
+import { codeBlock, codeForms, codeOf, draftFile } from '../panels/figure/codes';
 import { designOf } from '../panels/figure/options';
 import { detectFormat, hasLog, isMeant } from '../panels/share/detectFormat';
 import { compile } from './compile';
@@ -75,7 +77,8 @@ const block = await exported('block');
 
 describe.each<readonly [string, string]>([
   ...(await Promise.all(codeForms.map(async (form) => [form, await exported(form)] as const))),
-  ['saved file', codeBlock(TEXT, CHOSEN)],
+  ['saved file', draftFile(TEXT, CHOSEN)],
+  ['saved file of 1.0', codeBlock(TEXT, CHOSEN)],
   ['block in an article', `# My post\r\n\r\nLook:\r\n\r\n${block.replaceAll(/^(?=.)/gm, '> ')}\nThe end.`],
   [
     'element in a page',
@@ -181,3 +184,44 @@ test.each(['figure.link.txt', 'editor.link.txt', 'figure-block.md'])(
     expect(svg).toMatch(/width="560".*<title>spare has both keys.*fill="#0f1318"/);
   },
 );
+
+describe('the rules of a draft', () => {
+  const LAB = 'lab\n$ redis-benchmark -P 16';
+  const OLD = /shell-?rules\W+7/i;
+  const saved = draftFile(LAB, {});
+
+  test('are in its first line, as a comment', () => {
+    expect(saved).toBe(`\`\`\`hashslot\n# Hashslot rules ${RULES}\n${LAB}\n\`\`\`\n`);
+  });
+
+  test.each([
+    ['the present number', saved, false],
+    ['the present number and Windows line ends', saved.replaceAll('\n', '\r\n'), false],
+    ['the number 7', codeBlock(`# Hashslot rules 7\n${LAB}`, {}), true],
+    ['no number', codeBlock(LAB, {}), true],
+  ])('with %s, every entrance reads its typed lines alike', async (_, file, isOld) => {
+    const read = [await draftOf(file), await onPage(file), await runInputOf(fileWith(file))];
+    const texts = read.map((each) => JSON.stringify(each));
+    expect(texts.map((text) => text.includes('redis-benchmark'))).toEqual([true, true, true]);
+    expect(texts.map((text) => OLD.test(text))).toEqual([isOld, isOld, isOld]);
+  });
+
+  test('are named by a copied code block only if they matter', async () => {
+    expect(block).not.toContain('rules');
+    expect(await draftOf(await exported('block', LAB))).toMatchObject({ text: LAB });
+  });
+
+  test('do not shift the line of a mistake', async () => {
+    const file = draftFile('cluster\nkil n1', {});
+    expect(await onPage(file)).toMatchObject({ why: 'wrongLine', line: 4 });
+  });
+
+  test.each([
+    [`# Hashslot rules ${RULES}\n`, false],
+    ['# Hashslot rules 7\n', true],
+    ['', false],
+  ])('count in an article if its block names them: %j', (head, isOld) => {
+    const figure = createEmbedder({})({ info: '', transcript: head + LAB });
+    expect(isMistake(figure) ? figure : OLD.test(JSON.stringify(figure.run.timeline))).toBe(isOld);
+  });
+});

@@ -1,5 +1,6 @@
 // A figure as text for another page: a code block, the element, a frame or a link. Boundary: makes text; the panel copies it.
 import { isOn } from '../../../export/codeBlock/info';
+import { withRulesLine, withRulesLineIfNeeded } from '../../../runs/share/blockRules';
 import { printLink } from '../../../runs/share/codec';
 import { parseQuery } from '../../../runs/share/query';
 import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
@@ -73,6 +74,10 @@ export function codeBlock(transcript: string, options: Options): string {
   return `${fence}${['hashslot', ...info].join(' ')}\n${transcript.trimEnd()}\n${fence}\n`;
 }
 
+/** The file of Save draft: a code block that names its rules. */
+export const draftFile = (transcript: string, options: Options): string =>
+  codeBlock(withRulesLine(transcript), options);
+
 /** Without comments, results and empty lines: an empty line would end the HTML in Markdown. */
 function statementsOf(transcript: string): readonly string[] {
   const script = parseTranscript(transcript);
@@ -88,7 +93,7 @@ export async function codeOf(form: CodeForm, drawn: Drawn, site: string): Promis
   if (form === 'block') {
     const moves = isAnimated(drawn.design);
     const animate = moves === null ? null : moves ? 'yes' : 'no';
-    return transcript && codeBlock(transcript, withChange(options, { animate }));
+    return transcript && codeBlock(withRulesLineIfNeeded(transcript), withChange(options, { animate }));
   }
   const { title = drawn.figure.title, ...rest } = options;
   const snippet = { page: site, title, query: new URLSearchParams(rest) };
