@@ -76,6 +76,21 @@ function isLength(text: string, ms: number): boolean {
   return unit === 'ms' ? Number(value) === ms : Math.abs(1000 * Number(value) - ms) <= 100;
 }
 
+/** Counts the sentinels that were never killed. Only they can have voted. */
+const votersOf = ({ processes }: Case): number => processes.filter(({ end }) => end === 'sentinel').length;
+const sentinelsOf = ({ processes }: Case): number =>
+  processes.filter(({ name }) => name.startsWith('s')).length;
+const hasLine = (it: Case, name: string, words: string): boolean =>
+  it.logs.get(name)?.some(({ text }) => text.includes(words)) ?? false;
+/** Counts the lines of a log with a vote in this epoch for its writer, or else for others. */
+function votesIn(it: Case, name: string, epoch: string, isForWriter: boolean): number {
+  const id = it.processes.find((one) => one.name === name)?.id;
+  const votes = (it.logs.get(name) ?? []).map(({ text }) =>
+    /(?:for-leader|voted for) (\w+) (\d+)$/.exec(text),
+  );
+  return votes.filter((vote) => vote?.[2] === epoch && (vote[1] === id) === isForWriter).length;
+}
+
 /** N is one or more names, and T a time. */
 export const claims: Readonly<Record<string, Claim>> = {
   'No usable log line was found in N': ({ logs }, file) =>
@@ -154,6 +169,39 @@ export const claims: Readonly<Record<string, Claim>> = {
   'N (?:asked for votes|voted for \\S+|refused to vote for \\S+|became the leader of the failover)':
     afterAny(/^(?:kill|freeze) n|FAILOVER/),
   'N could not fail over: not elected': (it) => it.firstMasters.some(it.wasGone),
+  'A failover of N was given up': (it, name) => it.wasGone(name) && it.wasMaster(name),
+  'The log of N shows no votes for this election': (it, name) =>
+    !/vote/.test(
+      it.logs
+        .get(name)
+        ?.map(({ text }) => text)
+        .join()
+        .split('not-elected')
+        .at(-2) ?? 'vote',
+    ),
+  'The log of N shows only its own vote in epoch (\\d+)': (it, name, epoch) =>
+    votesIn(it, name, epoch, true) === 1,
+  'The log of N shows (\\d+) votes? for it in epoch (\\d+)': (it, name, votes, epoch) =>
+    Number(votes) === votesIn(it, name, epoch, true) && Number(votes) <= votersOf(it),
+  'The log of N shows (\\d+) votes? in epoch (\\d+), but not whether (?:that was|they were) for it': (
+    it,
+    name,
+    votes,
+    epoch,
+  ) => Number(votes) === votesIn(it, name, epoch, true) + votesIn(it, name, epoch, false),
+  'The vote in epoch (\\d+) was split: the log of N shows (\\d+) votes? for it and (\\d+) for (?:another sentinel|other sentinels)':
+    (it, epoch, name, own, others) =>
+      Number(own) === votesIn(it, name, epoch, true) && Number(others) === votesIn(it, name, epoch, false),
+  'Another election had reached epoch (\\d+) by then, and votes of different epochs do not add up': (
+    it,
+    epoch,
+  ) => [...it.logs.keys()].some((name) => hasLine(it, name, `+new-epoch ${epoch}`)),
+  'The quorum of 2 was met, so it must know at least (\\d+) sentinels': (it, count) =>
+    Number(count) <= sentinelsOf(it),
+  'So either the quorum is above \\d+, or it knows at least (\\d+) sentinels': (it, count) =>
+    Number(count) <= sentinelsOf(it),
+  'Look for dead ones with SENTINEL SENTINELS': (it) => votersOf(it) < sentinelsOf(it),
+  'A leader needs the quorum and a majority of all known sentinels, dead ones included': isCaveat,
   'N could not fail over: no replica was fit for promotion': (it) => it.wasGone('n2'),
 
   'N (?:began to replicate|began a full copy from|finished a full copy from) N': isPair,

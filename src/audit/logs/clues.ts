@@ -2,6 +2,7 @@
 import type { LogEvent } from '../../engine/log/table';
 import { addressOf, hostOf, isAddress, portOf } from './run';
 import type { Ref, Run } from './run';
+import { noteVotes } from './votes';
 
 const MOST_HANDSHAKES = 100;
 const AT_ONCE_MS = 1000;
@@ -11,6 +12,7 @@ export function noteClues(run: Run, event: LogEvent, at: number): void {
   noteSelf(run, event);
   noteReplication(run, event, at);
   noteElection(run, event, at);
+  noteVotes(run.elections, event, at);
 }
 
 function pair(run: Run, id: Ref, address: Ref | null): void {
@@ -27,6 +29,8 @@ function noteNames(run: Run, event: LogEvent): void {
     if ('nodeName' in event) pair(run, event.node, addressOf(event.nodeName));
   }
   if ('byName' in event && event.by) pair(run, event.by, addressOf(event.byName));
+  const duplicate = event.type === '-dup-sentinel' && addressOf(event.address);
+  if (duplicate) run.mentions.set(duplicate, 'sentinel');
   if (!('instance' in event) || !event.instance) return;
   const { role, name, host, port } = event.instance;
   const address = addressOf(`${host}:${port}`);

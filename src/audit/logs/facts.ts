@@ -2,11 +2,14 @@
 // Boundary: a reply may repeat a password, so only its code is kept. No text of a client or of `+set` is kept.
 import type { LogEvent, LogEventType } from '../../engine/log/table';
 import type { Cause, Kind } from './kinds';
-import { addFact, addressOf, hostOf, isAddress, WRITER } from './run';
-import type { Draft, Ref, Run } from './run';
+import { addFact, addressOf, hostOf, isAddress, placeOf, WRITER } from './run';
+import type { Draft, Located, Run } from './run';
 import type { Quoted } from './types';
+import { tallyLostElection } from './votes';
 
 type Reading<Type extends LogEventType> = (event: LogEvent<Type>, run: Run) => Draft | null;
+
+const NEXT_LINE_MS = 1000;
 
 const own = (kind: Kind, cause?: Cause) => (): Draft => ({ kind, cause });
 const ofNode =
@@ -16,11 +19,6 @@ const ofMaster =
   (kind: Kind, cause?: Cause) =>
   (_: unknown, { master }: Run): Draft => ({ kind, cause, about: master });
 
-interface Located {
-  readonly host: string;
-  readonly port: number;
-}
-const placeOf = ({ host, port }: Located): Ref | null => addressOf(`${host}:${port}`);
 const ofInstance =
   (kind: Kind, cause?: Cause) =>
   ({ instance }: { readonly instance: Located }): Draft => ({ kind, cause, about: placeOf(instance) });
@@ -88,6 +86,23 @@ const byReplica =
     return actor ? { kind, actor } : null;
   };
 
+const cannotConnect = (event: { readonly instance: Located; readonly reason: string }): Draft => ({
+  kind: 'cannotConnect',
+  about: placeOf(event.instance),
+  detail: errorIn(event),
+});
+
+const MAX_PATH_LENGTH = 200;
+/** A sentinel reports a failed fork as this signal. */
+const FORK_FAILED = '99';
+
+function scriptFailed({ detail }: LogEvent<'-script-error'>): Draft {
+  const [, signal, exitCode] = / (\d{1,3}) (\d{1,3})$/.exec(detail) ?? [];
+  const path = detail.replace(/(?: \d{1,3}){1,2}$/, '').slice(0, MAX_PATH_LENGTH);
+  const end = signal === '0' ? `exit ${exitCode}` : signal === FORK_FAILED ? 'fork' : `signal ${signal}`;
+  return { kind: 'scriptFailed', detail: signal ? `${path}, ${end}` : path };
+}
+
 const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   started: own('started'),
   sigterm: () => ({ kind: 'signalled', detail: 'SIGTERM' }),
@@ -129,6 +144,12 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   handoverAborted: own('givesUp'),
   electionStarted: own('asksVotes'),
   electionExpired: own('givesUp', 'notElected'),
+  // Redis 8.8 and Valkey count the votes in the line after the one that gives up.
+  votesCounted({ count, quorum }, { latest, last }) {
+    if (latest?.type === 'electionExpired' && last - latest.fact.until < NEXT_LINE_MS && count < quorum)
+      latest.fact.clusterVotes = { votes: count, quorum };
+    return null;
+  },
   dataTooOld: own('givesUp', 'dataTooOld'),
   voteGranted: ofNode('votes'),
   voteDeniedOldEpoch: ofNode('deniesVote'),
@@ -179,10 +200,31 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
     about: placeOf(event),
     old: placeOf({ host: event.oldHost, port: event.oldPort }),
   }),
-  '-failover-abort-not-elected': ofInstance('givesUp', 'notElected'),
+  '-failover-abort-not-elected': ({ instance }, run) => ({
+    kind: 'givesUp',
+    cause: 'notElected',
+    about: placeOf(instance),
+    votes: tallyLostElection(run, instance.name),
+  }),
   '-failover-abort-no-good-slave': ofInstance('givesUp', 'noGoodReplica'),
   '-failover-abort-slave-timeout': ofInstance('givesUp', 'timeout'),
   '-failover-abort-master-timeout': ofInstance('givesUp', 'timeout'),
+  '+failover-end-for-timeout': ofInstance('failoverTimedOut'),
+  '+fix-slave-config': ofInstance('wrongMaster'),
+  '+sentinel-invalid-addr': ofInstance('dropsSentinel', 'addressReused'),
+  '-dup-sentinel': ({ address }) => ({
+    kind: 'dropsSentinel',
+    cause: 'duplicate',
+    about: addressOf(address),
+  }),
+  '-cmd-link-reconnection': cannotConnect,
+  '-pubsub-link-reconnection': cannotConnect,
+  '-script-error': scriptFailed,
+  '-script-timeout': ({ detail }) => ({
+    kind: 'scriptFailed',
+    cause: 'timeout',
+    detail: detail.replace(/ \d{1,10}$/, '').slice(0, MAX_PATH_LENGTH),
+  }),
 
   // A replica that has just been promoted writes this, too.
   masterLost: (_, { role, master }) => (role === 'replica' ? { kind: 'linkLost', about: master } : null),

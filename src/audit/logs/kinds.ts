@@ -29,6 +29,10 @@ export const kinds = {
   promoted: ['agreed', 'to'],
   namesMaster: ['agreed', 'to'],
   follows: ['ink', 'to'],
+  failoverTimedOut: ['failed', 'to'],
+  reconfTimedOut: ['failed', 'to'],
+  reconfDone: ['agreed', 'from'],
+  wrongMaster: ['suspected', 'to'],
 
   linkLost: ['suspected', 'to'],
   unreachable: ['failed', 'to'],
@@ -44,6 +48,9 @@ export const kinds = {
   tilt: ['suspected', 'to'],
   tiltEnds: ['agreed', 'to'],
   unresolved: ['failed', 'to'],
+  cannotConnect: ['suspected', 'to'],
+  dropsSentinel: ['suspected', 'to'],
+  scriptFailed: ['failed', 'to'],
   saveFailed: ['failed', 'to'],
   saved: ['agreed', 'to'],
   slowDisk: ['suspected', 'to'],
@@ -75,6 +82,8 @@ export type Cause =
   | 'config'
   | 'inUse'
   | 'itself'
+  | 'addressReused'
+  | 'duplicate'
   | 'sentinel'
   | 'command';
 
@@ -102,19 +111,26 @@ export const outcomeKinds = [
   ...open,
   'failovers',
   'tookOver',
+  'failoverTimedOut',
+  'reconfTimedOut',
   'crashed',
   'childCrashed',
   'startFailed',
+  'failoverAborted',
+  'scriptFailed',
   'warned',
   'silent',
   'copiedNothing',
   'replicaLost',
+  'wrongMaster',
+  'cannotConnect',
   'restarted',
   'clusterBack',
   'tiltOver',
   'answersAgain',
   'newMaster',
   'resynced',
+  'dropsSentinel',
   'shutDown',
   'unclear',
   'calm',

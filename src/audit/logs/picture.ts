@@ -162,7 +162,11 @@ export function withoutNames(story: Story): Story {
     names: one.names.map(alias),
     other: one.other && alias(one.other),
     evidence: one.evidence.map(told),
-    findings: one.findings.map((finding) => ({ ...finding, name: alias(finding.name ?? '') })),
+    findings: one.findings.map((finding) => ({
+      ...finding,
+      name: alias(finding.name ?? ''),
+      names: finding.names?.map(alias),
+    })),
     warnings: [],
   });
   const [first, ...others] = story.outcomes;

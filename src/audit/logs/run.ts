@@ -3,6 +3,8 @@
 import { toneOf } from './kinds';
 import type { Cause, Kind } from './kinds';
 import type { Quoted, Role, Warning } from './types';
+import { createElections } from './votes';
+import type { VoteTally } from './votes';
 
 /** The id of a node or a sentinel, or host:port. */
 export type Ref = string;
@@ -13,10 +15,24 @@ export const isAddress = (ref: Ref): boolean => ref.includes(':');
 export const addressOf = (text = ''): Ref | null =>
   /^\S{1,260}:\d{1,5}$/.test(text) ? text.replace(/^localhost:/, '127.0.0.1:') : null;
 
+export interface Located {
+  readonly host: string;
+  readonly port: number;
+}
+
+export const placeOf = ({ host, port }: Located): Ref | null => addressOf(`${host}:${port}`);
+
 export const hostOf = (address: Ref): string => address.slice(0, address.lastIndexOf(':'));
 export const portOf = (address: Ref): number => Number(address.slice(address.lastIndexOf(':') + 1));
 
-export interface Draft {
+/** The votes of a lost election. If the fact repeats, they are those of the last one. */
+export interface ElectionResult {
+  votes?: VoteTally;
+  /** A cluster replica counts its votes itself. */
+  clusterVotes?: { readonly votes: number; readonly quorum: number };
+}
+
+export interface Draft extends ElectionResult {
   readonly kind: Kind;
   about?: Ref | null;
   /** Who did it, if that is not the writer. Without `about`, it is then about the writer. */
@@ -97,6 +113,9 @@ export function createRun(input: object, label: string, pid: number, at: number)
     // What the next lines are read against.
     master: null as Ref | null,
     epoch: 0,
+    elections: createElections(),
+    /** The replicas that a sentinel has told to follow a new master, until it sees them do so. */
+    awaitedReplicas: new Map<Ref, { readonly group: string; isOverdue: boolean }>(),
     hasNotices: false,
     loading: null as Pick<KeyCount, 'source' | 'keys'> | null,
     /** Its latest line, if that is a warning which no event explains. */
@@ -151,6 +170,8 @@ export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quot
   // Trouble ends once, even if lines of several types tell of that.
   if (!isEcho && (type === fact.type || toneOf(kind) !== 'agreed')) fact.count++;
   fact.until = at;
+  fact.votes = draft.votes;
+  fact.clusterVotes = undefined;
   fact.order = lines.at(-1)?.order ?? 0;
   fact.known = facts.length;
   if (fact.lines.length < MOST_QUOTED) fact.lines.push(...lines);

@@ -1,9 +1,9 @@
 // The facts of all logs with the names of their processes, and the questions that the story asks of them.
 import type { Cause, Kind } from './kinds';
-import type { KeyCount } from './run';
+import type { ElectionResult, KeyCount } from './run';
 import type { Process, Quoted, Told, Warning } from './types';
 
-export interface Seen {
+export interface Seen extends Readonly<ElectionResult> {
   readonly kind: Kind;
   readonly writer: string;
   readonly by: string;

@@ -132,14 +132,16 @@ function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string 
     // A start that found its place taken changes nothing for the server that has it.
     const facts = isBlocked(run) ? run.facts.filter(({ kind }) => kind !== 'started') : run.facts;
     return facts.flatMap((fact): Seen[] => {
-      const { at, until, order, count, lines, cause = null, detail = '' } = fact;
+      const { at, until, order, count, lines, votes, clusterVotes, cause = null, detail = '' } = fact;
       const by = fact.actor ? named(fact.actor) : writer;
       if (by === null) return [];
       const other = fact.actor && !fact.about ? writer : named(fact.about);
       if (other === by && (fact.kind === 'votes' || fact.kind === 'namesMaster')) return [];
       const kind = fact.kind === 'started' && isSudden ? 'restarted' : fact.kind;
       const [about, old] = [other === by ? null : other, named(fact.old)];
-      return [{ kind, writer, by, about, old, cause, detail, at, until, order, count, lines }];
+      return [
+        { kind, writer, by, about, old, cause, detail, at, until, order, count, lines, votes, clusterVotes },
+      ];
     });
   });
 }

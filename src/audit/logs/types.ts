@@ -48,13 +48,37 @@ export interface StoryEvent extends Told {
   readonly scenario: string | null;
 }
 
-/** A sentence of the summary that is no event: a time, a number of keys, or what the logs do not say. */
-export interface Finding {
+/** The numbers in a finding. */
+export interface FindingCounts {
+  readonly keys: number;
+  readonly epoch: number;
+  readonly quorum: number;
+  readonly votes: number;
+  /** The votes that went to other candidates. */
+  readonly otherVotes: number;
+  readonly sentinels: number;
+}
+
+/** A sentence of the summary that is no event: a time, a number of keys or votes, or what the logs do not say. */
+export interface Finding extends Partial<FindingCounts> {
   readonly kind:
     | 'noReason'
     | 'noLog'
     | 'noSuccessor'
+    | 'noVotes'
+    | 'ownVoteOnly'
+    | 'votesReceived'
+    | 'unattributedVotes'
+    | 'splitVote'
+    | 'outvoted'
+    | 'laterEpoch'
+    | 'belowQuorum'
+    | 'leaderRule'
     | 'needsMajority'
+    | 'noMajority'
+    | 'quorumOrMajority'
+    | 'clusterVotes'
+    | 'neverFollowed'
     | 'notBack'
     | 'notSynced'
     | 'loggedAt'
@@ -72,7 +96,6 @@ export interface Finding {
   /** The time of its line, or the two ends of its duration. */
   readonly from?: number;
   readonly to?: number;
-  readonly keys?: number;
 }
 
 export interface Warning {

@@ -24,6 +24,12 @@ export const outcome = (
   other: more.other ?? null,
 });
 
+/** Returns one outcome about the processes that these facts concern, or none if there are no facts. */
+export function outcomeIfAny(kind: OutcomeKind, facts: readonly Seen[], more?: Partial<Outcome>): Outcome[] {
+  const names = facts.map(({ by, about }) => about ?? by);
+  return facts.length > 0 ? [outcome(kind, names, facts, more)] : [];
+}
+
 export interface Absence {
   /** Its own lines about its end. */
   readonly ends: readonly Seen[];

@@ -6,12 +6,14 @@ import type { Questions, Seen } from '../seen';
 import type { Outcome } from '../types';
 import { lastOf } from '../warnings';
 import { ofCluster } from './cluster';
+import { ofAbortedFailovers } from './elections';
 import { endingOf, outcome } from './ending';
 import type { Ending } from './ending';
 import { ofFailovers } from './failovers';
 import { ofKeys } from './keys';
 import { ofAbsent, ofOwnTrouble, ofReturns } from './processes';
 import { ofReplica } from './replicas';
+import { ofSentinelTrouble } from './sentinels';
 
 const rankOf = (one: Outcome): number =>
   outcomeKinds.indexOf(one.kind) + (isOpen(one) ? 0 : outcomeKinds.length);
@@ -33,7 +35,9 @@ export function outcomesOf(
     ...ofFailovers(ending),
     ...ending.present.flatMap((one) => [...ofReplica(ending, one), ...ofOwnTrouble(ending, one)]),
     ...ofReturns(ending),
+    ...ofSentinelTrouble(ending),
   ].filter((one) => !isEmptied(one));
+  found.push(...ofAbortedFailovers(ending, found));
   const warned = ofWarnings(ending, found);
   const [first, ...others] = [...found, ...warned].toSorted((a, b) => rankOf(a) - rankOf(b));
   if (!first) return [ofNoEnding(ending, lineCount, eventCount)];

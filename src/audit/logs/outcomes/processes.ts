@@ -4,7 +4,8 @@ import { grouped, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Finding, Outcome, Process, Warning } from '../types';
 import { lastOf } from '../warnings';
-import { ENDS, marksOf, outcome, silenceOf, STARTS, strongest, withSignal } from './ending';
+import { whyNotElected } from './elections';
+import { ENDS, marksOf, outcome, outcomeIfAny, silenceOf, STARTS, strongest, withSignal } from './ending';
 import type { Absence, Ending } from './ending';
 
 export function ofAbsent(ending: Ending): Outcome[] {
@@ -77,22 +78,13 @@ function ofDown(ending: Ending, kind: OutcomeKind, name: string, { ends, marks }
     kind === 'ended'
       ? []
       : all('givesUp').filter(({ about, until }) => until >= from && (about ?? name) === name);
-  const findings = [...missingVoters(ending, attempts), ...(end ? [] : silenceOf(ending, name))];
+  const findings = [...whyNotElected(ending, attempts), ...(end ? [] : silenceOf(ending, name))];
   if (kind !== 'ended' && missed.length > 0) findings.push({ kind: 'noSuccessor' });
   return outcome(kind, [name], [...withSignal(ending, name, ends), ...repeats, ...missed, ...attempts], {
     findings,
     warnings: warningsOfStart(ending, end),
     ...((end?.kind === 'crashed' || end?.kind === 'startFailed') && { end: end.kind }),
   });
-}
-
-/** The sentinels that were silent when one was not elected. */
-function missingVoters({ absent, process }: Ending, attempts: readonly Seen[]): Finding[] {
-  const attempt = latest(attempts.filter(({ cause }) => cause === 'notElected'));
-  const names = [...absent]
-    .filter(([, { marks }]) => attempt && marks.some(({ at }) => at <= attempt.until))
-    .flatMap(([name]) => (process(name)?.role === 'sentinel' ? name : []));
-  return names.length > 0 ? [{ kind: 'needsMajority', names }] : [];
 }
 
 function warningsOfStart({ did, life }: Ending, end: Seen | undefined): Warning[] {
@@ -136,26 +128,15 @@ export function ofReturns(ending: Ending): Outcome[] {
     (name) =>
       !absent.has(name) && marksOf(ending, name).length > 0 && !failovers.some(({ old }) => old === name),
   );
-  const of = (kind: OutcomeKind, facts: readonly Seen[], more?: Partial<Outcome>): Outcome[] =>
-    facts.length > 0
-      ? [
-          outcome(
-            kind,
-            facts.map(({ by, about }) => about ?? by),
-            facts,
-            more,
-          ),
-        ]
-      : [];
   return [
-    ...of('crashed', crashes),
-    ...of('childCrashed', all('childCrashed')),
-    ...of('startFailed', failures, {
+    ...outcomeIfAny('crashed', crashes),
+    ...outcomeIfAny('childCrashed', all('childCrashed')),
+    ...outcomeIfAny('startFailed', failures, {
       warnings: warningsOfStart(ending, latest(failures)),
       findings: laterLineOf(ending, latest(failures)),
     }),
-    ...of('restarted', restarts),
-    ...of(
+    ...outcomeIfAny('restarted', restarts),
+    ...outcomeIfAny(
       'answersAgain',
       back.flatMap((name) => strongest(marksOf(ending, name))),
     ),

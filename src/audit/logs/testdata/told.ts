@@ -1,4 +1,5 @@
 // Reads logs at once, for tests.
+import { readFileSync } from 'node:fs';
 import { logTexts, remarksOn, scan, separate, storyOf, textOf, titleOf } from '..';
 import type { Scanned, Story } from '..';
 
@@ -17,6 +18,16 @@ export const scanned = (name: string, text: string): Scanned => scanAll([[name, 
 export const storyIn = (texts: Texts, now?: number): Story => storyOf(separate(scanAll(texts, now)).logs);
 
 export const pasted = (text: string): Story => storyIn([['', text]]);
+
+export const sampleLog = (name: string): string => readFileSync(`src/audit/logs/testdata/${name}`, 'utf8');
+
+/** Returns every run of consecutive lines. */
+export function excerptsOf(log: string): string[] {
+  const lines = log.trimEnd().split('\n');
+  return lines.flatMap((_, start) =>
+    lines.slice(start).map((__, more) => lines.slice(start, start + more + 1).join('\n')),
+  );
+}
 
 export const titlesOf = ({ outcomes }: Story): string[] => outcomes.map((one) => titleOf(one, logTexts.en));
 

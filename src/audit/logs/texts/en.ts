@@ -7,8 +7,10 @@ import type { LogTexts } from './shape';
 const MASTER = 'its master';
 const REPLICA = 'a replica';
 const OTHER = 'another process';
+const FIND_DEAD = 'Look for dead ones with SENTINEL SENTINELS.';
 
 const names = (all: readonly string[]): string => few(all, 4);
+const voteCount = (votes: number): string => count(votes, 'vote', 'votes');
 const emptyCopy = (all: readonly string[], other = MASTER): string =>
   `${names(all)} got a copy with no keys from ${other}`;
 
@@ -39,6 +41,12 @@ export const english: LogTexts = {
     promoted: (by) => `${by} became master`,
     namesMaster: (by, about = OTHER) => `${by} saw that ${about} is the new master`,
     follows: (by, about = 'another master') => `${by} began to replicate ${about}`,
+    failoverTimedOut: (by, about = 'a master') =>
+      `${by} ended the failover of ${about} when failover-timeout had passed`,
+    reconfTimedOut: (by, about = REPLICA) => `${by} gave up waiting for ${about} to follow the new master`,
+    reconfDone: (by, about = REPLICA) => `${by} saw that ${about} follows the new master`,
+    wrongMaster: (by, about = REPLICA) =>
+      `${by} told ${about} to follow the current master instead of another`,
     linkLost: (by, about = MASTER) => `${by} lost the link to ${about}`,
     unreachable: (by, about = MASTER) => `${by} could not reach ${about}`,
     refused: (by, about = 'The master') => `${about} refused ${by}`,
@@ -52,6 +60,10 @@ export const english: LogTexts = {
     tilt: (by) => `${by} entered TILT mode`,
     tiltEnds: (by) => `${by} left TILT mode`,
     unresolved: (by) => `${by} could not resolve a host name`,
+    cannotConnect: (by, about = OTHER) => `${by} could not connect to ${about}`,
+    dropsSentinel: (by, about) =>
+      `${by} dropped its entry for ${about ? `the sentinel ${about}` : 'a sentinel'}`,
+    scriptFailed: (by) => `A script of ${by} failed`,
     saveFailed: (by) => `${by} could not save`,
     saved: (by) => `${by} saved again`,
     slowDisk: (by) => `${by} waited too long for an fsync of the append-only file`,
@@ -77,6 +89,8 @@ export const english: LogTexts = {
     config: 'a wrong setting',
     inUse: 'another process uses its cluster configuration file',
     itself: 'both have the same address',
+    addressReused: 'a sentinel with another ID announced that address',
+    duplicate: 'a duplicate',
     sentinel: 'promoted by a sentinel',
     command: 'by a command',
   },
@@ -104,6 +118,13 @@ export const english: LogTexts = {
     tilt: (all) => `${names(all)} is in TILT mode at the end`,
     unresolved: (all) => `${names(all)} cannot resolve a host name`,
     tookOver: (all, other) => `${names(all)} ${other ? `took over from ${other}` : 'became master'}`,
+    failoverTimedOut: (all) => `The failover of ${names(all)} ended by timeout`,
+    reconfTimedOut: (all) => `${names(all)} was not seen to follow the new master in time`,
+    failoverAborted: (all, other) => `A failover ${other ? `of ${other}` : `by ${names(all)}`} was given up`,
+    wrongMaster: (all) => `${names(all)} followed the wrong master`,
+    cannotConnect: (all) => `A sentinel could not connect to ${names(all)}`,
+    dropsSentinel: (all) => `More than one sentinel was known as ${names(all)}`,
+    scriptFailed: (all) => `A script of ${names(all)} failed`,
     ended: (all) => `${they(all, 'is', 'are')} not running at the end`,
     silent: (all) => `${names(all)} fell silent`,
     restarted: (all) => `${names(all)} restarted`,
@@ -122,8 +143,28 @@ export const english: LogTexts = {
     noReason: ({ name }) => `The log of ${name} gives no reason for its silence.`,
     noLog: ({ name }) => `No log of ${name} was found, so its side is unknown.`,
     noSuccessor: () => 'No log names a successor.',
+    noVotes: ({ name }) => `The log of ${name} shows no votes for this election.`,
+    ownVoteOnly: ({ name, epoch }) => `The log of ${name} shows only its own vote in epoch ${epoch}.`,
+    votesReceived: ({ name, epoch, votes }) =>
+      `The log of ${name} shows ${voteCount(votes)} for it in epoch ${epoch}.`,
+    unattributedVotes: ({ name, epoch, votes }) =>
+      `The log of ${name} shows ${voteCount(votes)} in epoch ${epoch}, but not whether ${votes === 1 ? 'that was' : 'they were'} for it.`,
+    splitVote: ({ name, epoch, votes, otherVotes }) =>
+      `The vote in epoch ${epoch} was split: the log of ${name} shows ${voteCount(votes)} for it and ${otherVotes} for ${otherVotes === 1 ? 'another sentinel' : 'other sentinels'}.`,
+    outvoted: ({ name, epoch, votes, otherVotes }) =>
+      `Another sentinel got more votes in epoch ${epoch}: the log of ${name} shows ${otherVotes} for that one and ${votes || 'none'} for itself.`,
+    laterEpoch: ({ epoch }) =>
+      `Another election had reached epoch ${epoch} by then, and votes of different epochs do not add up.`,
+    belowQuorum: ({ quorum }) => `That is fewer than the quorum of ${quorum}.`,
+    leaderRule: () => 'A leader needs the quorum and a majority of all known sentinels, dead ones included.',
     needsMajority: ({ names: all }) =>
       `A leader needs a majority of all known sentinels, and that counts the silent ${all.length > 1 ? 'sentinels' : 'sentinel'} ${names(all)}.`,
+    noMajority: ({ quorum, sentinels }) =>
+      `The quorum of ${quorum} was met, so it must know at least ${sentinels} sentinels. ${FIND_DEAD}`,
+    quorumOrMajority: ({ votes, sentinels }) =>
+      `So either the quorum is above ${votes}, or it knows at least ${sentinels} sentinels. ${FIND_DEAD}`,
+    clusterVotes: ({ name, votes, quorum }) => `${name} had ${votes} of the ${quorum} votes that it needed.`,
+    neverFollowed: ({ name }) => `No line shows that ${name} ever followed it.`,
     notBack: ({ name }) => `No log shows that ${name} came back.`,
     notSynced: ({ name, from }) => `No line after ${from} shows that ${name} synced again.`,
     loggedAt: ({ from }) => `This failover had happened by ${from}.`,

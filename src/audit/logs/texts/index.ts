@@ -2,7 +2,7 @@
 import type { Language } from '../../../i18n';
 import { sentences } from '../../../i18n/sentences';
 import { NO_TIME } from '../run';
-import type { Outcome, Story, Told } from '../types';
+import type { FindingCounts, Outcome, Story, Told } from '../types';
 import { english } from './en';
 import { korean } from './ko';
 import type { LogTexts } from './shape';
@@ -45,6 +45,8 @@ function joined(evidence: readonly Told[], texts: LogTexts): readonly Told[] {
   return [{ ...first, about: texts.names(inOrder(evidence.flatMap(({ about }) => about ?? []))) }];
 }
 
+const noCounts: FindingCounts = { keys: 0, epoch: 0, quorum: 0, votes: 0, otherVotes: 0, sentinels: 0 };
+
 export function textOf(outcome: Outcome, texts: LogTexts): string {
   const { evidence, findings, warnings, isDated } = outcome;
   const clock = (at: number): string => (isDated ? `${dayOf(at)} ${timeOf(at)}` : timeOf(at));
@@ -54,14 +56,15 @@ export function textOf(outcome: Outcome, texts: LogTexts): string {
       .map((told) => sentenceOf(told, texts))
       .filter((text) => text !== title),
     ...warnings.map(({ name, at, gist }) => texts.warning(name, clock(at), gist)),
-    ...findings.map(({ kind, name = '', names = [], from = 0, to = from, keys = 0 }) =>
+    ...findings.map(({ kind, name = '', names = [], from = 0, to = from, ...counts }) =>
       texts.findings[kind]({
         name,
         names: inOrder(names),
         from: clock(from),
         to: clock(to),
         ms: to - from,
-        keys,
+        ...noCounts,
+        ...counts,
       }),
     ),
   );

@@ -8,6 +8,7 @@ import type { LogTexts } from './shape';
 const MASTER = '마스터';
 const REPLICA = '레플리카';
 const OTHER = '다른 프로세스';
+const FIND_DEAD = 'SENTINEL SENTINELS 명령으로 종료된 센티널이 남아 있는지 확인하세요.';
 
 const who = (name: string): string => josa(name, '이/가');
 const whom = (name: string): string => josa(name, '을/를');
@@ -42,6 +43,11 @@ export const korean: LogTexts = {
     promoted: (by) => `${who(by)} 마스터로 승격됐습니다`,
     namesMaster: (by, about = OTHER) => `${who(by)} ${about}의 승격을 확인했습니다`,
     follows: (by, about = '다른 마스터') => `${who(by)} ${about}의 레플리카가 됐습니다`,
+    failoverTimedOut: (by, about = MASTER) =>
+      `${who(by)} failover-timeout 초과로 ${about}의 페일오버를 끝냈습니다`,
+    reconfTimedOut: (by, about = REPLICA) => `${who(by)} ${about}의 새 마스터 연결을 기다리다 포기했습니다`,
+    reconfDone: (by, about = REPLICA) => `${who(by)} ${about}의 새 마스터 연결을 확인했습니다`,
+    wrongMaster: (by, about = REPLICA) => `${who(by)} ${about}에 현재 마스터를 복제하라고 명령했습니다`,
     linkLost: (by, about = MASTER) => `${by}에서 ${along(about)}의 복제 연결이 끊겼습니다`,
     unreachable: (by, about = MASTER) => `${who(by)} ${about}에 연결하지 못했습니다`,
     refused: (by, about = MASTER) => `${who(about)} ${by}의 복제 요청을 거부했습니다`,
@@ -55,6 +61,9 @@ export const korean: LogTexts = {
     tilt: (by) => `${who(by)} TILT 모드에 들어갔습니다`,
     tiltEnds: (by) => `${who(by)} TILT 모드를 해제했습니다`,
     unresolved: (by) => `${who(by)} 호스트 이름을 조회하지 못했습니다`,
+    cannotConnect: (by, about = OTHER) => `${who(by)} ${about}에 연결하지 못했습니다`,
+    dropsSentinel: (by, about = '센티널') => `${who(by)} 센티널 목록에서 ${about}의 기존 항목을 삭제했습니다`,
+    scriptFailed: (by) => `${by}의 스크립트가 실패했습니다`,
     saveFailed: (by) => `${who(by)} 저장에 실패했습니다`,
     saved: (by) => `${who(by)} 다시 저장에 성공했습니다`,
     slowDisk: (by) => `${by}의 AOF fsync가 지연됐습니다`,
@@ -80,6 +89,8 @@ export const korean: LogTexts = {
     config: '설정 오류',
     inUse: '다른 프로세스가 클러스터 설정 파일 사용 중',
     itself: '마스터 주소가 자신의 주소와 같음',
+    addressReused: 'ID가 다른 센티널이 같은 주소 사용',
+    duplicate: '중복 항목',
     sentinel: '센티널의 페일오버',
     command: '명령으로 승격',
   },
@@ -109,6 +120,13 @@ export const korean: LogTexts = {
     tilt: (all) => `${who(names(all))} TILT 모드인 채 로그가 끝납니다`,
     unresolved: (all) => `${who(names(all))} 호스트 이름을 조회하지 못합니다`,
     tookOver: (all, other) => `${who(names(all))} ${other ? `${other} 대신 ` : ''}마스터가 됐습니다`,
+    failoverTimedOut: (all) => `${names(all)}의 페일오버가 타임아웃으로 끝났습니다`,
+    reconfTimedOut: (all) => `${names(all)}의 새 마스터 연결이 제한 시간 안에 확인되지 않았습니다`,
+    failoverAborted: (all, other) => `${other ?? names(all)}의 페일오버 시도가 중단됐습니다`,
+    wrongMaster: (all) => `${who(names(all))} 잘못된 마스터를 복제하도록 설정돼 있었습니다`,
+    cannotConnect: (all) => `센티널이 ${names(all)}에 연결하지 못했습니다`,
+    dropsSentinel: (all) => `센티널 ${names(all)}의 항목이 중복됐습니다`,
+    scriptFailed: (all) => `${names(all)}의 스크립트가 실패했습니다`,
     ended: (all) => `${who(names(all))} 멈춘 채 로그가 끝납니다`,
     silent: (all) => `${names(all)}의 응답이 끊겼습니다`,
     restarted: (all) => `${who(names(all))} 재시작됐습니다`,
@@ -127,8 +145,30 @@ export const korean: LogTexts = {
     noReason: ({ name }) => `${name}의 로그에는 응답이 끊긴 원인이 없습니다.`,
     noLog: ({ name }) => `${name}의 로그가 없어 그쪽 상황은 알 수 없습니다.`,
     noSuccessor: () => '대신 승격된 서버는 로그에 없습니다.',
+    noVotes: ({ name }) => `${name}의 로그에는 이 선거의 투표 기록이 없습니다.`,
+    ownVoteOnly: ({ name, epoch }) => `${name}의 로그에는 에포크 ${epoch}에서 자신이 던진 표만 있습니다.`,
+    votesReceived: ({ name, epoch, votes }) =>
+      `로그에 따르면 ${who(name)} 에포크 ${epoch}에서 ${votes}표를 얻었습니다.`,
+    unattributedVotes: ({ name, epoch, votes }) =>
+      `${name}의 로그에 에포크 ${epoch}의 표가 ${votes}표 있지만, 자신이 얻은 표인지는 알 수 없습니다.`,
+    splitVote: ({ name, epoch, votes, otherVotes }) =>
+      `에포크 ${epoch}에서 표가 갈렸습니다. 로그에 따르면 ${who(name)} ${votes}표, 다른 센티널이 ${otherVotes}표를 얻었습니다.`,
+    outvoted: ({ name, epoch, votes, otherVotes }) =>
+      `에포크 ${epoch}에서 다른 센티널이 표를 더 많이 얻었습니다. 로그에 따르면 그 센티널이 ${otherVotes}표를 얻었고, ${who(name)} 얻은 표는 ${votes > 0 ? `${votes}표입니다` : '없습니다'}.`,
+    laterEpoch: ({ epoch }) =>
+      `그때 다른 선거는 이미 에포크 ${epoch}까지 진행됐고, 에포크가 다른 표는 합산되지 않습니다.`,
+    belowQuorum: ({ quorum }) => `쿼럼인 ${quorum}표에 못 미칩니다.`,
+    leaderRule: () =>
+      '리더가 되려면 쿼럼을 채우고, 종료된 센티널까지 포함한 전체 센티널 중 과반수의 표를 얻어야 합니다.',
     needsMajority: ({ names: all }) =>
       `리더가 되려면 응답이 없는 센티널(${names(all)})까지 포함한 전체 센티널 중 과반수의 표가 필요합니다.`,
+    noMajority: ({ quorum, sentinels }) =>
+      `쿼럼인 ${quorum}표는 채웠으므로, 등록된 센티널이 ${sentinels}대 이상입니다. ${FIND_DEAD}`,
+    quorumOrMajority: ({ votes, sentinels }) =>
+      `따라서 쿼럼이 ${votes}표보다 크거나, 등록된 센티널이 ${sentinels}대 이상입니다. ${FIND_DEAD}`,
+    clusterVotes: ({ name, votes, quorum }) =>
+      `${who(name)} 필요한 ${quorum}표 중 ${votes > 0 ? `${votes}표만 얻었습니다` : '한 표도 얻지 못했습니다'}.`,
+    neverFollowed: ({ name }) => `${who(name)} 새 마스터와 동기화됐다는 기록은 없습니다.`,
     notBack: ({ name }) => `${who(name)} 복귀했다는 기록은 없습니다.`,
     notSynced: ({ name, from }) => `${from} 이후 ${who(name)} 다시 동기화됐다는 기록은 없습니다.`,
     loggedAt: ({ from }) => `이 페일오버의 첫 기록은 ${from}입니다.`,

@@ -1,18 +1,17 @@
 // The shape of a language's texts for the story of some logs.
 import type { Flaw } from '../forms/flaws';
 import type { Cause, Kind, OutcomeKind } from '../kinds';
-import type { Finding, Outcome, Skew } from '../types';
+import type { Finding, FindingCounts, Outcome, Skew } from '../types';
 
 type Names = readonly string[];
 
 /** A finding with its times as text. `ms` is the time between them. */
-interface Found {
+interface Found extends FindingCounts {
   readonly name: string;
   readonly names: readonly string[];
   readonly from: string;
   readonly to: string;
   readonly ms: number;
-  readonly keys: number;
 }
 
 export interface LogTexts {

@@ -5,6 +5,8 @@ import { line } from '../line';
 const warning = <Template extends string>(template: Template) =>
   line('###', template, { valkey91: template });
 const notice = <Template extends string>(template: Template) => line('***', template, { valkey91: template });
+/** An event that is only read: it needs a verbose log level, or only old versions have it. */
+const readOnly = <Template extends string>(template: Template) => line('---', template, { also: [template] });
 
 export const sentinelLines = {
   '+monitor': warning('+monitor {instance} quorum {quorum}'),
@@ -58,4 +60,17 @@ export const sentinelLines = {
   '-failover-abort-master-timeout': line('--#', '-failover-abort-master-timeout {instance}', {
     valkey91: '-failover-abort-master-timeout {instance}',
   }),
+
+  /** `detail` is the script's path, the signal and the exit code. */
+  '-script-error': warning('-script-error {detail}'),
+  /** `detail` is the script's path and its pid. */
+  '-script-timeout': warning('-script-timeout {detail}'),
+  '+script-child': readOnly('+script-child {pid}'),
+  '-script-child': readOnly('-script-child {detail}'),
+  '-cmd-link-reconnection': readOnly('-cmd-link-reconnection {instance} #{reason}'),
+  '-pubsub-link-reconnection': readOnly('-pubsub-link-reconnection {instance} #{reason}'),
+  '+role-change': readOnly('+role-change {detail}'),
+  '-role-change': readOnly('-role-change {detail}'),
+  '-dup-sentinel': readOnly('-dup-sentinel {instance} #duplicate of {address} or {by}'),
+  '+failover-detected': readOnly('+failover-detected {instance}'),
 } as const;

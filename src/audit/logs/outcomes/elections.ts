@@ -1,0 +1,65 @@
+// Failovers that were given up, and why a candidate was not elected.
+// Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests on the votes that the log shows, and says so.
+import { grouped, latest } from '../seen';
+import type { Seen } from '../seen';
+import type { Finding, Outcome } from '../types';
+import type { VoteTally } from '../votes';
+import { outcome } from './ending';
+import type { Ending } from './ending';
+
+/** Returns the attempts that no outcome in `found` has among its evidence, as one outcome for each master. */
+export function ofAbortedFailovers(ending: Ending, found: readonly Outcome[]): Outcome[] {
+  const isTold = (attempt: Seen): boolean =>
+    found.some(({ evidence }) =>
+      evidence.some(
+        ({ kind, about, cause }) => kind === 'givesUp' && about === attempt.about && cause === attempt.cause,
+      ),
+    );
+  const untold = ending.all('givesUp').filter((attempt) => !isTold(attempt));
+  return [...grouped(untold, ({ about }) => about)].map(([master, attempts]) =>
+    outcome(
+      'failoverAborted',
+      attempts.map(({ by }) => by),
+      attempts,
+      { other: master, findings: whyNotElected(ending, attempts) },
+    ),
+  );
+}
+
+/** Explains the last lost election among these attempts. */
+export function whyNotElected(ending: Ending, attempts: readonly Seen[]): Finding[] {
+  const attempt = latest(attempts.filter(({ cause }) => cause === 'notElected'));
+  if (!attempt) return [];
+  const { by: name, votes, clusterVotes } = attempt;
+  if (clusterVotes) return [{ kind: 'clusterVotes', name, ...clusterVotes }];
+  if (!votes) return [];
+  const silent = silentSentinels(ending, attempt);
+  const rule: Finding = silent.length > 0 ? { kind: 'needsMajority', names: silent } : { kind: 'leaderRule' };
+  const count = countOf(name, votes);
+  const { epoch, latestEpoch, forWriter, forRival, quorum, isDisturbed } = votes;
+  if (latestEpoch > epoch) return [count, { kind: 'laterEpoch', epoch: latestEpoch }, rule];
+  if (!forWriter || forRival > 0) return [count, rule];
+  if (quorum !== null && forWriter < quorum) return [count, { kind: 'belowQuorum', quorum }, rule];
+  if (forWriter === 1 || isDisturbed) return [count, rule];
+  // N votes are no majority only among 2 N or more sentinels.
+  const bound = { votes: forWriter, sentinels: 2 * forWriter };
+  return [
+    count,
+    rule,
+    quorum === null ? { kind: 'quorumOrMajority', ...bound } : { kind: 'noMajority', quorum, ...bound },
+  ];
+}
+
+function countOf(name: string, { epoch, total, forWriter, forRival, hasOwnVote }: VoteTally): Finding {
+  if (total === 0) return { kind: 'noVotes', name };
+  if (forWriter === null) return { kind: 'unattributedVotes', name, epoch, votes: total };
+  const own = { name, epoch, votes: forWriter };
+  if (forRival > forWriter) return { kind: 'outvoted', ...own, otherVotes: forRival };
+  if (forRival > 0) return { kind: 'splitVote', ...own, otherVotes: total - forWriter };
+  return { kind: forWriter === 1 && hasOwnVote ? 'ownVoteOnly' : 'votesReceived', ...own };
+}
+
+const silentSentinels = ({ absent, process }: Ending, attempt: Seen): string[] =>
+  [...absent]
+    .filter(([, { marks }]) => marks.some(({ at }) => at <= attempt.until))
+    .flatMap(([name]) => (process(name)?.role === 'sentinel' ? name : []));

@@ -1,0 +1,40 @@
+// Trouble that only sentinels report: timeouts after a promotion, failed scripts and connections, and clashing entries.
+// Boundary: no line says that such trouble has ended, so none of it counts as lasting.
+import type { OutcomeKind } from '../kinds';
+import { grouped, latest, since } from '../seen';
+import type { Seen } from '../seen';
+import type { Outcome } from '../types';
+import { marksOf, outcome, outcomeIfAny } from './ending';
+import type { Ending } from './ending';
+
+/** Kinds of event that have an outcome of the same name, which only repeats them. */
+const repeated = [
+  'failoverTimedOut',
+  'wrongMaster',
+  'scriptFailed',
+  'dropsSentinel',
+] as const satisfies readonly OutcomeKind[];
+
+export function ofSentinelTrouble(ending: Ending): Outcome[] {
+  const { all } = ending;
+  // A process that has been marked as silent has an outcome already.
+  const unreached = all('cannotConnect').filter(({ about }) => marksOf(ending, about ?? '').length === 0);
+  return [
+    ...repeated.flatMap((kind) => outcomeIfAny(kind, all(kind))),
+    ...outcomeIfAny('cannotConnect', unreached),
+    ...[...grouped(all('reconfTimedOut'), ({ about }) => about)].flatMap(([replica, timeouts]) =>
+      replica === null ? [] : ofOverdueReplica(ending, replica, timeouts),
+    ),
+  ];
+}
+
+/** The replica's own log, or its master's, may show the sync that the sentinel did not see. */
+function ofOverdueReplica({ did, got, failovers }: Ending, name: string, timeouts: readonly Seen[]): Outcome {
+  const timeout = latest(timeouts);
+  const promotion = failovers.findLast(({ first }) => timeout && first.at <= timeout.until)?.first;
+  const syncs = [...got(name, 'reconfDone'), ...did(name, 'copyDone', 'caughtUp')];
+  const [sync] = since(syncs, promotion ?? timeout);
+  return outcome('reconfTimedOut', [name], [...timeouts, sync], {
+    findings: sync ? [] : [{ kind: 'neverFollowed', name }],
+  });
+}

@@ -1,0 +1,56 @@
+// Follows the replicas that a sentinel points at the new master, to tell which of them it gave up waiting for.
+// Source: sentinelFailoverReconfNextSlave and sentinelFailoverDetectEnd in sentinel.c. Boundary: facts.ts tells the timeout itself.
+import type { Instance } from '../../engine/log/fields';
+import type { LogEvent } from '../../engine/log/table';
+import { addFact, placeOf } from './run';
+import type { Ref, Run } from './run';
+import type { Quoted } from './types';
+
+export function noteReconfiguration(run: Run, event: LogEvent, quote: () => Quoted): void {
+  switch (event.type) {
+    case '+slave-reconf-sent':
+    case '+slave-reconf-inprog':
+      return awaitReplica(run, event.instance);
+    case '+slave-reconf-done':
+      return confirmReplica(run, placeOf(event.instance), quote);
+    case '-slave-reconf-sent-timeout':
+    case '+slave-reconf-sent-be':
+      awaitReplica(run, event.instance);
+      return giveUpOn(run, placeOf(event.instance), quote);
+    case '+failover-end-for-timeout':
+      for (const replica of replicasOf(run, event.instance.name)) giveUpOn(run, replica, quote);
+      break;
+    // `+slave-reconf-sent-be` comes after the end of the failover, so overdue replicas are kept until the next one.
+    case '+failover-end':
+      for (const replica of replicasOf(run, event.instance.name))
+        if (!run.awaitedReplicas.get(replica)?.isOverdue) run.awaitedReplicas.delete(replica);
+      break;
+    case '+failover-state-reconf-slaves':
+      for (const replica of replicasOf(run, event.instance.name)) run.awaitedReplicas.delete(replica);
+      break;
+    default:
+  }
+}
+
+const replicasOf = ({ awaitedReplicas }: Run, group: string): Ref[] =>
+  [...awaitedReplicas].flatMap(([replica, awaited]) => (awaited.group === group ? replica : []));
+
+function awaitReplica({ awaitedReplicas }: Run, instance: Instance): void {
+  const replica = placeOf(instance);
+  if (replica && instance.master && !awaitedReplicas.has(replica))
+    awaitedReplicas.set(replica, { group: instance.master.name, isOverdue: false });
+}
+
+/** Several lines can report the same replica. It is told once for each failover. */
+function giveUpOn(run: Run, replica: Ref | null, quote: () => Quoted): void {
+  const awaited = run.awaitedReplicas.get(replica ?? '');
+  if (!awaited || awaited.isOverdue) return;
+  awaited.isOverdue = true;
+  addFact(run, { kind: 'reconfTimedOut', about: replica }, run.last, [quote()]);
+}
+
+function confirmReplica(run: Run, replica: Ref | null, quote: () => Quoted): void {
+  if (run.awaitedReplicas.get(replica ?? '')?.isOverdue)
+    addFact(run, { kind: 'reconfDone', about: replica }, run.last, [quote()]);
+  run.awaitedReplicas.delete(replica ?? '');
+}
