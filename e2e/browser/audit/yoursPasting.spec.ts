@@ -112,6 +112,19 @@ test('a pasted log becomes a story, and an event opens its lines', async ({ page
   await expect(event.locator('pre')).toContainText('-failover-abort-not-elected');
 });
 
+test('the log of a sentinel, and then its master among CLUSTER NODES, give a finding', async ({ page }) => {
+  const file = new URL('../../../src/audit/logs/testdata/sentinel-on-cluster.txt', import.meta.url);
+  const [cluster = '', log = ''] = readFileSync(file, 'utf8').split('\n\n');
+  await openPage(page, '?autoplay=no');
+  await paste(page, log);
+  await expect(page.locator('.logs-headline')).toContainText('took over');
+  await paste(page, cluster);
+  await press(page, 'Findings');
+  await expect(page.locator('.yours-findings')).toContainText('Sentinels watch the cluster node 192.0.2.16');
+  await press(page, 'Logs');
+  await expect(page.locator('.logs')).toContainText('Sentinels cannot promote a cluster node');
+});
+
 test('a packed month of logs opens on its last incident, and is shared without names', async ({ page }) => {
   const month = Array.from({ length: 20 }, (_, i) => `7:S ${10 + i} Mar 2026 08:00`).flatMap((head) => [
     `${head}:00.000 # Cluster state changed: fail`,

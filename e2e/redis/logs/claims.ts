@@ -192,6 +192,11 @@ export const claims: Readonly<Record<string, Claim>> = {
   'The vote in epoch (\\d+) was split: the log of N shows (\\d+) votes? for it and (\\d+) for (?:another sentinel|other sentinels)':
     (it, epoch, name, own, others) =>
       Number(own) === votesIn(it, name, epoch, true) && Number(others) === votesIn(it, name, epoch, false),
+  'Another sentinel got more votes in epoch (\\d+): the log of N shows (\\d+) for that one and (\\d+) for itself':
+    (it, epoch, name, rival, own) =>
+      Number(own) === votesIn(it, name, epoch, true) &&
+      Number(own) < Number(rival) &&
+      Number(rival) <= votesIn(it, name, epoch, false),
   'Another election had reached epoch (\\d+) by then, and votes of different epochs do not add up': (
     it,
     epoch,

@@ -52,6 +52,7 @@ const rules: readonly Rule[] = [
   replicas.unfitReplicas,
   openSlots,
   slotMigrations,
+  sentinels.onCluster,
   sentinels.noSentinels,
   sentinels.abstaining,
   sentinels.differing,

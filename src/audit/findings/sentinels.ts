@@ -45,6 +45,12 @@ export const noSentinels: Rule = (facts) =>
     .filter((master) => heirsOf(facts, master).length > 0)
     .map((master) => ({ type: 'noSentinels', severity: 'risk', master, commands: [] }));
 
+/** There is no command, because clients that still ask these sentinels would lose their server. */
+export const onCluster: Rule = ({ model }) => {
+  const nodes = model.topology.watchedNodes;
+  return nodes ? [{ type: 'sentinelsOnCluster', severity: 'risk', nodes, commands: [] }] : [];
+};
+
 const labelOf = ({ model }: RuleFacts, name: string): string =>
   sentinelAddress(model.topology, name).address ?? name;
 

@@ -256,6 +256,7 @@ export interface FindingData {
   };
   /** `master` runs, and the sentinels flag it as down. */
   readonly masterUnreached: { readonly master: string };
+  readonly sentinelsOnCluster: { readonly nodes: Names };
   readonly downAfter: { readonly ms: number };
 }
 

@@ -3,6 +3,7 @@ import type { LogEvent } from '../../engine/log/table';
 import { addressOf, hostOf, isAddress, portOf } from './run';
 import type { Ref, Run } from './run';
 import { noteVotes } from './votes';
+import { noteWatch } from './watchedNodes';
 
 const MOST_HANDSHAKES = 100;
 const AT_ONCE_MS = 1000;
@@ -12,6 +13,7 @@ export function noteClues(run: Run, event: LogEvent, at: number): void {
   noteSelf(run, event);
   noteReplication(run, event, at);
   noteElection(run, event, at);
+  noteWatch(run, event);
   noteVotes(run.elections, event, at);
 }
 
@@ -69,6 +71,9 @@ function noteSelf(run: Run, event: LogEvent): void {
       break;
     case 'clusterOk':
     case 'clusterDown':
+    case 'strayKeysDeleted':
+    case 'strayKeysImporting':
+    case 'unassignedSlotTaken':
       run.isCluster = true;
       break;
     default:

@@ -135,6 +135,10 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   clusterDown: own('clusterDown'),
   downInMinority: own('inMinority'),
   clusterOk: own('clusterUp'),
+  strayKeysDeleted: own('keysDeleted'),
+  strayKeysImporting: own('slotsImporting'),
+  unassignedSlotTaken: own('slotsClaimed'),
+  dirtySlotDeleted: own('lostSlotsEmptied'),
 
   manualFailover: own('ordered'),
   forcedFailover: own('ordered'),

@@ -8,4 +8,5 @@ export type { Scanned } from './scan';
 export { storyOf } from './story';
 export { dayOf, logTexts, remarksOn, sentenceOf, textOf, timeOf, titleOf } from './texts';
 export type { LogTexts } from './texts/shape';
+export { modelBesideLogs, storyBesideOutput } from './watchedNodes';
 export type { Outcome, Quoted, Story, StoryEvent } from './types';

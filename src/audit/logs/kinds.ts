@@ -19,6 +19,10 @@ export const kinds = {
   clusterDown: ['failed', 'to'],
   inMinority: ['failed', 'to'],
   clusterUp: ['agreed', 'to'],
+  keysDeleted: ['failed', 'to'],
+  slotsImporting: ['suspected', 'to'],
+  slotsClaimed: ['suspected', 'to'],
+  lostSlotsEmptied: ['ink', 'to'],
 
   ordered: ['asking', 'to'],
   asksVotes: ['asking', 'to'],
@@ -61,6 +65,10 @@ export const kinds = {
 export type Kind = keyof typeof kinds;
 
 export const toneOf = (kind: Kind): Tone => kinds[kind][0];
+
+/** Redis writes one line for each slot, so the count of such an event is a number of slots. */
+export const countsSlots = (kind: Kind): boolean =>
+  ['keysDeleted', 'slotsImporting', 'slotsClaimed', 'lostSlotsEmptied'].includes(kind);
 
 /** Only a line gives a cause. */
 export type Cause =
@@ -109,13 +117,18 @@ const open = [
 /** In the order in which they are told. */
 export const outcomeKinds = [
   ...open,
+  'keysDeleted',
   'failovers',
   'tookOver',
+  'sentinelsOnCluster',
   'failoverTimedOut',
   'reconfTimedOut',
   'crashed',
   'childCrashed',
   'startFailed',
+  'slotsImporting',
+  'slotsClaimed',
+  'lostSlotsEmptied',
   'failoverAborted',
   'scriptFailed',
   'warned',

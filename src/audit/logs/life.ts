@@ -94,6 +94,11 @@ function noteKeys(run: Run, event: LogEvent): void {
     case 'loadedAof':
       run.loading = null;
       break;
+    // The loaded number of keys holds only until the first deletion.
+    case 'strayKeysDeleted':
+      if (loading?.source === 'file') count('file', loading.keys);
+      run.loading = null;
+      break;
     case 'ready':
     case 'fullSyncDone':
       if (loading && (event.type !== 'ready' || run.role === 'master'))

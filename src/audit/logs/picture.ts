@@ -181,6 +181,8 @@ export function withoutNames(story: Story): Story {
     unplaced: story.unplaced.map(alias),
     missing: story.missing.map(alias),
     unknown: [],
+    watchedAddresses: [],
+    clusterAddresses: [],
     flaws: story.flaws.map(({ kind }) => ({ kind, source: '' })),
   };
 }

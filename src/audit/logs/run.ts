@@ -106,6 +106,9 @@ export function createRun(input: object, label: string, pid: number, at: number)
     /** When it asked its master to sync, and when a replica asked it. */
     asked: [] as { readonly at: number; readonly other: Ref }[],
     wasAsked: [] as { readonly at: number; readonly other: Ref }[],
+    /** A sentinel's masters by name, and the time until which it watched each earlier address. */
+    watched: new Map<string, Ref>(),
+    formerlyWatched: new Map<Ref, number>(),
     /** The elections that it won, and a vote that it knows of in each. */
     won: new Set<number>(),
     votes: new Map<number, Ref>(),
@@ -135,6 +138,9 @@ export function createRun(input: object, label: string, pid: number, at: number)
 }
 
 export type Run = ReturnType<typeof createRun>;
+
+export const hasEnded = ({ facts }: Run): boolean =>
+  facts.some(({ kind }) => ['stopped', 'crashed', 'startFailed'].includes(kind));
 
 /** Whether the process ended before it served. */
 export const isFailedStart = ({ hasStart, isReady, role, facts }: Run): boolean =>

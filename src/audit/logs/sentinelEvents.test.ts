@@ -27,9 +27,9 @@ const troubles = {
   [`+slave-reconf-sent-be ${REPLICA}`]: 's1 gave up waiting for 7001 to follow the new master.',
   [`+fix-slave-config ${REPLICA}`]: 's1 told 7001 to follow the current master instead of another.',
   [`+sentinel-invalid-addr ${SENTINEL}`]:
-    's1 dropped its entry for the sentinel 26001: a sentinel with another ID announced that address.',
+    's1 dropped the old entry for the sentinel 26001: a sentinel with another ID announced that address.',
   [`-dup-sentinel ${MASTER} #duplicate of 127.0.0.1:26001 or ${ID}`]:
-    's1 dropped its entry for the sentinel 26001: a duplicate.',
+    's1 dropped the old entry for the sentinel 26001: a duplicate.',
   '-script-error /opt/page on call.sh 0 2': 'A script of s1 failed: /opt/page on call.sh, exit 2.',
   '-script-error /opt/page.sh 9 0': 'A script of s1 failed: /opt/page.sh, signal 9.',
   '-script-error /opt/page.sh 99 0': 'A script of s1 failed: /opt/page.sh, fork.',

@@ -1,18 +1,19 @@
 // Puts the logs together into one story: its processes, its events in order, and how it ended.
 // Boundary: clocks are compared, and never corrected.
-import { isOpen, scenarioOf } from './kinds';
+import { countsSlots, isOpen, scenarioOf } from './kinds';
 import { namesOf } from './names';
 import { outcomesOf } from './outcomes';
 import { identify } from './processes';
 import type { Someone } from './processes';
 import { firstMastersOf } from './roles';
-import { isAddress, isFailedStart, MOST_QUOTED, NO_TIME, WRITER } from './run';
+import { hasEnded, isAddress, isFailedStart, MOST_QUOTED, NO_TIME, WRITER } from './run';
 import type { Ref, Run } from './run';
 import { MOST_UNKNOWN } from './scan';
 import type { Scanned } from './scan';
 import { keyOf, questionsTo, toldOf } from './seen';
 import type { Life, Seen } from './seen';
 import type { Outcome, Process, Skew, Story, StoryEvent } from './types';
+import { clusterAddressesOf, watchedAddressesOf, watchedNodesInLogs, withWatchedNodes } from './watchedNodes';
 
 /** The lines of several logs are one event if they are this close. */
 const TOGETHER_MS = 3000;
@@ -53,7 +54,7 @@ export function storyOf(logs: readonly Scanned[]): Story {
   const [first, ...others] = outcomesOf(questions, lineCount, events.length);
   const isDated = Math.floor(span.from / DAY_MS) !== Math.floor(span.to / DAY_MS);
   const dated = (one: Outcome): Outcome => ({ ...one, isDated });
-  return {
+  const story: Story = {
     deployment,
     processes: processes.toSorted(inOrder),
     firstMasters: firstMastersOf(processes, facts),
@@ -69,7 +70,10 @@ export function storyOf(logs: readonly Scanned[]): Story {
     unknownCount: logs.reduce((sum, { unknownCount }) => sum + unknownCount, 0),
     unknown: logs.flatMap(({ unknown }) => unknown).slice(0, MOST_UNKNOWN),
     flaws: logs.flatMap(({ flaws }) => flaws),
+    watchedAddresses: watchedAddressesOf(all),
+    clusterAddresses: [...clusterAddressesOf(all).keys()],
   };
+  return withWatchedNodes(story, watchedNodesInLogs(all));
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
@@ -101,8 +105,6 @@ function spanOf(runs: readonly Run[]) {
   };
 }
 
-const hasEnded = ({ facts }: Run): boolean =>
-  facts.some(({ kind }) => ['stopped', 'crashed', 'startFailed'].includes(kind));
 const isBlocked = (run: Run): boolean =>
   isFailedStart(run) && run.facts.some(({ cause }) => cause === 'port' || cause === 'inUse');
 
@@ -159,7 +161,8 @@ function eventsOf(facts: readonly Seen[], deployment: Story['deployment'], doubl
   const groups: [Seen, ...Seen[]][] = [];
   const open = new Map<string, [Seen, ...Seen[]]>();
   for (const fact of facts) {
-    const key = keyOf(fact);
+    // Each node has its own number of slots.
+    const key = keyOf(fact) + (countsSlots(fact.kind) ? fact.by : '');
     const known = open.get(key);
     const isNew = ({ writer, by }: Seen): boolean => writer !== fact.writer || by !== fact.by;
     if (known && fact.at - known[0].at < TOGETHER_MS && known.every(isNew)) known.push(fact);

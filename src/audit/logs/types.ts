@@ -79,6 +79,11 @@ export interface Finding extends Partial<FindingCounts> {
     | 'quorumOrMajority'
     | 'clusterVotes'
     | 'neverFollowed'
+    | 'clusterPromotesItself'
+    | 'loadedKeys'
+    | 'deletedKeysUncounted'
+    | 'keysNotServed'
+    | 'usualAfterMigration'
     | 'notBack'
     | 'notSynced'
     | 'loggedAt'
@@ -119,7 +124,7 @@ export interface Outcome {
   readonly end?: 'crashed' | 'startFailed';
   /** No line shows that this trouble lasts, although its kind usually does. */
   readonly isOver?: boolean;
-  /** Of failovers or of events. */
+  /** The number of failovers, events or slots. */
   readonly count?: number;
   readonly lineCount?: number;
   /** The logs are of several days, so each time has its date. */
@@ -154,4 +159,8 @@ export interface Story {
   /** The first ones. */
   readonly unknown: readonly Quoted[];
   readonly flaws: readonly Flaw[];
+  /** The addresses of the masters that sentinels watch at the end. */
+  readonly watchedAddresses: readonly string[];
+  /** The addresses that the logs show to be cluster nodes. */
+  readonly clusterAddresses: readonly string[];
 }

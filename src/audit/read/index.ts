@@ -14,6 +14,7 @@ export {
 } from './text/logText';
 export { isSameDeployment, laterNames } from './pastes/sameDeployment';
 export { withLaterText } from './pastes/supersede';
+export { listensAt } from './sentinel/watchedNodes';
 export { withoutSecrets } from './text/secrets';
 export { bareMasters, failsNow } from './cluster/clusterCounts';
 export { readTopology } from './readTopology';

@@ -45,6 +45,7 @@ import type { IgnoredFact, Sentinel, Server, Topology, UnreadLine, UnreadReason 
 import { isUsed, namedVersions, versionSignIn, withImages } from './servers/versionSigns';
 import { chooseGroup, failoverOrPromotion } from './sentinel/watched';
 import type { ServerGroup } from './sentinel/watched';
+import { listensAt, separateWatchedNodes } from './sentinel/watchedNodes';
 import { withReadOnly, withReportedRole } from './sentinel/watchedReplica';
 
 const LONGEST_TEXT = 16 * 1024 * 1024;
@@ -63,10 +64,22 @@ export function readTopology(text: string): Topology | NoTopology {
   if (line !== undefined) return { why: 'twoClusters', line };
   const other = otherFormatIn(text, lines, found);
   if (other) return other;
-  if (found.some(({ type }) => type === 'source')) return withStaleViews(found, lines);
+  if (found.some(({ type }) => type === 'source')) return withWatchedNodes(found, lines);
   if (found.some(({ type }) => type === 'log')) return { why: 'log' };
   if (lines.some((one) => denial.test(one.text))) return { why: 'denied' };
   return { why: 'nothing', first: unreadLines(lines, found, [])[0] ?? null };
+}
+
+function withWatchedNodes(all: readonly Scanned[], lines: readonly Line[]): Topology | NoTopology {
+  const { addresses, found } = separateWatchedNodes(all);
+  const topology = withStaleViews(found, lines);
+  if ('why' in topology || addresses.length === 0) return topology;
+  const names = addresses.map(
+    (address) =>
+      topology.servers.find((server) => listensAt(server, address))?.name ??
+      `${address.host}:${address.port}`,
+  );
+  return { ...topology, watchedNodes: [...new Set(names)] };
 }
 
 /** A stale view explains the counts in its CLUSTER INFO, and comes before the symptoms that it causes. */

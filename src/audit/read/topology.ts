@@ -35,6 +35,8 @@ export interface Topology {
   readonly sentinels: readonly Sentinel[];
   /** Of the sentinels: the master's name there, and their settings for it. */
   readonly watched: Watched | null;
+  /** The cluster nodes that sentinels watch as their master. The topology has nothing else about such sentinels. */
+  readonly watchedNodes?: Names;
   /** Parameters of redis.conf of which no text says whose they are. */
   readonly settings: Settings;
   /** What CLUSTER INFO says; `fail` if any of them does. */

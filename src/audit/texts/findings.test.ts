@@ -170,6 +170,7 @@ const samples: { readonly [Type in FindingType]: readonly FindingData[Type][] } 
     values: ['2', '3'],
   })),
   masterUnreached: [{ master: 'n1' }],
+  sentinelsOnCluster: [{ nodes: ['n1'] }, { nodes: ['n1', 'n2'] }],
   downAfter: [{ ms: 300 }],
 };
 

@@ -59,6 +59,7 @@ export function hideNames(
         masters: watched.differing.masters.map((name) => hiding.name(name)),
       },
     },
+    ...(topology.watchedNodes && { watchedNodes: topology.watchedNodes.map((name) => hiding.name(name)) }),
     settings: keptSettings(settings),
     clusterState,
     partition: topology.partition && hidePartition(topology.partition, hiding),
@@ -67,19 +68,7 @@ export function hideNames(
       from: from && hiding.name(from),
       to: to && hiding.name(to),
     })),
-    symptoms: topology.symptoms.map(({ kind, line, sign, name }) => ({
-      kind,
-      line,
-      sign,
-      // The findings must know whose link they may not repair.
-      name:
-        kind === 'lastCopy'
-          ? name
-              .split(', ')
-              .map((one) => hiding.name(one))
-              .join(', ')
-          : name && HIDDEN,
-    })),
+    symptoms: topology.symptoms.map((symptom) => hideSymptom(symptom, hiding)),
     managed,
     ignored: hideIgnored(topology, hiding),
     ...(topology.areSentinelsHeard !== undefined && { areSentinelsHeard: topology.areSentinelsHeard }),
@@ -105,6 +94,13 @@ function hidingOf(servers: readonly PlacedServer[]): Hiding {
       return { host: host && aliases.host(host), zone: zone && aliases.zone(zone) };
     },
   };
+}
+
+function hideSymptom({ kind, line, sign, name }: Topology['symptoms'][number], hiding: Hiding) {
+  if (kind !== 'lastCopy') return { kind, line, sign, name: name && HIDDEN };
+  // The findings must know whose link they may not repair.
+  const replicas = name.split(', ').map((one) => hiding.name(one));
+  return { kind, line, sign, name: replicas.join(', ') };
 }
 
 function hideServer(server: Server, hiding: Hiding): Server {

@@ -48,6 +48,8 @@ export type NoModel =
       readonly isAlone?: true;
       /** The server's memory is full, and it may have no key to evict. */
       readonly isFull?: true;
+      /** Sentinels watch the cluster node of the text. */
+      readonly isWatchedNode?: true;
       readonly partial?: NonNullable<Topology['partial']>;
       /** The trouble that CLUSTER INFO shows by itself. */
       readonly counts?: ClusterCounts;
@@ -147,7 +149,8 @@ function refusedFile({ read, symptoms }: Topology): NoModel | null {
 }
 
 /** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
-function missingSource({ deployment, servers, read, symptoms, counts }: Topology): NoModel | null {
+function missingSource(topology: Topology): NoModel | null {
+  const { deployment, servers, read, symptoms, counts, watchedNodes } = topology;
   if (deployment === 'sentinel') return null;
   const isCluster = deployment === 'cluster';
   const [first, second] = servers.filter(({ state }) => state !== 'handshake');
@@ -161,6 +164,7 @@ function missingSource({ deployment, servers, read, symptoms, counts }: Topology
     read,
     paste: isCluster ? 'CLUSTER NODES' : 'INFO replication',
     ...(isFull && { isFull }),
+    ...(watchedNodes && { isWatchedNode: true }),
     ...(counts && { counts }),
   };
 }

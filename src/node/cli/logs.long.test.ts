@@ -35,6 +35,13 @@ test('a reason from a log replaces the usual causes', async () => {
   expect(out).not.toContain('often masterauth');
 });
 
+test('sentinels whose log names a cluster node get a finding', async () => {
+  const file = 'src/audit/logs/testdata/sentinel-on-cluster.txt';
+  const { out } = await hashslot(['audit', file, '--runs', '0', '--json']);
+  const told = expect.arrayContaining([expect.objectContaining({ type: 'sentinelsOnCluster' })]);
+  expect(JSON.parse(out)).toMatchObject({ findings: told, logs: { outcomes: told } });
+});
+
 test('logs become a picture, also without a headline', async () => {
   const file = join(folder, 'logs.svg');
   expect((await hashslot(['figure', ...logs, '--out', file, '--headline', 'none'])).code).toBe(0);

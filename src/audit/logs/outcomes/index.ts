@@ -14,6 +14,7 @@ import { ofKeys } from './keys';
 import { ofAbsent, ofOwnTrouble, ofReturns } from './processes';
 import { ofReplica } from './replicas';
 import { ofSentinelTrouble } from './sentinels';
+import { ofStrayKeys } from './strayKeys';
 
 const rankOf = (one: Outcome): number =>
   outcomeKinds.indexOf(one.kind) + (isOpen(one) ? 0 : outcomeKinds.length);
@@ -30,6 +31,7 @@ export function outcomesOf(
     emptied.some((one) => one.names.some((name) => name === other || names.includes(name)));
   const found = [
     ...emptied,
+    ...ofStrayKeys(ending),
     ...ofCluster(ending),
     ...ofAbsent(ending),
     ...ofFailovers(ending),

@@ -14,6 +14,17 @@ const voteCount = (votes: number): string => count(votes, 'vote', 'votes');
 const emptyCopy = (all: readonly string[], other = MASTER): string =>
   `${names(all)} got a copy with no keys from ${other}`;
 
+const slotCount = (slots: number): string => count(slots, 'slot', 'slots');
+const foreignSlots = (slots: number): string =>
+  `${slotCount(slots)} that ${slots === 1 ? 'another master owns' : 'other masters own'}`;
+const keysDeleted = (by: string, slots: number): string => `${by} deleted its keys in ${foreignSlots(slots)}`;
+const slotsImporting = (by: string, slots: number): string =>
+  `${by} had keys in ${foreignSlots(slots)}, and set the importing state there`;
+const slotsClaimed = (by: string, slots: number): string =>
+  `${by} had keys in ${slotCount(slots)} without an owner, and became the owner`;
+const lostSlotsEmptied = (by: string, slots: number): string =>
+  `${by} deleted its keys in ${slotCount(slots)} that it had lost to another master`;
+
 export const english: LogTexts = {
   names,
   events: {
@@ -32,6 +43,10 @@ export const english: LogTexts = {
     clusterDown: (by) => `${by} reported the cluster as down`,
     inMinority: (by) => `${by} reached only a minority of the masters`,
     clusterUp: (by) => `${by} reported the cluster as ok`,
+    keysDeleted: (by, _about, slots) => keysDeleted(by, slots),
+    slotsImporting: (by, _about, slots) => slotsImporting(by, slots),
+    slotsClaimed: (by, _about, slots) => slotsClaimed(by, slots),
+    lostSlotsEmptied: (by, _about, slots) => lostSlotsEmptied(by, slots),
     ordered: (by) => `${by} got the command to fail over`,
     asksVotes: (by) => `${by} asked for votes`,
     votes: (by, about = OTHER) => `${by} voted for ${about}`,
@@ -62,7 +77,7 @@ export const english: LogTexts = {
     unresolved: (by) => `${by} could not resolve a host name`,
     cannotConnect: (by, about = OTHER) => `${by} could not connect to ${about}`,
     dropsSentinel: (by, about) =>
-      `${by} dropped its entry for ${about ? `the sentinel ${about}` : 'a sentinel'}`,
+      `${by} dropped the old entry for ${about ? `the sentinel ${about}` : 'a sentinel'}`,
     scriptFailed: (by) => `A script of ${by} failed`,
     saveFailed: (by) => `${by} could not save`,
     saved: (by) => `${by} saved again`,
@@ -124,7 +139,13 @@ export const english: LogTexts = {
     wrongMaster: (all) => `${names(all)} followed the wrong master`,
     cannotConnect: (all) => `A sentinel could not connect to ${names(all)}`,
     dropsSentinel: (all) => `More than one sentinel was known as ${names(all)}`,
-    scriptFailed: (all) => `A script of ${names(all)} failed`,
+    scriptFailed: (all) => `${all.length === 1 ? 'A script' : 'Scripts'} of ${names(all)} failed`,
+    keysDeleted: (all, _other, outcome) => keysDeleted(names(all), outcome.count ?? 0),
+    slotsImporting: (all, _other, outcome) => slotsImporting(names(all), outcome.count ?? 0),
+    slotsClaimed: (all, _other, outcome) => slotsClaimed(names(all), outcome.count ?? 0),
+    lostSlotsEmptied: (all, _other, outcome) => lostSlotsEmptied(names(all), outcome.count ?? 0),
+    sentinelsOnCluster: (all) =>
+      `Sentinels watch the cluster ${all.length === 1 ? 'node' : 'nodes'} ${names(all)}`,
     ended: (all) => `${they(all, 'is', 'are')} not running at the end`,
     silent: (all) => `${names(all)} fell silent`,
     restarted: (all) => `${names(all)} restarted`,
@@ -165,6 +186,16 @@ export const english: LogTexts = {
       `So either the quorum is above ${votes}, or it knows at least ${sentinels} sentinels. ${FIND_DEAD}`,
     clusterVotes: ({ name, votes, quorum }) => `${name} had ${votes} of the ${quorum} votes that it needed.`,
     neverFollowed: ({ name }) => `No line shows that ${name} ever followed it.`,
+    clusterPromotesItself: () =>
+      'Sentinels cannot promote a cluster node, because it refuses REPLICAOF. The cluster holds its own election, and they only see the result.',
+    loadedKeys: ({ name, from, keys }) =>
+      `${name} had loaded ${count(keys, 'key', 'keys')} when it started at ${from}.`,
+    deletedKeysUncounted: () =>
+      'Each of these slots had at least one key. The log does not say how many were deleted.',
+    keysNotServed: () =>
+      'It kept these keys, but clients are sent to the owners of the slots and do not see them.',
+    usualAfterMigration: () =>
+      'That is usual after an atomic slot migration. Otherwise these keys may be lost.',
     notBack: ({ name }) => `No log shows that ${name} came back.`,
     notSynced: ({ name, from }) => `No line after ${from} shows that ${name} synced again.`,
     loggedAt: ({ from }) => `This failover had happened by ${from}.`,

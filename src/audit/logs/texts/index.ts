@@ -1,6 +1,7 @@
 // The sentences of a story, in each language.
 import type { Language } from '../../../i18n';
 import { sentences } from '../../../i18n/sentences';
+import { countsSlots } from '../kinds';
 import { NO_TIME } from '../run';
 import type { FindingCounts, Outcome, Story, Told } from '../types';
 import { english } from './en';
@@ -22,9 +23,9 @@ export function sentenceOf(
 ): string {
   const reasons = [cause === null ? '' : texts.causes[cause], detail].filter((text) => text !== '');
   return texts.sentence(
-    texts.events[kind](texts.names(inOrder(by)), about ?? undefined),
+    texts.events[kind](texts.names(inOrder(by)), about ?? undefined, count),
     reasons,
-    count,
+    countsSlots(kind) ? 1 : count,
     isUneven,
   );
 }
@@ -32,7 +33,7 @@ export function sentenceOf(
 export function titleOf(outcome: Outcome, texts: LogTexts): string {
   const { kind, names, other, end } = outcome;
   return end
-    ? texts.events[end](texts.names(names))
+    ? texts.events[end](texts.names(names), undefined, 1)
     : texts.titles[kind](inOrder(names), other ?? undefined, outcome);
 }
 

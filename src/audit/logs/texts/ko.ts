@@ -16,6 +16,15 @@ const along = (name: string): string => josa(name, '과/와');
 const emptyCopy = (all: readonly string[], other = MASTER): string =>
   `${who(names(all))} ${other}에서 빈 데이터를 복제했습니다`;
 
+const keysDeleted = (by: string, slots: number): string =>
+  `${who(by)} 다른 마스터가 담당하는 슬롯 ${number(slots)}개의 키를 삭제했습니다`;
+const slotsImporting = (by: string, slots: number): string =>
+  `${who(by)} 다른 마스터가 담당하는 슬롯 ${number(slots)}개에 키가 있어 importing 상태로 바꿨습니다`;
+const slotsClaimed = (by: string, slots: number): string =>
+  `${who(by)} 담당 노드가 없는 슬롯 ${number(slots)}개에 키가 있어 그 슬롯을 맡았습니다`;
+const lostSlotsEmptied = (by: string, slots: number): string =>
+  `${who(by)} 다른 마스터로 넘어간 슬롯 ${number(slots)}개의 키를 삭제했습니다`;
+
 export const korean: LogTexts = {
   names,
   events: {
@@ -34,6 +43,10 @@ export const korean: LogTexts = {
     clusterDown: (by) => `${by}의 클러스터 상태가 fail로 바뀌었습니다`,
     inMinority: (by) => `${who(by)} 마스터 과반수와 통신하지 못했습니다`,
     clusterUp: (by) => `${by}의 클러스터 상태가 ok로 바뀌었습니다`,
+    keysDeleted: (by, _about, slots) => keysDeleted(by, slots),
+    slotsImporting: (by, _about, slots) => slotsImporting(by, slots),
+    slotsClaimed: (by, _about, slots) => slotsClaimed(by, slots),
+    lostSlotsEmptied: (by, _about, slots) => lostSlotsEmptied(by, slots),
     ordered: (by) => `${who(by)} 페일오버 명령을 받았습니다`,
     asksVotes: (by) => `${who(by)} 투표를 요청했습니다`,
     votes: (by, about = OTHER) => `${who(by)} ${about}에 투표했습니다`,
@@ -127,6 +140,11 @@ export const korean: LogTexts = {
     cannotConnect: (all) => `센티널이 ${names(all)}에 연결하지 못했습니다`,
     dropsSentinel: (all) => `센티널 ${names(all)}의 항목이 중복됐습니다`,
     scriptFailed: (all) => `${names(all)}의 스크립트가 실패했습니다`,
+    keysDeleted: (all, _other, outcome) => keysDeleted(names(all), outcome.count ?? 0),
+    slotsImporting: (all, _other, outcome) => slotsImporting(names(all), outcome.count ?? 0),
+    slotsClaimed: (all, _other, outcome) => slotsClaimed(names(all), outcome.count ?? 0),
+    lostSlotsEmptied: (all, _other, outcome) => lostSlotsEmptied(names(all), outcome.count ?? 0),
+    sentinelsOnCluster: (all) => `센티널이 클러스터 노드 ${whom(names(all))} 감시합니다`,
     ended: (all) => `${who(names(all))} 멈춘 채 로그가 끝납니다`,
     silent: (all) => `${names(all)}의 응답이 끊겼습니다`,
     restarted: (all) => `${who(names(all))} 재시작됐습니다`,
@@ -169,6 +187,15 @@ export const korean: LogTexts = {
     clusterVotes: ({ name, votes, quorum }) =>
       `${who(name)} 필요한 ${quorum}표 중 ${votes > 0 ? `${votes}표만 얻었습니다` : '한 표도 얻지 못했습니다'}.`,
     neverFollowed: ({ name }) => `${who(name)} 새 마스터와 동기화됐다는 기록은 없습니다.`,
+    clusterPromotesItself: () =>
+      '클러스터 노드는 REPLICAOF 명령을 거부하므로 센티널이 승격할 수 없습니다. 승격은 클러스터가 자체 선거로 하고, 센티널은 결과만 확인합니다.',
+    loadedKeys: ({ name, from, keys }) =>
+      `${who(name)} ${from}에 시작하면서 키 ${number(keys)}개를 불러왔습니다.`,
+    deletedKeysUncounted: () => '슬롯마다 키가 하나 이상 있었습니다. 삭제된 키의 수는 로그에 없습니다.',
+    keysNotServed: () =>
+      '키는 남아 있지만, 클라이언트는 슬롯 담당 노드로 리다이렉트되므로 이 키를 읽지 못합니다.',
+    usualAfterMigration: () =>
+      '원자적 슬롯 마이그레이션 직후라면 정상입니다. 그렇지 않다면 키가 유실됐을 수 있습니다.',
     notBack: ({ name }) => `${who(name)} 복귀했다는 기록은 없습니다.`,
     notSynced: ({ name, from }) => `${from} 이후 ${who(name)} 다시 동기화됐다는 기록은 없습니다.`,
     loggedAt: ({ from }) => `이 페일오버의 첫 기록은 ${from}입니다.`,

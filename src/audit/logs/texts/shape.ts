@@ -17,7 +17,7 @@ interface Found extends FindingCounts {
 export interface LogTexts {
   readonly names: (names: Names) => string;
   /** In the past tense, without a full stop. `about` is undefined if no line names the other process. */
-  readonly events: Readonly<Record<Kind, (by: string, about?: string) => string>>;
+  readonly events: Readonly<Record<Kind, (by: string, about: string | undefined, count: number) => string>>;
   readonly causes: Readonly<Record<Cause, string>>;
   /** Puts an event together with its cause, its detail and its count. */
   readonly sentence: (event: string, reasons: readonly string[], count: number, isUneven: boolean) => string;

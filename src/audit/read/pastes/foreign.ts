@@ -25,7 +25,7 @@ export const secondDeploymentIn = (
       second('clusters', secondClusterLine(found)))
     : second('groups', secondGroupLine(found, merged));
 
-/** Sentinels watch no cluster. */
+/** Finds the output of sentinels beside a cluster. Those that watch one of its nodes have been taken out before. */
 function sentinelLine(found: readonly Scanned[]): number | undefined {
   const first = found.findIndex(
     (one) => one.type === 'watched' || (one.type === 'source' && /^sentinel/i.test(one.source)),

@@ -1,5 +1,6 @@
 // Whether a later text is about the deployment of an earlier one, and which of their servers are the same.
 // Boundary: compares ids, addresses and names. supersede.ts joins the texts.
+import { listensAt } from '../sentinel/watchedNodes';
 import { firstLabel, isLocal } from '../sighting';
 import type { Server, Topology } from '../topology';
 
@@ -33,10 +34,17 @@ function mustOverlap(earlier: Topology, later: Topology): boolean {
   );
 }
 
+function watchesNodeOf({ servers, watched }: Topology, cluster: Topology): boolean {
+  const master = servers.find(({ name }) => name === watched?.master);
+  const address = master && { host: master.ip || (master.hostname ?? ''), port: master.port };
+  return address !== undefined && cluster.servers.some((node) => listensAt(node, address));
+}
+
 /** False only if the texts prove it. */
 export function isSameDeployment(earlier: Topology, later: Topology): boolean {
   const kinds = new Set([earlier.deployment, later.deployment]);
-  if (kinds.has('cluster') && kinds.has('sentinel')) return false;
+  if (kinds.has('cluster') && kinds.has('sentinel'))
+    return watchesNodeOf(earlier, later) || watchesNodeOf(later, earlier);
   const [known, ids] = [new Set(idsOf(earlier)), idsOf(later)];
   if (ids.some((id) => known.has(id))) return true;
   if (later.deployment === 'cluster' && known.size > 0 && ids.length > 0) return false;

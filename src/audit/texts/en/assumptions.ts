@@ -179,6 +179,8 @@ function noModel(refusal: NoModel, place?: string): string {
         return `This node knows no other node and has no slots: it is new, was reset, or has lost its nodes.conf. It says nothing about your cluster, so assign it no slots. Use the output of ${refusal.paste} from another node.`;
       if (refusal.partial) return partialLists[refusal.partial];
       if (refusal.counts) return clusterCounts(refusal.counts);
+      if (refusal.isWatchedNode)
+        return `Sentinels watch a cluster node, and cannot promote one: it refuses REPLICAOF. To judge the cluster, add the output of ${refusal.paste}.`;
       return `${refusal.read.length > 0 ? list(refusal.read) : 'This text'} cannot say which servers there are and what they serve. Add the output of ${refusal.paste}.${refusal.isFull ? ' This server is at maxmemory with a volatile policy, so it may refuse writes: add INFO keyspace, too.' : ''}`;
     case 'noStart':
       return `No server starts with this file. Look at ${place ?? `line ${refusal.symptom.line}`}. ${symptomText(refusal.symptom).join('. ')}`;

@@ -80,6 +80,12 @@ export const sentinelFindings = {
         ? 'Sentinels that hear each other take the master with the greater config epoch.'
         : 'Each sentinel has its own settings, and SENTINEL SET changes only the one that gets it.',
   }),
+  sentinelsOnCluster: ({ nodes }) => ({
+    title: `Sentinels watch the cluster ${nodes.length === 1 ? 'node' : 'nodes'} ${names(nodes)}`,
+    cost: 'They cannot promote a cluster node. If their logs show a failover, the cluster’s own election did that, and they only saw the result.',
+    rule: 'Sentinels promote a replica with REPLICAOF NO ONE, which a cluster node refuses.',
+    todo: 'Give your applications a cluster client. Once none asks the sentinels for this master, send SENTINEL REMOVE with its name to each sentinel.',
+  }),
   masterUnreached: ({ master }) => ({
     title: `The sentinels flag ${master} as down, although it runs`,
     cost: 'Clients that ask the sentinels may find no master, and no failover can be relied on.',

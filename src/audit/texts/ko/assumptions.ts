@@ -167,6 +167,8 @@ function noModel(refusal: NoModel, place?: string): string {
         return `이 노드에는 다른 노드 정보도 슬롯도 없습니다. 새 노드이거나, 초기화됐거나, nodes.conf 파일이 사라진 경우입니다. 이 출력으로는 클러스터 상태를 알 수 없으니 슬롯을 할당하지 말고 다른 노드의 ${refusal.paste} 출력을 붙여 넣으세요.`;
       if (refusal.partial) return partialLists[refusal.partial];
       if (refusal.counts) return clusterCounts(refusal.counts);
+      if (refusal.isWatchedNode)
+        return `센티널이 클러스터 노드를 감시하고 있습니다. 클러스터 노드는 REPLICAOF 명령을 거부하므로 센티널이 승격할 수 없습니다. 클러스터를 판정하려면 ${refusal.paste} 출력을 추가하세요.`;
       return `${refusal.read.length > 0 ? list(refusal.read) : '이 내용'}만으로는 서버 구성을 알 수 없습니다. ${refusal.paste} 출력을 추가하세요.${refusal.isFull ? ' 이 서버는 volatile 정책에서 maxmemory에 도달해 쓰기를 거부할 수 있으니 INFO keyspace 출력도 추가하세요.' : ''}`;
     case 'noStart':
       return `이 파일로는 서버가 시작되지 않습니다. ${place ?? `${refusal.symptom.line}번째 줄`}을 확인하세요. ${symptomText(refusal.symptom).join('. ')}`;

@@ -80,6 +80,12 @@ export const sentinelFindings = {
         ? '서로 통신하는 센티널은 config epoch가 큰 쪽의 마스터를 따릅니다.'
         : '설정은 센티널마다 따로 있으며, SENTINEL SET 명령은 그 명령을 받은 센티널에만 적용됩니다.',
   }),
+  sentinelsOnCluster: ({ nodes }) => ({
+    title: `센티널이 클러스터 노드 ${josa(names(nodes), '을/를')} 감시 중`,
+    cost: '센티널은 클러스터 노드를 승격할 수 없습니다. 센티널 로그에 페일오버가 있다면 클러스터가 자체 선거로 승격한 결과를 센티널이 확인했을 뿐입니다.',
+    rule: '센티널은 REPLICAOF NO ONE 명령으로 레플리카를 승격하는데, 클러스터 노드는 이 명령을 거부합니다.',
+    todo: '애플리케이션에서 클러스터 클라이언트를 사용하세요. 센티널에 이 마스터를 묻는 클라이언트가 없어지면 각 센티널에서 SENTINEL REMOVE 명령으로 이 마스터를 제거하세요.',
+  }),
   masterUnreached: ({ master }) => ({
     title: `실행 중인 ${josa(master, '을/를')} 센티널이 장애로 판단함`,
     cost: '센티널에 조회하는 클라이언트는 마스터를 찾지 못할 수 있고, 페일오버도 기대할 수 없습니다.',

@@ -4,7 +4,9 @@ import { resolve } from 'node:path';
 import { auditOf } from '../../../audit/verdict';
 import { planFix } from '../../../audit/fix';
 import { fixScript } from '../../../audit/fix/script/script';
+import { storyBesideOutput } from '../../../audit/logs';
 import type { Story } from '../../../audit/logs';
+import type { Topology } from '../../../audit/read';
 import { logsIn } from '../logs';
 import { parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
@@ -46,7 +48,7 @@ export async function audit(args: Arguments): Promise<number> {
     reported = { ...reportedIn(state, answers), refused };
   } catch (error) {
     if (!(error instanceof NoModelError)) throw error;
-    return auditWithoutModel(error, args, output);
+    return auditWithoutModel(error, args, besideOutput(output, error.topology));
   }
   const { model } = reported;
   const audited = auditOf(model);
@@ -55,9 +57,10 @@ export async function audit(args: Arguments): Promise<number> {
     warnIgnored(args, ['runs'], 'there is no failover to measure');
   const fix = planFix(model);
   const gate = besideLogs(gateOf(reported, audited, results, threshold), story);
-  const report = reportOf({ reported, audit: audited, results, fix, gate, story });
+  const told = besideOutput(output, model.topology);
+  const report = reportOf({ reported, audit: audited, results, fix, gate, story: told.story });
   const howTo = script === undefined ? undefined : howToApply(script, fix, args);
-  const code = print(report, printReport(withAdviceOnce(report, audited), howTo), output);
+  const code = print(report, printReport(withAdviceOnce(report, audited), howTo), told);
   if (script !== undefined) save(script, fixScript(model, fix));
   return code;
 }
@@ -66,6 +69,11 @@ interface Output {
   readonly story: Story | null;
   readonly isJson: boolean;
 }
+
+const besideOutput = ({ story, isJson }: Output, topology: Topology): Output => ({
+  story: story && storyBesideOutput(story, topology),
+  isJson,
+});
 
 /** `text` is what a person reads about the present state. Returns the exit code. */
 function print(report: Report, text: string, { story, isJson }: Output): number {

@@ -7,7 +7,7 @@ import { endOf } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { findingsOf } from '../../../audit/findings/findings';
 import type { Finding, CommandStep } from '../../../audit/findings/findings';
-import { logTexts, withLoggedReasons } from '../../../audit/logs';
+import { logTexts, modelBesideLogs, withLoggedReasons } from '../../../audit/logs';
 import type { Story } from '../../../audit/logs';
 import type { FindingTexts } from '../../../audit/texts/findings';
 import { logsOf } from './logs';
@@ -53,7 +53,7 @@ export function reportOf({ reported, audit, results, fix, gate, story }: Parts) 
     placed: { hosts: isPlaced.hosts, zones: isPlaced.zones },
     servers: serversOf(model),
     losses: results.map((result) => lossOf(audit, result)),
-    findings: findingsOf(model).map((one) => findingOf(one, texts)),
+    findings: findingsOf(story ? modelBesideLogs(model, story) : model).map((one) => findingOf(one, texts)),
     fix: fixOf(
       fix,
       results.some((one) => one.loss.of !== 'pair' && isFatal(model, one)),

@@ -5,13 +5,13 @@ import { pictureOf, withoutNames } from '../../../audit/logs/picture';
 import { DialogFrame } from '../../ui/DialogFrame';
 import { saveBlob } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
-import { useYours } from '../yourCluster/state';
+import { useStory } from '../yourCluster/useStory';
 import { sourceOf } from '../figure/raster';
 
 export function StoryShare() {
   const { share, language } = useWords();
   const texts = logTexts[language];
-  const story = useYours(({ logs }) => logs?.story);
+  const story = useStory();
   const [isNamed, setNamed] = useState(false);
   const picture = useMemo(() => {
     const shown = story && (isNamed ? story : withoutNames(story));

@@ -4,13 +4,18 @@ import type { Audit } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findingParts, noFindingsText } from '../../../audit/texts/findings';
 import { urgencyOf } from '../../../audit/advice/findings';
+import { useYours } from './state';
 import { useAuditWords } from './words';
 import { Advice } from './Advice';
 import { Commands } from './Commands';
 
 export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: Audit }) {
   const texts = useAuditWords().findings;
-  const findings = useMemo(() => findingsOf(model), [model]);
+  const logs = useYours((state) => state.logs);
+  const findings = useMemo(
+    () => findingsOf(logs ? logs.reader.modelBesideLogs(model, logs.story) : model),
+    [model, logs],
+  );
   if (findings.length === 0) return <p>{noFindingsText(texts, isPlaced)}</p>;
   return (
     <>

@@ -22,6 +22,7 @@ import { useWords } from '../../ui/words';
 import { paste } from './controls';
 import { removeLogs } from './logControls';
 import { useYours } from './state';
+import { useStory } from './useStory';
 
 const MOST_ROWS = 300;
 const MOST_OUTCOMES = 20;
@@ -165,7 +166,7 @@ function Told({ story, texts }: Props) {
 
 export function Logs() {
   const texts = logTexts[useWords().language];
-  const story = useYours(({ logs }) => logs?.story);
+  const story = useStory();
   const progress = useYours((state) => state.progress);
   useEffect(() => {
     pause();
