@@ -138,6 +138,12 @@ describe('what is refused', () => {
     expect(english.trouble?.actionRefused(refusal)).toBe('n1 is dead');
     expect(korean.trouble.actionRefused(refusal)).toBe('n1은 종료된 상태입니다');
   });
+
+  test('names the limit of servers that can become a cluster', () => {
+    const tooMany = { ...refusal, why: 'tooManyNodes', about: '31', allowed: '30' } as const;
+    expect(english.trouble?.actionRefused(tooMany)).toMatch(/31 .* at most 30/);
+    expect(korean.trouble.actionRefused(tooMany)).toMatch(/31대.*30대까지/);
+  });
 });
 
 describe('a node in words', () => {

@@ -42,7 +42,7 @@ export interface ActionRefusal {
   readonly why: RefusalReason;
   /** The process or value that the refusal is about, or ''. */
   readonly about: string;
-  /** The allowed range, if a value is out of range. */
+  /** The allowed range, if a value is out of range; or the most servers that can become a cluster. */
   readonly allowed?: string;
 }
 
@@ -66,7 +66,10 @@ const words: Readonly<Record<RefusalReason, (about: string, allowed: string) => 
   noEditor: (about) => `${about} has no file open: type vi FILE first`,
   socketOpen: (about) => `socket ${about} is open already`,
   socketClosed: (about) => `socket ${about} is not open`,
-  tooManyNodes: (about) => `there are ${about} nodes already`,
+  tooManyNodes: (about, allowed) =>
+    allowed === ''
+      ? `there are ${about} nodes already`
+      : `there are ${about} servers, and make-cluster takes at most ${allowed}`,
   addressTaken: (about) => `another process listens at ${about}`,
   findsMaster: () => 'clients of a cluster or of sentinels find their master by themselves',
   noBus: (about) => `${about} has no bus`,

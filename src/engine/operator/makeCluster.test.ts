@@ -1,5 +1,6 @@
 // What growing refuses beforehand, and the roles that old servers get. e2e/judges/growth has the random worlds.
 import { expect, test } from 'vitest';
+import { refusalText } from '../actions/refusals';
 import { create } from '..';
 import type { Action, Config, Instant, Simulation } from '..';
 
@@ -33,6 +34,11 @@ test.each<[string, Partial<Config>, ...Action[]]>([
   const hash = simulation.hash();
   expect(simulation.act(makeCluster())).toMatchObject({ why });
   expect(simulation.hash()).toBe(hash);
+});
+
+test('[O17] the refusal of 31 servers names the limit', () => {
+  const refusal = after({ replicas: 30 }).act(makeCluster());
+  expect(refusal && refusalText(refusal)).toBe('there are 31 servers, and make-cluster takes at most 30');
 });
 
 test.each(['--cluster-replicas', '--cluster-replicas x', '--cluster-replicas 6', '--fast'])(

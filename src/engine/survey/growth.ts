@@ -17,8 +17,8 @@ import { monitorOf, pastOf, rolesOf, scalingsOf } from './observers';
 import { actingMaster } from './slotless/roles';
 import type { GrowthView } from './view';
 
-/** All nodes meet each other one by one. */
-const MOST_SERVERS = 30;
+/** `make-cluster` takes at most this many servers, because all nodes meet each other one by one. */
+const MAX_SERVERS = 30;
 
 function whyUnsettled(run: RunState, { name, server }: SeenServer): Refusal {
   const { blocker, hasPool } = monitorOf(run);
@@ -34,7 +34,8 @@ function whyNoCluster(run: RunState, master: SeenServer): Refusal {
   const servers = serversOf(run);
   const frozen = run.processes.find(({ status }) => status === 'frozen');
   if (frozen) return refuse('notRunning', frozen.name);
-  if (servers.length > MOST_SERVERS) return refuse('tooManyNodes', String(servers.length));
+  if (servers.length > MAX_SERVERS)
+    return { ...refuse('tooManyNodes', String(servers.length)), allowed: String(MAX_SERVERS) };
   const hasOwnKeys = ({ index, server, cluster }: SeenServer): boolean =>
     !cluster &&
     index !== master.index &&

@@ -20,7 +20,10 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   emptyCommand: () => 'a command needs a name',
   socketOpen: (about) => `connection ${about} is open already`,
   socketClosed: (about) => `connection ${about} is not open`,
-  tooManyNodes: (about) => `there are ${about} nodes already`,
+  tooManyNodes: (about, allowed) =>
+    allowed === ''
+      ? `there are ${about} nodes already`
+      : `there are ${about} servers, and at most ${allowed} can become a cluster`,
   addressTaken: (about) => `another process listens at ${about}`,
   findsMaster: () => 'clients of a cluster or of sentinels find their master by themselves',
   noBus: (about) => `${about} has no bus`,

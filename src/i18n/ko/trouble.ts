@@ -41,7 +41,10 @@ const actionRefused: Readonly<Record<RefusalReason, (about: string, allowed: str
   emptyCommand: () => '명령이 비어 있습니다',
   socketOpen: (about) => `${about}번 연결은 이미 열려 있습니다`,
   socketClosed: (about) => `${about}번 연결은 열려 있지 않습니다`,
-  tooManyNodes: (about) => `노드가 이미 ${about}대입니다`,
+  tooManyNodes: (about, allowed) =>
+    allowed === ''
+      ? `노드가 이미 ${about}대입니다`
+      : `서버가 ${about}대입니다. 클러스터로 전환할 수 있는 서버는 ${allowed}대까지입니다`,
   addressTaken: (about) => `${about}에서 이미 다른 프로세스가 수신 대기하고 있습니다`,
   findsMaster: () => '클러스터와 센티널의 클라이언트는 마스터를 스스로 찾습니다',
   noBus: (about) => `${josa(about, '은/는')} 클러스터 버스를 쓰지 않습니다`,
