@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Version } from '../../../src/engine';
 import { stockFilesOf } from '../../../src/engine/machine/stockFiles';
+import { versions } from '../../../src/engine/versions';
 
 export const here = (name: string): string => join(import.meta.dirname, name);
 
@@ -14,6 +15,7 @@ export const tutorials: readonly Tutorial[] = [
   })),
   { name: 'programs', version: 'redis-8.8' },
   { name: 'valkey', version: 'valkey-9.1' },
+  ...versions.map((version) => ({ name: `benchmark.${version}`, version })),
 ];
 
 export interface Tutorial {
@@ -22,7 +24,8 @@ export interface Tutorial {
   readonly version: Version;
 }
 
-export const scriptOf = (name: string): string => readFileSync(here(`${name}.sh`), 'utf8');
+/** A script that runs with several versions has a name for each, such as `benchmark.redis-8.8`. */
+export const scriptOf = (name: string): string => readFileSync(here(`${name.split('.')[0]}.sh`), 'utf8');
 
 /** Command lines that need no server. In the file, ⏎ stands for a line end. */
 export const lines = readFileSync(here('lines.txt'), 'utf8').trimEnd().split('\n');

@@ -2,6 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { IMPORT, START_CLUSTER } from '../../../src/engine/testdata/importSteps';
 import { openShell } from '../../../src/engine/testdata/openShell';
 import { shellLine } from '../../../src/i18n/ko/shell';
 import { HINT_ON_WAITING, hintOnCut, hintOnPlaceholder } from '../../../src/runs/rediscli/hints';
@@ -58,6 +59,21 @@ test.each([
 ])('`%s` is answered in Korean', (line) =>
   expect(shellLine(openShell().paste(line).split('\n').at(-1) ?? '')).toMatch(/[가-힣]/),
 );
+
+test.each([
+  'redis-benchmark -p 7000 -t set',
+  'redis-benchmark -p 7000 -P 2 -n 1 get b',
+  'redis-benchmark -p 7000 --cluster get foo',
+  'redis-cli -p 7000 cluster delslots 1; redis-benchmark -p 7000 --cluster',
+  IMPORT,
+  `pkill redis-server; sleep 1; ${IMPORT}`,
+])('our own lines after `%s` in a cluster are in Korean', (line) => {
+  const shell = openShell();
+  shell.paste(START_CLUSTER);
+  const own = shell.paste(line).match(/^(?:hint|redis-\w+): .*/gm) ?? [];
+  expect(own.length).toBeGreaterThan(1);
+  expect(own.map(shellLine).filter((each) => !/[가-힣]/.test(each))).toEqual([]);
+});
 
 test('the lines that Ctrl-C drops are counted in Korean', () => {
   for (const lines of ['a', 'a\nb']) {

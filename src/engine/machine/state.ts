@@ -36,6 +36,8 @@ export interface Machine {
   readonly files: Files;
   /** Of the present deployment. */
   instances: Instance[];
+  /** L11. The latest settings of each server without a cluster, by its port. They outlast its deployment. */
+  readonly plainServers: Map<number, Settings>;
   nextPid: number;
   /** L4. The configuration as it follows the servers. */
   followed: { readonly immutable: true; readonly config: Config };
@@ -44,6 +46,7 @@ export interface Machine {
 export const createMachine = (config: Config): Machine => ({
   files: createFiles(config.version),
   instances: [],
+  plainServers: new Map(),
   nextPid: 1001,
   followed: { immutable: true, config },
 });

@@ -51,12 +51,21 @@ export interface Listed {
   readonly kind: 'server' | 'node' | 'sentinel';
   readonly port: number;
   readonly isReplica: boolean;
+  readonly hasKeys: boolean;
   /** Empty if it asks for none. */
   readonly password: string;
   readonly state: 'running' | 'stopped';
   readonly daemonized: boolean;
   /** Unix time in seconds. */
   readonly startedAt: number;
+}
+
+/** How a server without a cluster was started, as far as another server needs it to load the same data. */
+export interface PlainServer {
+  readonly version: Version;
+  readonly dir: string;
+  /** The settings for its data files that differ from the defaults. */
+  readonly fileSettings: readonly (readonly [name: string, value: string])[];
 }
 
 export interface System {
@@ -67,6 +76,8 @@ export interface System {
   start(launch: Launch): Launched;
   /** The servers and sentinels that have not ended, by pid. */
   processes(): readonly Listed[];
+  /** The latest server without a cluster on that port. It may have ended since. */
+  plainServer(port: number): PlainServer | null;
   /** The machine's clock. */
   unixMs(): number;
   /** False if there is no such process. */

@@ -58,7 +58,8 @@ export function parseNodes(text: string): FoundNode[] {
   return myself === undefined ? nodes : [myself, ...nodes];
 }
 
-function parseLine(line: string): FoundNode {
+/** Reads one line of CLUSTER NODES. */
+export function parseLine(line: string): FoundNode {
   const [id = '', address = '', flags = '', master = '-', , , , , ...slots] = line.split(' ');
   const [, ip = '', port = '0', busPort = '0'] = /^(.*):(\d+)@(\d+)/.exec(address) ?? [];
   const open = slots.filter((word) => word.startsWith('['));

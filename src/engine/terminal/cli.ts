@@ -16,6 +16,7 @@ import { disconnect, onBenchmarkInput } from './benchmark/run';
 import type { Benchmark } from './benchmark/state';
 import { formatPiped } from './format';
 import { hintOnAddress, hintOnPort, hintOnError, hintOnPeer } from './hints';
+import { refuseImport } from './importAdvice';
 import type { TerminalNote } from './notes';
 import { readOptions } from './options';
 import type { SessionOptions } from './options';
@@ -65,6 +66,7 @@ export function startCli(call: Call): number | Wait {
   }
   if (started.type === 'cluster') {
     const argv = spelledOut(terminal.nodes.all, started.argv);
+    refuseImport(call, argv);
     const input = job.shellRules !== 4 && ASKS_NOTHING.test(argv[0] ?? '') ? null : takeInput(call);
     const answers = linesOf(input ?? '');
     const interactive = input === null || ownProgram(argv[0]) !== null; // only an action may run our own programs

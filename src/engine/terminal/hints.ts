@@ -31,14 +31,6 @@ export function hintOnPort(printed: string, ports: readonly number[]): string | 
     : null;
 }
 
-/** `printed` is a line of redis-benchmark. */
-export function hintOnRedirect(printed: string): string | null {
-  const port = /^Error from server: MOVED \d+ \S*:(\d+)$/.exec(printed)?.[1];
-  return port
-    ? `hint: redis-benchmark follows no redirect. Without -r it uses one key, so ask that key's master, as with -p ${port}.`
-    : null;
-}
-
 /** `line` is a command or a line of configuration, which may name another server. */
 export function hintOnPeer(line: string): string | null {
   const [, host, port] =
@@ -72,7 +64,8 @@ export function hintOnComment(lines: readonly string[]): string | null {
 export const hintOnDaemon = (why: string): string =>
   `hint: The daemon did not start, and has no logfile to say why: ${why}`;
 
-const quoted = (word: string): string =>
+/** A word as the shell must get it. */
+export const quoted = (word: string): string =>
   /^[\w.:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
 /** redis-cli with the options that reach a running master, or null if there is none. */

@@ -36,11 +36,58 @@ test.each([
   ['set {1..20}', '10 words'],
   ['-t set,lpush', "'lpush' is not simulated"],
   ['flushall', "'flushall' is not simulated"],
-  ['--cluster', 'What is: -h -p'],
+  ['--csv', 'What is: -h -p'],
   ['-n', 'needs a value'],
 ])('[T21] %s is refused before anything is sent', (options, words) => {
   const printed = withServer().paste(`redis-benchmark ${options}\nredis-cli dbsize`);
   expect(printed.split('\n')).toEqual([expect.stringContaining(words), '(integer) 0']);
+});
+
+const rateIn = (printed: string): number => Number(/: (\S+) requests per second/.exec(printed)?.[1]);
+
+test('[T21] -P saves round trips, and says that the saved system calls are not simulated', () => {
+  const shell = withServer();
+  const plain = shell.paste('redis-benchmark -t set -n 320 -c 1 -q');
+  const pipelined = shell.paste('redis-benchmark -t set -n 320 -c 1 -q -P 16');
+  expect(rateIn(pipelined)).toBeGreaterThan(8 * rateIn(plain));
+  expect(pipelined).toContain('round trips are simulated, but the saved system calls are not');
+  expect(plain).not.toContain('system calls');
+});
+
+test('[T21] three masters handle more than twice as much as one, with the clients that --cluster suggests', () => {
+  const cluster = openShell({ masters: 3, replicas: 0, rate: 0 });
+  const [, clients] =
+    /add (-c \d+)/.exec(cluster.paste('redis-benchmark -p 7000 --cluster -t get -n 1 -q')) ?? [];
+  const one = rateIn(withServer().paste(`redis-benchmark -t get -n 4000 -q ${clients}`));
+  expect(
+    rateIn(cluster.paste(`redis-benchmark -p 7000 --cluster -t get -n 4000 -q ${clients}`)),
+  ).toBeGreaterThan(2 * one);
+});
+
+test('[T21] in Redis 7.0, --cluster uses the first slot of each master', () => {
+  const shell = openShell({ masters: 3, replicas: 1, rate: 0 });
+  shell.paste('redis-benchmark -p 7003 --cluster -t set -n 60');
+  expect(shell.paste('for p in {7000..7002}; do redis-cli -p $p --scan; done | grep rand')).toBe(
+    'key:{06S}:__rand_int__\nkey:{8M}}:__rand_int__\nkey:{63n}:__rand_int__',
+  );
+});
+
+test.each([
+  ['redis-benchmark -p 7000 --cluster get foo', 'write {tag} into the key'],
+  ['redis-benchmark -p 7000 get foo', 'as with -p 7002'],
+  ['redis-cli -p 7000 cluster delslots 1; redis-benchmark -p 7000 --cluster', 'would read the slots again'],
+])('[T21] `%s` ends with a hint', (line, words) => {
+  expect(openShell({ masters: 3, replicas: 0 }).paste(line).split('\n').at(-1)).toContain(words);
+});
+
+test('[T21] valkey-benchmark repeats a numbered placeholder within a command, and refuses what it cannot send', () => {
+  const shell = withServer();
+  shell.paste('valkey-benchmark -n 1 -r 1000000 set __rand_1st__:__rand_1st__:__rand_2nd__ v');
+  expect(shell.paste('redis-cli --raw randomkey')).toMatch(/^(\d{12}):\1:(?!\1)\d{12}$/);
+  expect(shell.paste("valkey-benchmark set a b ';' get a")).toContain(
+    'sequence of commands is not simulated',
+  );
+  expect(shell.paste(`valkey-benchmark -n 1 -d 1000000 set a ${'__data__'.repeat(5)}`)).toContain('4 MiB');
 });
 
 test('[T21] Ctrl-C ends it, and its connections', () => {

@@ -12,7 +12,7 @@ import { cliName, cliVersion, schemeOf } from '../operator/words';
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
 
-export interface SessionOptions {
+export interface SessionOptions extends Typed {
   readonly immutable: true;
   /** Of the client. */
   readonly version: Version;
@@ -59,7 +59,7 @@ const laterNotSimulated: ReadonlySet<string> = new Set(
 const SIMULATED =
   '-h -p -u -a --user --pass --no-auth-warning -n -r -i -x -c -2 -3 --raw --no-raw --csv --json --quoted-json --scan --pattern --cluster --version';
 
-interface Reading {
+interface Reading extends Typed {
   readonly version: Version;
   ip: string;
   port: number;
@@ -109,6 +109,7 @@ export function readOptions(line: CommandLine, input: () => string | null, isTer
   const { version, words } = line;
   const read: Reading = {
     version,
+    shellRules: line.shellRules,
     ip: '127.0.0.1',
     port: 6379,
     follows: false,
@@ -272,7 +273,7 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
     ...(output && { output }),
     ...(interval > 0 && { interval: interval as Duration }),
     ...(scans && { scans }),
-    ...(searches && { searches, repeat: 1 }),
+    ...(searches && { searches, repeat: 1, shellRules: read.shellRules }),
   };
   return { type: 'session', options, warning: password !== null && warns ? UNSAFE_PASSWORD : null };
 }

@@ -42,6 +42,16 @@ export const cliTraits = {
   cliQuotesKeysTwice: row(true, false, true),
   /** T22. --bigkeys and its like send READONLY, so they work on a replica in a cluster. */
   cliSearchesReplicas: row(false, true, true),
+  /** T22. The line above the summary of --bigkeys and its like. */
+  cliSummaryHeading: row('-------- summary -------', '-------- summary -------', '-------- Summary --------'),
+  /** T21. What the benchmark calls a server that it cannot reach. */
+  benchmarkServerName: row('Redis', 'Redis', 'server'),
+  /** T21. The benchmark's command may have `__data__`, and `__rand_1st__` to `__rand_9th__`. */
+  benchmarkHasMorePlaceholders: row(false, false, true),
+  /** T21. With --cluster, the benchmark asks CLUSTER SLOTS instead of CLUSTER NODES, and accepts a single master. */
+  benchmarkAsksClusterSlots: row(false, false, true),
+  /** T21. With --cluster, each pipeline goes to a random slot of its master, instead of the first. */
+  benchmarkSpreadsOverSlots: row(false, true, true),
   /** L8. The log has routine events as notices, names the listener's type, and has the mode before the node's id. */
   logsRoutineAsNotice: row(false, true, true),
   /** L8. The letter of the log's lines before the server has begun. */

@@ -8,6 +8,26 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     'redis-benchmark는 리다이렉트를 따르지 않습니다. -r 옵션이 없으면 키 1개만 쓰므로, -p %1처럼 그 키의 마스터를 지정하세요.',
   ],
   [
+    'redis-benchmark follows no redirect. Add --cluster to send requests to all masters.',
+    'redis-benchmark는 리다이렉트를 따르지 않습니다. 모든 마스터에 요청을 보내려면 --cluster 옵션을 붙이세요.',
+  ],
+  [
+    'With --cluster, write {tag} into the key, as in %1.',
+    '--cluster 옵션을 쓸 때는 키에 {tag}를 넣으세요. 예: %1',
+  ],
+  [
+    'The real program would read the slots again and go on. That is not simulated, so run it again when the cluster has settled.',
+    '실제 프로그램은 슬롯 정보를 다시 읽고 계속 실행합니다. 이 동작은 시뮬레이션하지 않으니, 클러스터가 안정된 뒤에 다시 실행하세요.',
+  ],
+  [
+    'These lines copy the keys that %1 has saved into the running cluster:',
+    '다음 명령을 실행하면 %1 서버가 저장해 둔 키를 실행 중인 클러스터로 복사합니다.',
+  ],
+  [
+    'These lines stop %1, start a new cluster, and copy the keys into it:',
+    '다음 명령을 실행하면 %1 서버를 종료하고, 새 클러스터를 만들어 키를 복사합니다.',
+  ],
+  [
     'No server here has the port 6379. Add -p %1.',
     '6379 포트를 쓰는 서버가 없습니다. -p %1 옵션을 붙이세요.',
   ],
@@ -67,6 +87,18 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     'these figures are simulated, and say nothing about a real machine.',
     '아래 수치는 시뮬레이션 결과이며, 실제 머신의 성능과 무관합니다.',
   ],
+  [
+    'with -P, the saved round trips are simulated, but the saved system calls are not. A real server often handles several times as many requests with pipelining, even when it is busy.',
+    '-P 옵션으로 왕복 횟수가 줄어드는 효과는 시뮬레이션하지만, 시스템 콜이 줄어드는 효과는 시뮬레이션하지 않습니다. 실제 서버는 부하가 높을 때도 파이프라이닝으로 처리량이 몇 배씩 늘어나는 경우가 많습니다.',
+  ],
+  [
+    'a sequence of commands is not simulated. Give one command.',
+    '여러 명령을 이어 보내는 기능은 시뮬레이션하지 않습니다. 명령을 하나만 지정하세요.',
+  ],
+  [
+    'the simulated round trips limit the rate of 50 clients. To see what more masters gain, add -c 200.',
+    '클라이언트가 50개이면 시뮬레이션한 왕복 시간 때문에 처리량이 제한됩니다. 마스터를 늘린 효과를 보려면 -c 200 옵션을 붙이세요.',
+  ],
   ['the default here is %1 requests, not %2.', '여기서는 기본 요청 수가 %2개가 아니라 %1개입니다.'],
   ['only the tests SET, GET and INCR are simulated.', 'SET, GET, INCR 테스트만 시뮬레이션합니다.'],
   ['the test %1 is not simulated. Use %2.', '%1 테스트는 시뮬레이션하지 않습니다. %2 옵션을 쓰세요.'],
@@ -122,6 +154,10 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   [
     'the lab runs one deployment at a time, and servers without a cluster are running. To stop them: %1',
     '구성은 한 번에 하나만 실행할 수 있고, 지금은 클러스터가 아닌 서버가 실행 중입니다. 종료하려면: %1',
+  ],
+  [
+    '--cluster import is not simulated, because the lab runs one deployment at a time.',
+    '구성은 한 번에 하나만 실행할 수 있어서 --cluster import는 시뮬레이션하지 않습니다.',
   ],
   [
     'Redis 8 and Valkey in one cluster are not simulated. Stop the other nodes first.',

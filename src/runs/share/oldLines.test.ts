@@ -18,7 +18,11 @@ import { replayed } from './testdata/replayed';
 const data = join(import.meta.dirname, 'testdata');
 const read = (path: string): string => readFileSync(join(data, path), 'utf8');
 const open = async (name: string) =>
-  (await readLink(read(`released/${name}.link.txt`).trim().slice(1))) as SharedRun;
+  (await readLink(
+    read(`released/${name}.link.txt`)
+      .trim()
+      .replace(/^[^#]*#/, ''),
+  )) as SharedRun;
 const typed = (at: number, line: string): TimedAction => ({
   at: at as Instant,
   action: { type: 'type', id: 't1', line },

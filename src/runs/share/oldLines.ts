@@ -41,7 +41,7 @@ const CHANGED_LINES: readonly { readonly since: number; readonly pattern: RegExp
     pattern:
       /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0|^[ \t]*seq /,
   },
-  { since: 8, pattern: /\b(?:benchmark|(?:big|mem|hot)keys)\b/ },
+  { since: 8, pattern: /\b(?:benchmark|(?:big|mem|hot)keys|import)\b/ },
 ];
 
 function mayHaveChanged(rules: number, { statement }: Line): boolean {

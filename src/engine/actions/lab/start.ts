@@ -291,6 +291,7 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
   const flags = { logged: totalLogged(run, index), hasAof: false, hasEnded: false, ending: 'KILL' } as const;
   const instance: Instance = { ...life, ...flags, index, written, startedAt: unixMs(run, machine) };
   machine.instances = [...machine.instances.filter((other) => other.index !== index), instance];
+  if (kind === 'server') machine.plainServers.set(settings.port, settings);
   followServers(run, machine);
   const isEmpty = by === 'wipingAction' || (kind === 'node' && saved.nodes === null);
   const cause = noteAction(

@@ -6,12 +6,15 @@ import { processAtIndex } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import { holdInput } from '../../kernel/turns';
 import { valueIn } from '../../machine/conf';
+import type { Settings } from '../../machine/conf';
 import { remove } from '../../machine/files';
 import { machineOf } from '../../machine/state';
 import type { Instance, Machine } from '../../machine/state';
 import { signals } from '../../machine/system';
-import type { ChildNotice, Listed, Signal, System } from '../../machine/system';
+import type { ChildNotice, Listed, PlainServer, Signal, System } from '../../machine/system';
 import type { ServerProcess } from '../../server';
+import { defaultsOf } from '../../server/config/parameters';
+import { keyCount } from '../../server/keyspace/slots';
 import type { ServerNote } from '../../server/notes';
 import { act } from '../act';
 import type { Context } from '../context';
@@ -67,6 +70,7 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
         mustWait: (launch) => mustWait(held.run, machine(), launch),
         start: (launch) => call((context) => start(context, machine(), launch, caller)),
         processes: () => running(held.run, machine()).map((instance) => listed(held.run, instance)),
+        plainServer: (port) => plainServerOf(machine().plainServers.get(port)),
         unixMs: () => unixMs(held.run, machine()),
         signal: (pid, signal, cause) => call((context) => send(context, machine(), { pid, signal, cause })),
       };
@@ -107,6 +111,7 @@ function listed(run: RunState, instance: Instance): Listed {
   const { index, pid, launch, settings, startedAt } = instance;
   const { program } = launch;
   const { state, status } = processAtIndex(run, index);
+  const { server } = state as ServerProcess;
   const mode = { server: '', node: ' [cluster]', sentinel: ' [sentinel]' }[settings.kind];
   return {
     pid,
@@ -115,11 +120,25 @@ function listed(run: RunState, instance: Instance): Listed {
     kind: settings.kind,
     port: settings.port,
     isReplica: roleOf(run, instance) === 'S',
-    password: (state as ServerProcess).server.parameters.requirepass,
+    hasKeys: keyCount(server) > 0,
+    password: server.parameters.requirepass,
     state: status === 'frozen' ? 'stopped' : 'running',
     daemonized: isDaemon(settings),
     startedAt: Math.floor(startedAt / 1000),
   };
+}
+
+const FILE_NAME_SETTINGS: readonly string[] = ['dbfilename', 'appenddirname', 'appendfilename'];
+
+function plainServerOf(settings: Settings | undefined): PlainServer | null {
+  if (!settings) return null;
+  const { version, dir, parameters } = settings;
+  const defaults = { version, parameters: defaultsOf(version) };
+  const fileSettings = FILE_NAME_SETTINGS.filter(
+    (name) => valueIn(settings, name) !== valueIn(defaults, name),
+  ).map((name): [string, string] => [name, valueIn(settings, name)]);
+  if (parameters.appendonly) fileSettings.push(['appendonly', 'yes']);
+  return { version, dir, fileSettings };
 }
 
 interface Sent {

@@ -1,6 +1,11 @@
 // Reads the words after `redis-benchmark`, and refuses a run that is too large. Source: SPEC T21.
 import type { Address } from '../../kernel/process';
-import { refuse } from '../sh/limits';
+import { traitsOf } from '../../versions';
+import type { Version } from '../../versions';
+import { isBefore } from '../sh/job';
+import type { Typed } from '../sh/job';
+import { checkBytes, refuse } from '../sh/limits';
+import { findSlotTags } from './slotTags';
 
 export interface Test {
   readonly title: string;
@@ -9,6 +14,8 @@ export interface Test {
 
 export interface BenchmarkOptions {
   readonly immutable: true;
+  /** The program's version, which may differ from the server's. */
+  readonly version: Version;
   readonly to: Address;
   readonly password: string | null;
   readonly tests: readonly Test[];
@@ -22,9 +29,25 @@ export interface BenchmarkOptions {
   readonly isQuiet: boolean;
   /** The command was given on the line. */
   readonly isCustom: boolean;
+  readonly isCluster: boolean;
+  /** What replaces TAG, by slot. The list is empty without --cluster. */
+  readonly slotTags: readonly string[];
+  /** Whether the command may have Valkey's placeholders. */
+  readonly hasMorePlaceholders: boolean;
+}
+
+interface CommandLine extends Typed {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly version: Version;
 }
 
 export const RANDOM = '__rand_int__';
+/** Matches RANDOM, and Valkey's placeholders that repeat one number within a command. */
+export const ANY_RANDOM = /__rand_(?:int|1st|2nd|3rd|[4-9]th)__/g;
+/** With --cluster, a hash tag of the connection's master replaces this. */
+export const TAG = '{tag}';
+const DATA = '__data__';
 export const DEFAULT_REQUESTS = 10_000;
 
 const numbers = {
@@ -35,51 +58,65 @@ const numbers = {
   '-d': { least: 0, most: 1_048_576, usual: 3 },
   '-r': { least: 0, most: 2_147_483_647, usual: 0 },
 } as const;
-const MOST_IN_FLIGHT = 10_000;
-const MOST_MEGABYTES = 128;
+const MAX_IN_FLIGHT = 10_000;
+const MAX_MEGABYTES = 128;
 
 const OPTIONS: readonly string[] = ['-h', '-p', '-a', '-t', '-n', '-c', '-r', '-d', '-P', '-q'];
 
-function readWords(name: string, args: readonly string[]) {
+function readWords(line: CommandLine) {
+  const { name, args } = line;
+  const known = isBefore(8, line) ? OPTIONS : [...OPTIONS, '--cluster'];
   const given = new Map<string, string>();
   let at = 0;
   for (let option = args[0]; option?.startsWith('-'); option = args[++at]) {
-    if (!OPTIONS.includes(option))
-      refuse(`${name}: ${option} is not simulated. What is: ${OPTIONS.join(' ')}`);
-    const value = option === '-q' ? '' : args[++at];
+    if (!known.includes(option)) refuse(`${name}: ${option} is not simulated. What is: ${known.join(' ')}`);
+    const value = option === '-q' || option === '--cluster' ? '' : args[++at];
     given.set(option, value ?? refuse(`${name}: -${option.slice(1)} needs a value.`));
   }
   return { given, command: args.slice(at) };
 }
 
-/** The same bytes as the real program sends. */
-function valueOf(length: number): string {
+/** Returns a function that makes one value after the other, with the same bytes as the real program. */
+function valueGenerator(length: number): () => string {
   let state = 1234;
-  return Array.from({ length }, () => {
+  const nextByte = (): string => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
     return String.fromCharCode(48 + ((state >>> 16) & 63));
-  }).join('');
+  };
+  return () => Array.from({ length }, nextByte).join('');
 }
 
-function testsOf(
-  name: string,
-  list: string,
-  command: readonly string[],
-  valueBytes: number,
-): readonly Test[] {
-  const wanted = command.length > 0 ? command.slice(0, 1) : list.split(',');
+type TestOptions = Pick<BenchmarkOptions, 'valueBytes' | 'isCluster' | 'hasMorePlaceholders'>;
+
+function checkTests(name: string, wanted: readonly string[]): void {
   const other = wanted.find((test) => !/^(?:set|get|incr)$/i.test(test));
   if (other !== undefined) refuse(`${name}: the test '${other}' is not simulated. Use -t set,get,incr.`);
-  if (command.length > 0) return [{ title: command.join(' '), argv: command }];
+}
+
+function standardTests(name: string, list: string, { valueBytes, isCluster }: TestOptions): readonly Test[] {
+  const wanted = list.split(',');
+  checkTests(name, wanted);
+  const suffix = isCluster ? `${TAG}:${RANDOM}` : RANDOM;
   return [
-    { title: 'SET', argv: ['SET', `key:${RANDOM}`, valueOf(valueBytes)] },
-    { title: 'GET', argv: ['GET', `key:${RANDOM}`] },
-    { title: 'INCR', argv: ['INCR', `counter:${RANDOM}`] },
+    { title: 'SET', argv: ['SET', `key:${suffix}`, valueGenerator(valueBytes)()] },
+    { title: 'GET', argv: ['GET', `key:${suffix}`] },
+    { title: 'INCR', argv: ['INCR', `counter:${suffix}`] },
   ].filter(({ title }) => wanted.some((test) => test.toUpperCase() === title));
 }
 
-export function readBenchmarkOptions(name: string, args: readonly string[]): BenchmarkOptions {
-  const { given, command } = readWords(name, args);
+function customTest(name: string, command: readonly string[], options: TestOptions): Test {
+  checkTests(name, command.slice(0, 1));
+  const title = command.join(' ');
+  if (!options.hasMorePlaceholders) return { title, argv: command };
+  if (command.includes(';')) refuse(`${name}: a sequence of commands is not simulated. Give one command.`);
+  checkBytes((title.split(DATA).length - 1) * options.valueBytes);
+  const nextValue = valueGenerator(options.valueBytes);
+  return { title, argv: command.map((word) => word.replaceAll(DATA, nextValue)) };
+}
+
+export function readBenchmarkOptions(line: CommandLine): BenchmarkOptions {
+  const { name, version } = line;
+  const { given, command } = readWords(line);
   const numberOf = (option: keyof typeof numbers): number => {
     const { least, most, usual } = numbers[option];
     const text = given.get(option) ?? String(usual);
@@ -88,17 +125,26 @@ export function readBenchmarkOptions(name: string, args: readonly string[]): Ben
     return Number(text);
   };
   const host = given.get('-h') ?? 'localhost';
-  const valueBytes = Math.max(1, numberOf('-d'));
+  const testOptions: TestOptions = {
+    valueBytes: Math.max(1, numberOf('-d')),
+    isCluster: given.has('--cluster'),
+    hasMorePlaceholders: traitsOf(line).benchmarkHasMorePlaceholders && !isBefore(8, line),
+  };
   const options: BenchmarkOptions = {
+    ...testOptions,
     immutable: true,
+    version,
     to: { ip: host === 'localhost' ? '127.0.0.1' : host, port: numberOf('-p') },
     password: given.get('-a') ?? null,
     requests: numberOf('-n'),
     clients: numberOf('-c'),
     pipeline: numberOf('-P'),
     keyspace: given.has('-r') ? Math.max(1, numberOf('-r')) : null,
-    valueBytes,
-    tests: testsOf(name, given.get('-t') ?? 'set,get,incr', command, valueBytes),
+    tests:
+      command.length > 0
+        ? [customTest(name, command, testOptions)]
+        : standardTests(name, given.get('-t') ?? 'set,get,incr', testOptions),
+    slotTags: testOptions.isCluster ? findSlotTags() : [],
     isQuiet: given.has('-q'),
     isCustom: command.length > 0,
   };
@@ -106,19 +152,21 @@ export function readBenchmarkOptions(name: string, args: readonly string[]): Ben
   return options;
 }
 
-/** Of a command on the line. One event builds a whole pipeline of them. */
-const MOST_RANDOM_PARTS = 10;
-const MOST_WORDS = 10;
+/** A command on the line is limited, because one event builds a whole pipeline of them. */
+const MAX_RANDOM_PARTS = 10;
+const MAX_WORDS = 10;
 
-function checkSize(name: string, { tests, requests, clients, pipeline }: BenchmarkOptions): void {
+function checkSize(name: string, options: BenchmarkOptions): void {
+  const { tests, requests, clients, pipeline, hasMorePlaceholders } = options;
   const sent = Math.ceil(requests / pipeline) * pipeline;
-  if (Math.min(sent, clients * pipeline) > MOST_IN_FLIGHT)
-    refuse(`${name}: too large for the simulation. Keep -c times -P within ${MOST_IN_FLIGHT}.`);
+  if (Math.min(sent, clients * pipeline) > MAX_IN_FLIGHT)
+    refuse(`${name}: too large for the simulation. Keep -c times -P within ${MAX_IN_FLIGHT}.`);
   for (const { argv } of tests) {
     const text = argv.join('');
-    if (sent * text.length > MOST_MEGABYTES * 1_000_000)
-      refuse(`${name}: too large for the simulation. Keep -n times -d within ${MOST_MEGABYTES} MB.`);
-    if (argv.length > MOST_WORDS || text.split(RANDOM).length - 1 > MOST_RANDOM_PARTS)
-      refuse(`${name}: a command may have ${MOST_WORDS} words and ${MOST_RANDOM_PARTS} random numbers.`);
+    if (sent * text.length > MAX_MEGABYTES * 1_000_000)
+      refuse(`${name}: too large for the simulation. Keep -n times -d within ${MAX_MEGABYTES} MB.`);
+    const randomParts = text.split(hasMorePlaceholders ? ANY_RANDOM : RANDOM).length - 1;
+    if (argv.length > MAX_WORDS || randomParts > MAX_RANDOM_PARTS)
+      refuse(`${name}: a command may have ${MAX_WORDS} words and ${MAX_RANDOM_PARTS} random numbers.`);
   }
 }

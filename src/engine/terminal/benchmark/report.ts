@@ -1,18 +1,13 @@
 // What redis-benchmark prints after a test. Source: the output of redis-benchmark 7.0.15.
 // Boundary: no line of progress, since a screen here never overwrites a line.
-import type { BenchmarkOptions } from './options';
-
-export interface Measured {
-  finished: number;
-  /** The number of requests by their latency in µs. */
-  readonly latencies: Map<number, number>;
-}
+import { clusterReport } from './cluster';
+import type { Benchmark } from './state';
 
 /** Three digits are kept, so that a checkpoint stays small. */
-export function record(measured: Measured, latencyUs: number): void {
+export function record(benchmark: Benchmark, latencyUs: number): void {
   const bucket = Number(latencyUs.toPrecision(3));
-  measured.finished += 1;
-  measured.latencies.set(bucket, (measured.latencies.get(bucket) ?? 0) + 1);
+  benchmark.finished += 1;
+  benchmark.latencies.set(bucket, (benchmark.latencies.get(bucket) ?? 0) + 1);
 }
 
 /** So many requests took at most so long. */
@@ -21,7 +16,7 @@ interface Step {
   readonly count: number;
 }
 
-function stepsOf({ latencies }: Measured): Step[] {
+function stepsOf({ latencies }: Benchmark): Step[] {
   let count = 0;
   return [...latencies].toSorted(([a], [b]) => a - b).map(([us, own]) => ({ us, count: (count += own) }));
 }
@@ -56,15 +51,20 @@ function byLatency(steps: readonly Step[], total: number): string[] {
 const columns = (cells: readonly string[]): string =>
   `    ${cells.map((cell) => cell.padStart(9)).join(' ')}`;
 
-interface Result extends Measured {
-  readonly title: string;
-  readonly elapsedUs: number;
-  readonly settings: ReadonlyMap<string, string>;
+function serverReport({ options, targets }: Benchmark): string[] {
+  if (options.isCluster) return clusterReport(options, targets);
+  const settings = [...(targets[0]?.settings ?? [])];
+  return [
+    ...settings.map(([name, value]) => `  host configuration "${name}": ${value}`),
+    '  multi-thread: no',
+  ];
 }
 
-export function reportOf(options: BenchmarkOptions, result: Result): string[] {
-  const { title, finished, elapsedUs, settings, latencies } = result;
-  const steps = stepsOf(result);
+/** The lines about the test that has just ended. */
+export function reportOf(benchmark: Benchmark, elapsedUs: number): string[] {
+  const { options, finished, latencies } = benchmark;
+  const title = options.tests[benchmark.test]?.title;
+  const steps = stepsOf(benchmark);
   const rate = `${elapsedUs === 0 ? 'inf' : ((finished * 1e6) / elapsedUs).toFixed(2)} requests per second`;
   if (options.isQuiet) return [`${title}: ${rate}, p50=${ms(percentile(steps, 50).us)} msec`];
   const average = [...latencies].reduce((sum, [us, count]) => sum + us * count, 0) / finished;
@@ -74,8 +74,7 @@ export function reportOf(options: BenchmarkOptions, result: Result): string[] {
     `  ${options.clients} parallel clients`,
     `  ${options.valueBytes} bytes payload`,
     '  keep alive: 1',
-    ...[...settings].map(([name, value]) => `  host configuration "${name}": ${value}`),
-    '  multi-thread: no',
+    ...serverReport(benchmark),
     '',
     'Latency by percentile distribution:',
     ...byPercentile(steps),

@@ -1,25 +1,31 @@
 // redis-benchmark: each client sends a pipeline, and the next when that is answered. Source: SPEC T21.
 // Boundary: an input sends at most one pipeline, so time passes and Ctrl-C can end it. cli.ts hands it its inputs.
 import { NO_NOTE } from '../../kernel/process';
-import type { ConnectionId, Input, Outbox } from '../../kernel/process';
+import type { Address, ConnectionId, Input, Outbox } from '../../kernel/process';
 import { versionOfProgram } from '../../machine/programs';
 import { systemOf } from '../../machine/system';
-import { couldNotConnect } from '../../operator/words';
+import { nameOf } from '../../operator/nodes';
 import type { ReplyMessage } from '../../server/messages';
 import type { Reply } from '../../server/reply';
 import { createRequest } from '../../server/resp';
-import { hintOnAddress, hintOnPort, hintOnRedirect } from '../hints';
+import { traitsOf } from '../../versions';
+import { hintOnAddress, hintOnPort } from '../hints';
 import { note } from '../notes';
 import { complain } from '../programs/call';
 import type { Call } from '../programs/call';
 import { CLOSED, whyRefused } from '../session';
 import { say, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
+import { isBefore } from '../sh/job';
 import type { Wait } from '../sh/job';
 import { spend } from '../sh/limits';
-import { DEFAULT_REQUESTS, RANDOM, readBenchmarkOptions } from './options';
+import { clusterHeading, masterLine, readTopology, topologyCommand } from './cluster';
+import { pipelineOf } from './commands';
+import { hintOnServerError } from './hints';
+import { DEFAULT_REQUESTS, readBenchmarkOptions } from './options';
+import type { BenchmarkOptions } from './options';
 import { record, reportOf } from './report';
-import type { Benchmark, BenchmarkClient } from './state';
+import type { Benchmark, BenchmarkClient, Target } from './state';
 
 const SETTINGS = ['save', 'appendonly'] as const;
 /** The stage shows the load, but not each request. */
@@ -29,34 +35,55 @@ const UNSEEN = { exchange: 0, cause: NO_NOTE } as const;
 type Status = number | null;
 
 export function startBenchmark(call: Call): Wait {
-  const { terminal, job, name, out } = call;
-  const options = readBenchmarkOptions(name, call.args);
+  const { terminal, job, name, args, out } = call;
+  const version = versionOfProgram(name, terminal.version);
+  const options = readBenchmarkOptions({ name, args, version, shellRules: job.shellRules });
   spend(job, options.valueBytes);
-  complain(call, 'these figures are simulated, and say nothing about a real machine.');
-  if (!call.args.includes('-n'))
-    complain(call, `the default here is ${DEFAULT_REQUESTS} requests, not 100000.`);
-  if (!call.args.includes('-t') && !options.isCustom)
-    complain(call, 'only the tests SET, GET and INCR are simulated.');
+  if (options.hasMorePlaceholders && options.isCustom)
+    spend(job, options.tests[0]?.argv.join('').length ?? 0);
+  explainSimulation(call, options);
   const benchmark: Benchmark = {
     kind: 'benchmark',
-    version: versionOfProgram(name, terminal.version),
     options,
-    test: -1,
-    settings: new Map(),
+    phase: options.isCluster ? 'topology' : 'settings',
+    targets: [{ to: options.to, id: '', slots: [], settings: new Map() }],
+    test: 0,
     clients: new Map(),
     startedAt: out.now,
     issued: 0,
     finished: 0,
     latencies: new Map(),
   };
-  connect(benchmark, out);
+  connect(benchmark, 0, out);
   terminal.programs.push({ ...benchmark, owner: job.id });
   return { for: 'redis-benchmark' };
 }
 
-function connect({ clients, options }: Benchmark, out: Outbox): void {
-  clients.set(out.connect(options.to, 'client'), {
-    logsIn: options.password !== null,
+/** Says on standard error where the results differ from those of the real program. */
+function explainSimulation(call: Call, options: BenchmarkOptions): void {
+  complain(call, 'these figures are simulated, and say nothing about a real machine.');
+  if (options.pipeline > 1 && !isBefore(8, call.job))
+    complain(
+      call,
+      'with -P, the saved round trips are simulated, but the saved system calls are not. A real server often handles several times as many requests with pipelining, even when it is busy.',
+    );
+  if (options.isCluster && options.pipeline === 1 && !call.args.includes('-c'))
+    complain(
+      call,
+      'the simulated round trips limit the rate of 50 clients. To see what more masters gain, add -c 200.',
+    );
+  if (!call.args.includes('-n'))
+    complain(call, `the default here is ${DEFAULT_REQUESTS} requests, not 100000.`);
+  if (!call.args.includes('-t') && !options.isCustom)
+    complain(call, 'only the tests SET, GET and INCR are simulated.');
+}
+
+const targetAt = ({ targets }: Benchmark, index: number): Target => targets[index] as Target;
+
+function connect(benchmark: Benchmark, target: number, out: Outbox): void {
+  benchmark.clients.set(out.connect(targetAt(benchmark, target).to, 'client'), {
+    target,
+    logsIn: benchmark.options.password !== null,
     pending: 0,
     sentAt: out.now,
   });
@@ -67,39 +94,43 @@ export function disconnect({ clients }: Benchmark, out: Outbox): void {
   clients.clear();
 }
 
-function warn(context: Context, text: string): void {
-  const { errors } = context.job.streams;
-  write(context, errors, `${text}\n`);
-  const hint =
-    hintOnRedirect(text) ??
-    (systemOf(context.out) ? hintOnAddress(text) : hintOnPort(text, context.terminal.nodes.ports));
-  if (hint && errors.to === 'screen') say(context, hint);
+const print = (context: Context, lines: readonly string[]): void =>
+  write(context, context.job.streams.output, textOf(lines));
+
+const warn = (context: Context, lines: readonly string[]): void =>
+  write(context, context.job.streams.errors, textOf(lines));
+
+function fail(context: Context, error: string, hint: string | null = null): Status {
+  warn(context, [error]);
+  if (hint && context.job.streams.errors.to === 'screen') say(context, hint);
+  return 1;
 }
 
-function fail(context: Context, text: string): Status {
-  warn(context, text);
-  return 1;
+function failToConnect(context: Context, options: BenchmarkOptions, to: Address): Status {
+  const { terminal, job, out } = context;
+  const { product, benchmarkServerName } = traitsOf(options);
+  const server = isBefore(8, job) ? product : benchmarkServerName;
+  const error = `Could not connect to ${server} at ${nameOf(to)}: ${whyRefused(to, out)}`;
+  return fail(context, error, systemOf(out) ? hintOnAddress(error) : hintOnPort(error, terminal.nodes.ports));
 }
 
 export function onBenchmarkInput(context: Context, benchmark: Benchmark, input: Input): Status {
   if (!('connection' in input)) return null;
   const { connection } = input;
-  const { to, password } = benchmark.options;
+  const { options } = benchmark;
   const client = benchmark.clients.get(connection);
   if (client === undefined) return null;
   if (input.type === 'refused' || input.type === 'closed') {
     benchmark.clients.delete(connection); // the kernel has let it go already
     if (input.type === 'closed') return fail(context, CLOSED);
-    return fail(context, couldNotConnect(benchmark, `${to.ip}:${to.port}`, whyRefused(to, context.out)));
+    return failToConnect(context, options, targetAt(benchmark, client.target).to);
   }
-  if (input.type === 'message') {
-    if (input.message.kind !== 'reply') return null;
-    const error = onReply(context, benchmark, client, input.message as ReplyMessage);
-    if (error !== null) return fail(context, error);
-    if (client.pending > 0) return null;
-    const isDone = benchmark.finished >= Math.max(benchmark.issued, benchmark.options.requests);
-    if (benchmark.test < 0 || isDone) return nextTest(context, benchmark);
-  } else if (password !== null) context.out.send(connection, createRequest(['AUTH', password], UNSEEN));
+  if (input.type === 'message')
+    return input.message.kind === 'reply'
+      ? onReply(context, benchmark, connection, input.message as ReplyMessage)
+      : null;
+  if (options.password !== null)
+    context.out.send(connection, createRequest(['AUTH', options.password], UNSEEN));
   sendPipeline(context, benchmark, connection, client);
   return null;
 }
@@ -110,44 +141,52 @@ function sendPipeline(
   connection: ConnectionId,
   client: BenchmarkClient,
 ): void {
-  const commands = nextCommands(context, benchmark);
+  const commands = nextCommands(context, benchmark, targetAt(benchmark, client.target));
   client.pending = commands.length;
   client.sentAt = context.out.now;
   for (const argv of commands) context.out.send(connection, createRequest(argv, UNSEEN));
 }
 
 /** The last pipeline is full too, so a test may send more than -n. */
-function nextCommands({ terminal, out }: Context, benchmark: Benchmark): (readonly string[])[] {
-  const { tests, requests, pipeline, keyspace } = benchmark.options;
-  const argv = tests[benchmark.test]?.argv;
-  if (argv === undefined) return SETTINGS.map((name) => ['CONFIG', 'GET', name]);
-  if (benchmark.issued >= requests) return [];
-  benchmark.issued += pipeline;
-  if (argv[0]?.toUpperCase() !== 'GET') terminal.writesSent += pipeline;
-  const draw = (): string =>
-    keyspace === null ? RANDOM : String(out.random('benchmark', keyspace)).padStart(RANDOM.length, '0');
-  return Array.from({ length: pipeline }, () => argv.map((word) => word.replaceAll(RANDOM, draw)));
+function nextCommands(
+  { terminal, out }: Context,
+  benchmark: Benchmark,
+  target: Target,
+): (readonly string[])[] {
+  const { options, phase } = benchmark;
+  if (phase === 'topology') return [topologyCommand(options)];
+  if (phase === 'settings') return SETTINGS.map((name) => ['CONFIG', 'GET', name]);
+  if (benchmark.issued >= options.requests) return [];
+  const argv = options.tests[benchmark.test]?.argv ?? [];
+  benchmark.issued += options.pipeline;
+  if (argv[0]?.toUpperCase() !== 'GET') terminal.writesSent += options.pipeline;
+  return pipelineOf(options, argv, target, out);
 }
 
-/** Returns the error that ends the program, if there is one. */
 function onReply(
   context: Context,
   benchmark: Benchmark,
-  client: BenchmarkClient,
+  connection: ConnectionId,
   { reply, aside }: ReplyMessage,
-): string | null {
+): Status {
   const { job, out } = context;
-  const { to } = benchmark.options;
-  if (reply.type === 'error' && benchmark.test >= 0) return `Error from server: ${reply.text}`;
-  if (reply.type === 'error' && (client.logsIn || reply.text.startsWith('NOAUTH')))
-    return `Node ${to.ip}:${to.port} replied with error:\n${reply.text}`;
+  const { options, phase } = benchmark;
+  const client = benchmark.clients.get(connection) as BenchmarkClient;
+  const { to } = targetAt(benchmark, client.target);
+  if (reply.type === 'error' && phase === 'tests') {
+    const server = options.isCluster ? `server ${nameOf(to)}` : 'server';
+    return fail(context, `Error from ${server}: ${reply.text}`, hintOnServerError(options, job, reply.text));
+  }
+  if (reply.type === 'error' && (client.logsIn || (phase === 'settings' && reply.text.startsWith('NOAUTH'))))
+    return fail(context, `Node ${nameOf(to)} replied with error:\n${reply.text}`);
   if (client.logsIn) {
     client.logsIn = false;
     return null;
   }
   client.pending -= 1;
-  if (benchmark.test < 0) learnSetting(benchmark, reply);
-  else record(benchmark, out.now - client.sentAt);
+  if (phase === 'topology') return onTopology(context, benchmark, reply);
+  if (phase === 'settings') return onSetting(context, benchmark, client, reply);
+  record(benchmark, out.now - client.sentAt);
   if (aside.write) {
     const { key, offset } = aside.write;
     note(out, {
@@ -158,28 +197,56 @@ function onReply(
       causes: [job.cause, aside.cause],
     });
   }
+  if (client.pending > 0) return null;
+  if (benchmark.finished >= Math.max(benchmark.issued, options.requests)) return endTest(context, benchmark);
+  sendPipeline(context, benchmark, connection, client);
   return null;
 }
 
-function learnSetting({ settings }: Benchmark, reply: Reply): void {
+function onTopology(context: Context, benchmark: Benchmark, reply: Reply): Status {
+  const { masters, warnings } = readTopology(benchmark.options, reply);
+  warn(context, warnings);
+  if (masters.length === 0) return 1;
+  print(context, [clusterHeading(benchmark.options, masters.length), '']);
+  benchmark.targets = masters;
+  benchmark.phase = 'settings';
+  return askMasterForSettings(context, benchmark, 0);
+}
+
+function askMasterForSettings(context: Context, benchmark: Benchmark, index: number): Status {
+  print(context, [masterLine(benchmark.options, index, targetAt(benchmark, index))]);
+  disconnect(benchmark, context.out);
+  connect(benchmark, index, context.out);
+  return null;
+}
+
+function onSetting(context: Context, benchmark: Benchmark, client: BenchmarkClient, reply: Reply): Status {
+  const { isCluster } = benchmark.options;
+  const { to, settings } = targetAt(benchmark, client.target);
   const [name, value] = reply.type === 'array' ? (reply.items ?? []) : [];
   if (name?.type === 'bulk' && value?.type === 'bulk') settings.set(name.value ?? '', value.value ?? '');
+  if (client.pending > 0) return null;
+  if (settings.size === 0)
+    warn(context, [`WARNING: Could not fetch ${isCluster ? `node CONFIG ${nameOf(to)}` : 'server CONFIG'}`]);
+  const next = client.target + 1;
+  if (next < benchmark.targets.length) return askMasterForSettings(context, benchmark, next);
+  if (isCluster) print(context, ['']);
+  return startTest(context, benchmark, 0);
 }
 
-function nextTest(context: Context, benchmark: Benchmark): Status {
-  const { job, out } = context;
-  const { options } = benchmark;
-  const title = options.tests[benchmark.test]?.title;
-  const isLast = benchmark.test === options.tests.length - 1;
-  if (title !== undefined) {
-    const lines = reportOf(options, { ...benchmark, title, elapsedUs: out.now - benchmark.startedAt });
-    if (isLast && !options.isCustom) lines.push('');
-    write(context, job.streams.output, textOf(lines));
-  } else if (benchmark.settings.size === 0) warn(context, 'WARNING: Could not fetch server CONFIG');
-  if (isLast) return 0;
+/** Each test has new connections, which go to the targets in turn. */
+function startTest({ out }: Context, benchmark: Benchmark, test: number): Status {
   disconnect(benchmark, out);
   benchmark.latencies.clear();
-  Object.assign(benchmark, { test: benchmark.test + 1, startedAt: out.now, issued: 0, finished: 0 });
-  for (let i = 0; i < options.clients; i++) connect(benchmark, out);
+  Object.assign(benchmark, { phase: 'tests', test, startedAt: out.now, issued: 0, finished: 0 });
+  for (let i = 0; i < benchmark.options.clients; i++) connect(benchmark, i % benchmark.targets.length, out);
   return null;
+}
+
+function endTest(context: Context, benchmark: Benchmark): Status {
+  const { options, test } = benchmark;
+  const isLast = test === options.tests.length - 1;
+  const lines = reportOf(benchmark, context.out.now - benchmark.startedAt);
+  print(context, isLast && !options.isCustom ? [...lines, ''] : lines);
+  return isLast ? 0 : startTest(context, benchmark, test + 1);
 }

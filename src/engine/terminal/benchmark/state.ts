@@ -1,10 +1,20 @@
 // The state of one redis-benchmark. Plain data, so a checkpoint in the middle of a test rewinds.
-import type { ConnectionId, Instant } from '../../kernel/process';
-import type { Version } from '../../versions';
+import type { Address, ConnectionId, Instant } from '../../kernel/process';
 import type { BenchmarkOptions } from './options';
-import type { Measured } from './report';
+
+/** A server that gets requests: the one on the command line, or with --cluster each master. */
+export interface Target {
+  readonly to: Address;
+  /** The node's id and its ranges of slots. Both are empty without --cluster. */
+  readonly id: string;
+  readonly slots: readonly (readonly [first: number, last: number])[];
+  /** The settings that the report shows. */
+  readonly settings: Map<string, string>;
+}
 
 export interface BenchmarkClient {
+  /** An index into the benchmark's targets. */
+  readonly target: number;
   /** The next reply is that of AUTH. */
   logsIn: boolean;
   /** The replies that its pipeline still waits for. */
@@ -12,14 +22,18 @@ export interface BenchmarkClient {
   sentAt: Instant;
 }
 
-export interface Benchmark extends Measured {
+export interface Benchmark {
   readonly kind: 'benchmark';
-  readonly version: Version;
   readonly options: BenchmarkOptions;
-  /** The index of the running test; -1 while the server's settings are read. */
+  /** Before the tests, it asks a cluster for its masters, and each target for its settings. */
+  phase: 'topology' | 'settings' | 'tests';
+  targets: readonly Target[];
+  /** The index of the running test. */
   test: number;
-  readonly settings: Map<string, string>;
   readonly clients: Map<ConnectionId, BenchmarkClient>;
   startedAt: Instant;
   issued: number;
+  finished: number;
+  /** The number of requests by their latency in µs. */
+  readonly latencies: Map<number, number>;
 }

@@ -29,6 +29,7 @@ export interface Sample {
 export interface Findings {
   readonly mode: SearchMode;
   readonly version: Version;
+  readonly summaryHeading: string;
   /** By DBSIZE. */
   total: number;
   sampled: number;
@@ -84,7 +85,7 @@ function addSize(findings: Findings, sample: Sample): string | null {
 
 export function summaryOf(findings: Findings): string[] {
   const { mode, sampled, keyBytes, tallies, hottest } = findings;
-  const head = ['', '-------- summary -------', '', `Sampled ${sampled} keys in the keyspace!`];
+  const head = ['', findings.summaryHeading, '', `Sampled ${sampled} keys in the keyspace!`];
   if (mode === '--hotkeys')
     return [
       ...head,

@@ -1,0 +1,15 @@
+// The hash tags with which redis-benchmark --cluster reaches each slot. Source: the keys that the real program writes.
+import { SLOTS, keySlot } from '../../server/keyspace/slot';
+
+const CHARACTERS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** Finds the text that replaces {tag} for each slot: the first of its shortest tags, padded with braces to the same length. */
+export function findSlotTags(): readonly string[] {
+  const tags = Array.from({ length: SLOTS }, () => '');
+  let candidates = [''];
+  for (let length = 1; length <= 3; length++) {
+    candidates = candidates.flatMap((prefix) => Array.from(CHARACTERS, (last) => prefix + last));
+    for (const tag of candidates) tags[keySlot(tag)] ||= `{${tag}`.padEnd(5, '}');
+  }
+  return tags;
+}

@@ -1,0 +1,131 @@
+// The lines that copy a plain server's keys into a cluster, in place of `redis-cli --cluster import`. Source: SPEC L11 (ours).
+// Boundary: it only prints them. i18n/ko/shellMessages.ts knows the sentences by their words.
+import { kindOf, resolvePath } from '../machine/files';
+import { programIn } from '../machine/programs';
+import { systemOf } from '../machine/system';
+import type { Listed, PlainServer, System } from '../machine/system';
+import { cliName } from '../operator/words';
+import type { Version } from '../versions';
+import { quoted } from './hints';
+import type { Call } from './programs/call';
+import { say, scopeOf } from './sh/context';
+import { isBefore } from './sh/job';
+import { refuse } from './sh/limits';
+
+interface ImportPlan {
+  readonly system: System;
+  readonly cwd: string;
+  /** The port of the plain server. It may be running, have stopped, or never have run. */
+  readonly port: number;
+  readonly version: Version;
+  /** --cluster-replace: keys that the cluster has already are overwritten. */
+  readonly replaces: boolean;
+}
+
+const NEW_MASTERS = 3;
+
+/** The options with which another server loads the same data. */
+const dataOptions = ({ dir, fileSettings }: PlainServer, cwd: string): string[] => [
+  ...(dir === cwd ? [] : [`--dir ${quoted(dir)}`]),
+  ...fileSettings.map(([name, value]) => `--${name} ${quoted(value)}`),
+];
+
+const loginOptions = (password: string): string =>
+  password === '' ? '' : ` -a ${quoted(password)} --no-auth-warning`;
+
+/** Stops the running servers. The source saves last, because a replica may share its file. */
+function stopLines({ port, version }: ImportPlan, running: readonly Listed[]): string[] {
+  const source = running.find((server) => server.port === port);
+  const others = running.filter((server) => server !== source).map(({ pid }) => pid);
+  return [
+    ...(others.length > 0 ? [`kill ${others.join(' ')}; sleep 1`] : []),
+    ...(source ? [`${cliName({ version })} -p ${port}${loginOptions(source.password)} shutdown save`] : []),
+  ];
+}
+
+/** Ports from 7000 on whose folders hold no files of an earlier server. */
+function unusedPorts({ system, cwd, port: source }: ImportPlan): number[] {
+  const paths = [...system.files().keys()];
+  const ports: number[] = [];
+  for (let port = 7000; ports.length < NEW_MASTERS; port++) {
+    const folder = resolvePath(cwd, String(port));
+    const isUsed =
+      kindOf(system.files(), folder) === 'file' || paths.some((path) => path.startsWith(`${folder}/`));
+    if (!isUsed && port !== source) ports.push(port);
+  }
+  return ports;
+}
+
+function createLines({ version }: ImportPlan, ports: readonly number[]): string[] {
+  return [
+    `for p in ${ports.join(' ')}; do mkdir -p $p; ${programIn(version)} --port $p --dir $p --cluster-enabled yes --daemonize yes; done; sleep 1`,
+    `${cliName({ version })} --cluster create 127.0.0.1:{${ports.join(',')}} --cluster-yes`,
+  ];
+}
+
+/** A byte as redis-cli reads it, after the shell's double quotes and sed have each halved the backslashes. */
+const escapedForSed = (byte: string): string =>
+  `${'\\'.repeat(4)}x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
+
+/** The source runs as a node of its own, and offers every key to every master. The others answer MOVED. */
+function copyLines(plan: ImportPlan, masters: readonly number[], password: string): string[] {
+  const { system, cwd, port, version, replaces } = plan;
+  const source = system.plainServer(port);
+  const start = [
+    `${programIn(version)} --port ${port}`,
+    ...(source ? dataOptions(source, cwd) : []),
+    `--cluster-enabled yes --cluster-config-file import-${port}.conf --cluster-require-full-coverage no --daemonize yes`,
+  ];
+  const cli = `${cliName({ version })} -p ${port}`;
+  const auth = password === '' ? '' : ` auth \\"${password.replaceAll(/[^\w.-]/g, escapedForSed)}\\"`;
+  const migrate = `migrate 127.0.0.1 $p '' 0 5000 copy${replaces ? ' replace' : ''}${auth} keys `;
+  return [
+    `${start.join(' ')}; sleep 3`,
+    `for p in ${masters.join(' ')}; do ${cli} --no-raw --scan | sed "s/^/${migrate}/" | ${cli} --no-raw | cut -d: -f2 | grep -v -e MOVED -e OK; done`,
+    `${cli} shutdown nosave; ${cliName({ version })}${loginOptions(password)} --cluster info 127.0.0.1:${masters[0]}`,
+  ];
+}
+
+function adviceFor(plan: ImportPlan): string {
+  const running = plan.system.processes();
+  const masters = running.filter(({ kind, isReplica }) => kind === 'node' && !isReplica);
+  const ports = masters.length > 0 ? masters.map(({ port }) => port) : unusedPorts(plan);
+  const lines = [
+    ...(masters.length > 0 ? [] : [...stopLines(plan, running), ...createLines(plan, ports)]),
+    ...copyLines(plan, ports, masters[0]?.password ?? ''),
+  ];
+  const heading =
+    masters.length > 0
+      ? `hint: These lines copy the keys that ${plan.port} has saved into the running cluster:`
+      : `hint: These lines stop ${plan.port}, start a new cluster, and copy the keys into it:`;
+  return [heading, ...lines.map((line) => `  ${line}`)].join('\n');
+}
+
+/** In the lab, refuses an import from a plain server. `argv` has the words after --cluster. */
+export function refuseImport(call: Call, argv: readonly string[]): void {
+  const system = systemOf(call.out);
+  const from = argv.includes('--cluster-from') ? argv[argv.indexOf('--cluster-from') + 1] : undefined;
+  const port = Number(/:(\d{1,5})$/.exec(from ?? '')?.[1]);
+  if (!system || argv[0] !== 'import' || !port || isBefore(8, call.job)) return;
+  if (system.processes().some((server) => server.port === port && server.kind === 'node')) return; // the real error fits
+  const version = system.plainServer(port)?.version ?? call.terminal.version;
+  const replaces = argv.includes('--cluster-replace');
+  say(
+    call,
+    `${call.name}: --cluster import is not simulated, because the lab runs one deployment at a time.`,
+  );
+  refuse(adviceFor({ system, cwd: scopeOf(call).cwd, port, version, replaces }), 1);
+}
+
+/** After a node was refused beside a plain server with keys. It is shown once for that server, since nodes start in loops. */
+export function adviseOnImport(call: Call, system: System): void {
+  const { terminal, job } = call;
+  const source = system
+    .processes()
+    .find(({ kind, isReplica, hasKeys }) => kind === 'server' && !isReplica && hasKeys);
+  if (!source || terminal.importAdvisedPid === source.pid || isBefore(8, job)) return;
+  terminal.importAdvisedPid = source.pid;
+  const { port } = source;
+  const version = system.plainServer(port)?.version ?? terminal.version;
+  say(call, adviceFor({ system, cwd: scopeOf(call).cwd, port, version, replaces: false }));
+}
