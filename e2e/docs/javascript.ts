@@ -16,7 +16,10 @@ const fixture: Members<Fixture> = {
     "skips to a [note](notes.md) since the last `act` for which `where(note)` is true, and resolves with it. After a failover it also waits up to 3 s for the others to agree. Rejects after `within` (`'10m'`).",
   ],
   advance: ['(time)', "skips that time, such as `'61s'`"],
-  state: ['()', 'all nodes, and the `totals` of writes, errors, pauses and load'],
+  state: [
+    '()',
+    'all nodes, and the `totals` of writes, errors, pauses, [waits](../clients.md#from-any-language) and load',
+  ],
   notes: ['(listener)', 'calls `listener` with each new note; returns a function that stops this'],
   timeline: ['()', 'a transcript that replays the run, or `null` if it is too long'],
   timelineInPieces: ['()', 'the same as an async iterable, which does not pause the servers'],

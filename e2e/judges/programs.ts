@@ -1,6 +1,6 @@
 // Real programs in random runs: named connections write while servers are killed, frozen and cut off. The programs keep their own
 // book of the replies, and at the end they look which keys are there. Boundary: every write has keys of its own; no real sockets.
-import { create, promises } from '../../src/engine';
+import { create, promises, waitTotalsOf } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
 import type { Action } from '../../src/engine/record';
 import type { Reply } from '../../src/engine/server/reply';
@@ -201,7 +201,10 @@ export function programsIn(seed: number) {
   const stage = stageOf(seed);
   const { simulation, book } = stage;
   play(stage);
-  const summary = summaryOf(totalsOf(simulation, simulation.survey()));
+  const summary = summaryOf({
+    ...totalsOf(simulation, simulation.survey()),
+    ...waitTotalsOf(simulation.state),
+  });
   const { totals, clients } = simulation.survey();
   const programs = clients.flatMap((each) => each.programs ?? []);
   const keys = keysOfMasters(stage);

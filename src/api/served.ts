@@ -1,7 +1,7 @@
 // What serve() takes and returns. Boundary: types only, which a program must be able to read without Node's types.
 import type { ActionOf } from '../engine/actions/fields';
 import type { Note as EngineNote, NoteType } from '../engine/record';
-import type { ClientTotals, NodeView } from '../engine/survey/view';
+import type { ClientTotals, NodeView, WaitTotals } from '../engine/survey/view';
 import type { Action, Note } from './engine';
 
 export type { NoteType };
@@ -52,7 +52,7 @@ export interface State {
     readonly role: NodeView['role'];
     readonly view: NodeView;
   }[];
-  readonly totals: ClientTotals;
+  readonly totals: ClientTotals & WaitTotals;
   /** A violation is a fault in Hashslot. */
   readonly checkers: { readonly ok: boolean; readonly violations: readonly unknown[] };
 }

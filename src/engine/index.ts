@@ -55,6 +55,7 @@ export { firstKey, isWrite, keysOf } from './client/keys';
 export { sha1 } from './server/scripts/sha1';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
+export { waitTotalsOf } from './survey/commandWaits';
 export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';
 export { createPlacementReader } from './survey/placement';
 export { strainsIn } from './survey/load/shortage';

@@ -21,6 +21,8 @@ import {
 } from './programs';
 import type { Caller, Counts } from './programs';
 import { tell } from './said';
+import { addCommand, createPendingCommands, currentWaitOf, removeAnswered } from './waits';
+import type { PendingCommands } from './waits';
 
 export interface Socket {
   readonly number: number;
@@ -31,6 +33,8 @@ export interface Socket {
   readonly caller: Caller;
   /** Its commands without an answer, the oldest first. For observers. */
   readonly unanswered: Asked[];
+  /** C96. Since when its commands wait. */
+  readonly pending: PendingCommands;
   /** C82. What its frozen server has yet to send. Null if replies leave early: see actions/unsent.ts. */
   readonly unsent: Unsent[] | null;
 }
@@ -62,6 +66,8 @@ export interface SocketsState {
   readonly errorsBy: Map<string, number>;
   /** The command that the last reply has answered. */
   answered: Asked | null;
+  /** C96. The longest wait that has ended, in µs. */
+  longestWait: number;
   requests: number;
   redirects: number;
   errors: number;
@@ -75,6 +81,7 @@ export const createSockets = (): SocketsState => ({
   ended: new Map(),
   errorsBy: new Map(),
   answered: null,
+  longestWait: 0,
   requests: 0,
   redirects: 0,
   errors: 0,
@@ -118,13 +125,22 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     out.tag(connection, action.socket);
     const { socket: number, to, address } = action;
     const unsent = action.early ? null : [];
-    sockets.set(number, { number, to, address, connection, caller: newCaller(), unanswered: [], unsent });
+    sockets.set(number, {
+      number,
+      to,
+      address,
+      connection,
+      caller: newCaller(),
+      unanswered: [],
+      pending: createPendingCommands(),
+      unsent,
+    });
     return;
   }
   const socket = sockets.get(action.socket);
   if (!socket) return; // the node closed it while this was on the way
   if (action.type === 'close') {
-    forget(state, socket);
+    forget(state, socket, out.now);
     return out.close(socket.connection);
   }
   state.requests += 1;
@@ -141,11 +157,19 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
       program: aside.program,
       argv: action.argv,
     });
+  addCommand(socket.pending, { argv: action.argv, exchange: aside.exchange }, out.now);
   if (isWrite(action.argv)) state.writesSent += 1;
   out.send(socket.connection, createRequest(action.argv, aside));
 }
 
-function forget({ sockets, ended }: SocketsState, { number, caller }: Socket): void {
+/** C96. Records the wait of a connection's oldest command, which ends now. */
+function recordWait(state: SocketsState, pending: PendingCommands, now: number): void {
+  state.longestWait = Math.max(state.longestWait, currentWaitOf(pending, now));
+}
+
+function forget(state: SocketsState, { number, caller, pending }: Socket, now: number): void {
+  const { sockets, ended } = state;
+  recordWait(state, pending, now);
   sockets.delete(number);
   const name = nameOf(caller);
   addCounts(ended, ended.has(name) || ended.size < MOST_NAMES ? name : '', caller);
@@ -191,12 +215,16 @@ const copy = ({ number, to }: Socket, text: string, out: Outbox): void =>
 /** C81. Replies are noted in the order of sending, so a reader can match them to commands, as on a wire. */
 function onAnswer(
   state: SocketsState,
-  { number, to, caller, unanswered }: Socket,
+  { number, to, caller, unanswered, pending }: Socket,
   { kind, reply, aside }: ReplyMessage | PushMessage,
   out: Outbox,
 ): void {
   const causes = [aside.cause];
-  if (kind === 'reply') state.answered = takeAnswered(unanswered, aside.exchange);
+  if (kind === 'reply') {
+    state.answered = takeAnswered(unanswered, aside.exchange);
+    recordWait(state, pending, out.now);
+    removeAnswered(pending, aside.exchange, out.now);
+  }
   if (reply.type === 'simple' && /^multi$/i.test(state.answered?.argv[0] ?? ''))
     caller.errorsAtMulti = caller.errors;
   if (caller.hasTransactions && reply.type === 'array')
@@ -234,7 +262,7 @@ function countError(state: SocketsState, caller: Caller, reply: Reply): void {
 function onLost(state: SocketsState, number: number, how: 'refused' | 'closed', out: Outbox): void {
   const socket = state.sockets.get(number);
   if (!socket) return;
-  forget(state, socket);
+  forget(state, socket, out.now);
   tell(
     { type: 'socketClosed', socket: number, by: socket.to, how, causes: [out.blame(socket.address)] },
     out,

@@ -14,7 +14,7 @@ import type { Countdown, ElectionView } from './views/timerView';
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { Unsuitable } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
-export type { ClientTotals } from './views/clientView';
+export type { ClientTotals, WaitTotals } from './views/clientView';
 export type * from './views/dataView';
 export type * from './views/growthView';
 export type * from './views/storageView';

@@ -3,12 +3,12 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { emitWarning } from 'node:process';
-import { create, promises } from '../../engine';
+import { create, promises, waitTotalsOf } from '../../engine';
 import type { Config, Service, Simulation } from '../../engine';
 import { refusalText } from '../../engine/actions/refusals';
 import { CLIENTS } from '../../engine/names';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record';
-import type { ClientTotals, NodeView, Survey } from '../../engine/survey/view';
+import type { ClientTotals, NodeView, Survey, WaitTotals } from '../../engine/survey/view';
 import { totalsOf } from '../../runs/share/totals';
 import { changesDeployment } from '../../runs/timeline/growth';
 import { copyRun, printTimed } from '../../runs/transcript';
@@ -70,7 +70,7 @@ export interface Bridge extends Steered {
   state(): {
     readonly at: number;
     readonly nodes: readonly StateOfProcess[];
-    readonly totals: ClientTotals;
+    readonly totals: ClientTotals & WaitTotals;
     readonly checkers: { readonly ok: boolean; readonly violations: readonly unknown[] };
   };
   /**
@@ -336,7 +336,7 @@ function stateOf(simulation: Simulation): ReturnType<Bridge['state']> {
       const { name: id, address, process, role } = view;
       return { id, address, process, role, view };
     }),
-    totals: totalsOf(simulation, survey),
+    totals: { ...totalsOf(simulation, survey), ...waitTotalsOf(simulation.state) },
     checkers: { ok: violations.length === 0, violations },
   };
 }

@@ -8,8 +8,9 @@ async function watched() {
   const bridge = await openBridge({ port: 0, seed: 7 }, () => null);
   onTestFinished(() => bridge.close());
   const said: string[] = [];
-  const summary = watchClients(bridge, (line) => said.push(line));
-  return { bridge, said, summary, program: await programAt(bridge, 'n1') };
+  const fullSummary = watchClients(bridge, (line) => said.push(line));
+  const summary = (): string => fullSummary().replace(/, longest wait .*/, '');
+  return { bridge, said, summary, fullSummary, program: await programAt(bridge, 'n1') };
 }
 
 test('a command that is not simulated is named once, also in a transaction; a redirect is no error', async () => {
@@ -46,6 +47,23 @@ test('the summary has the pause of a failover, and the write that no replica got
   expect(summary()).toMatch(/^longest pause 2\.\d s \(not over\), /);
   await bridge.skip(60_000_000);
   expect(summary()).toMatch(/^longest pause [5-9]\.\d s, 0 errors, 1 lost write$/);
+});
+
+test('a client that stays with a frozen master waits longer than the pause, also after the servers have ended', async () => {
+  const { bridge, fullSummary, program } = await watched();
+  const worker = await programAt(bridge, 'n2');
+  worker.say('SUBSCRIBE jobs\r\n');
+  await worker.until(':1');
+  bridge.act({ type: 'freeze', id: 'n1' });
+  program.say('SET user:7 Ada\r\nGET user:7\r\n');
+  await bridge.skip(30_000_000);
+  const { longestWait, currentWait, commandsWaiting, requestsWaiting } = bridge.state().totals;
+  expect(longestWait).toBeGreaterThanOrEqual(30_000_000);
+  expect([currentWait, commandsWaiting, requestsWaiting]).toEqual([longestWait, 2, 0]);
+  await bridge.close();
+  expect(fullSummary()).toMatch(
+    /^longest pause \d\.\d s, .*, longest wait for a reply 3\d\.\d s \(not over\), 2 commands still waiting$/,
+  );
 });
 
 test('writes that only a frozen, replaced master has are at risk, in the summary and in the state', async () => {

@@ -1,7 +1,7 @@
 // What `hashslot serve` tells about its clients: each command that is not simulated, which libraries tend to hide, and a summary.
 // Boundary: words only; serve.ts prints them.
 import type { Note } from '../../engine/record';
-import type { ClientTotals } from '../../engine/survey/view';
+import type { ClientTotals, WaitTotals } from '../../engine/survey/view';
 import { describeHint, outputLimitsOfCommand } from '../../runs/transcript';
 import type { Bridge } from '../bridge';
 
@@ -35,24 +35,31 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
   return () => summaryOf(bridge.state().totals);
 }
 
-export function summaryOf(totals: ClientTotals): string {
+export function summaryOf(totals: ClientTotals & WaitTotals): string {
   const { writesLost, writesAtRisk, writesReplaced } = totals;
   const more = [
     ...(writesAtRisk > 0 ? [`${writesAtRisk} more at risk`] : []),
     ...(writesReplaced > 0 ? [`${writesReplaced} more replaced or expired`] : []),
   ];
   const lost = count(writesLost, 'lost write') + (more.length > 0 ? ` (${more.join(', ')})` : '');
-  return [pauseIn(totals), errorsIn(totals), lost].join(', ');
+  return [pauseIn(totals), errorsIn(totals), lost, ...waitsIn(totals)].join(', ');
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-function pauseIn({ longestPause: longest, currentPause }: ClientTotals): string {
-  if (longest === 0) return 'no pause';
+function durationOf(longest: number, current: number): string {
   const length =
     longest < 1_000_000 ? `${Math.ceil(longest / 1000)} ms` : `${(longest / 1_000_000).toFixed(1)} s`;
-  return `longest pause ${length}${longest === currentPause ? ' (not over)' : ''}`;
+  return longest === current ? `${length} (not over)` : length;
 }
+
+const pauseIn = ({ longestPause, currentPause }: ClientTotals): string =>
+  longestPause === 0 ? 'no pause' : `longest pause ${durationOf(longestPause, currentPause)}`;
+
+const waitsIn = ({ longestWait, currentWait, commandsWaiting }: WaitTotals): string[] => [
+  ...(longestWait > 0 ? [`longest wait for a reply ${durationOf(longestWait, currentWait)}`] : []),
+  ...(commandsWaiting > 0 ? [`${count(commandsWaiting, 'command')} still waiting`] : []),
+];
 
 function errorsIn({ errors }: ClientTotals): string {
   const kinds = Object.entries(errors).toSorted(([, a], [, b]) => b - a);

@@ -45,3 +45,16 @@ export interface ClientTotals {
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;
 }
+
+/**
+ * How long the commands of real clients wait for their replies. A wait also ends with its connection.
+ * A blocking command, such as BLPOP, waits only from the end of its timeout on. A subscriber does not wait.
+ */
+export interface WaitTotals {
+  /** The longest wait of any command, also one that is not over. In microseconds. */
+  readonly longestWait: number;
+  /** The longest wait that is not over, or 0. In microseconds. */
+  readonly currentWait: number;
+  /** The commands that wait now. Each command of a pipeline counts. */
+  readonly commandsWaiting: number;
+}

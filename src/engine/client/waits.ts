@@ -1,0 +1,122 @@
+// How long the commands of real programs wait for their replies. Source: SPEC C96 (ours).
+// Boundary: it only measures. sockets.ts reports what each connection sends and receives.
+
+/** Commands that one connection has sent at the same instant. A command that may block has a batch of its own. */
+interface Batch {
+  readonly sentAt: number;
+  /** The microseconds for which the command asks to block: 0 for most, Infinity without a timeout. */
+  readonly timeout: number;
+  count: number;
+  lastExchange: number;
+}
+
+export interface PendingCommands {
+  /** The oldest comes first. */
+  readonly batches: Batch[];
+  /** When the latest blocking command was answered or due. The commands behind it did not wait for the server before that. */
+  unblockedAt: number;
+  /** What the connection has asked for with CLIENT REPLY. */
+  replies: 'on' | 'off' | 'skip';
+}
+
+export const createPendingCommands = (): PendingCommands => ({ batches: [], unblockedAt: 0, replies: 'on' });
+
+const SECOND_US = 1_000_000;
+const MILLISECOND_US = 1000;
+
+/** An invalid timeout counts as none, since its error comes at once. */
+function toMicroseconds(word: string | undefined, unit: number): number {
+  const amount = Number(word);
+  return amount === 0 ? Infinity : amount > 0 ? Math.ceil(amount * unit) : 0;
+}
+
+function timeoutOf(name: string, argv: readonly string[]): number {
+  switch (name) {
+    case 'blpop':
+    case 'brpop':
+    case 'blmove':
+    case 'brpoplpush':
+    case 'bzpopmin':
+    case 'bzpopmax':
+      return toMicroseconds(argv.at(-1), SECOND_US);
+    case 'blmpop':
+    case 'bzmpop':
+      return toMicroseconds(argv[1], SECOND_US);
+    case 'wait':
+    case 'waitaof':
+      return toMicroseconds(argv.at(-1), MILLISECOND_US);
+    case 'xread':
+    case 'xreadgroup':
+      return streamTimeoutOf(argv);
+    default:
+      return 0;
+  }
+}
+
+function streamTimeoutOf(argv: readonly string[]): number {
+  for (let at = 1; at < argv.length; at++) {
+    const option = argv[at]?.toLowerCase();
+    if (option === 'streams') break;
+    if (option === 'block') return toMicroseconds(argv[at + 1], MILLISECOND_US);
+    if (option === 'group') at += 2;
+  }
+  return 0;
+}
+
+/** Follows CLIENT REPLY, and returns whether this command will get a reply. A program that copies the server gets no more. */
+function expectsReply(pending: PendingCommands, name: string, argv: readonly string[]): boolean {
+  const before = pending.replies;
+  const mode = name === 'client' && /^reply$/i.test(argv[1] ?? '') ? argv[2]?.toLowerCase() : undefined;
+  if (mode === 'on' || name === 'reset') pending.replies = 'on';
+  else if (mode === 'off' || name === 'sync' || name === 'psync') pending.replies = 'off';
+  else if (before !== 'off') pending.replies = mode === 'skip' ? 'skip' : 'on';
+  const isAcknowledgement = name === 'replconf' && /^(?:get)?ack$/i.test(argv[1] ?? '');
+  return pending.replies === 'on' && (before !== 'skip' || mode === 'on') && !isAcknowledgement;
+}
+
+export function addCommand(
+  pending: PendingCommands,
+  { argv, exchange }: { readonly argv: readonly string[]; readonly exchange: number },
+  now: number,
+): void {
+  const name = argv[0]?.toLowerCase() ?? '';
+  if (!expectsReply(pending, name, argv)) return;
+  const timeout = timeoutOf(name, argv);
+  const last = pending.batches.at(-1);
+  if (last?.sentAt === now && last.timeout === 0 && timeout === 0) {
+    last.count += 1;
+    last.lastExchange = exchange;
+  } else pending.batches.push({ sentAt: now, timeout, count: 1, lastExchange: exchange });
+}
+
+/** The instant from which a batch's reply is overdue. */
+const dueAt = ({ sentAt, timeout }: Batch, unblockedAt: number): number =>
+  Math.max(sentAt, unblockedAt) + timeout;
+
+/** How long the connection's oldest command has waited by now, or 0. */
+export function currentWaitOf({ batches: [oldest], unblockedAt }: PendingCommands, now: number): number {
+  return oldest ? Math.max(0, now - dueAt(oldest, unblockedAt)) : 0;
+}
+
+/** Removes the command with that exchange. Earlier ones will get no reply any more, so they go too. */
+export function removeAnswered(pending: PendingCommands, exchange: number, now: number): void {
+  const { batches } = pending;
+  while ((batches[0]?.lastExchange ?? Infinity) < exchange) batches.shift();
+  const [oldest] = batches;
+  if (!oldest) return;
+  if (oldest.timeout > 0) pending.unblockedAt = Math.min(now, dueAt(oldest, pending.unblockedAt));
+  oldest.count -= 1;
+  if (oldest.count === 0 || oldest.lastExchange === exchange) batches.shift();
+}
+
+/** Counts the commands that wait now. A command that still blocks on purpose does not, nor do those behind it. */
+export function countWaiting({ batches, unblockedAt }: PendingCommands, now: number): number {
+  let count = 0;
+  let due = unblockedAt;
+  for (const batch of batches) {
+    due = dueAt(batch, due);
+    if (due > now) break;
+    count += batch.count;
+  }
+  return count;
+}
