@@ -54,6 +54,26 @@ test('a lost master without a replica: neither service nor agreement come back',
   expect(result).toMatchObject({ outage: null, agreement: null, elected: [] });
 });
 
+test('a cluster that has grown from a master and its replica reports who was elected', () => {
+  const grow: Action = { type: 'operate', argv: ['make-cluster'], answers: ['yes'] };
+  const kill: Action = { type: 'kill', id: 'n1' };
+  const world = { deployment: 'replication', version: 'redis-8.8' };
+  expect(
+    outcomeOf(
+      [
+        [1, grow],
+        [15, kill],
+      ],
+      world,
+    ).elected,
+  ).toEqual(['n2']);
+});
+
+test('the remaining nodes agree after a node was removed and shut down', () => {
+  const remove: Action = { type: 'operate', argv: ['scale-in', 'n2'], answers: ['yes'] };
+  expect(outcomeOf([[1, remove]], { replicas: 0, version: 'redis-8.8' }).agreement).not.toBeNull();
+});
+
 test('sentinels agree when each of them follows the master that serves', () => {
   const world = { deployment: 'sentinel', 'down-after-milliseconds': 1000 };
   const { outage, agreement, elected } = outcomeOf([[3, { type: 'kill', id: 'n1' }]], world);

@@ -45,7 +45,7 @@ const turns: ReadonlySet<string> = new Set([
 /** `isGossipOnly`: no command or restart changes a node's table, so every change comes with a note of that node. */
 export function observe(simulation: Simulation, isGossipOnly: boolean): Observer {
   const elected: string[] = [];
-  const promotion = simulation.config.deployment === 'cluster' ? 'promoted' : 'becameMaster';
+  const exiting = new Set<string>();
   /** Nodes that hold the cluster to be down: while there is one, tables need not be compared. */
   const down = new Set<string>();
   /** The sides of the last dispute, without the nodes that have changed since. Comparing all tables after each note is cubic. */
@@ -56,6 +56,7 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   let partedAt: number | null = null;
   let agreedAt: number | null = null;
   const look = (): void => {
+    if (takeDead(exiting, simulation)) turned = true;
     const present = simulation.isServed() ? undefined : simulation.service().blocker?.cause;
     if (!turned && cause === present) return;
     cause = present;
@@ -75,7 +76,8 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
       if (!isLoss({ type }) && !turns.has(type)) return;
       turned = true;
       for (const side of sides) side.delete(process);
-      if (type === promotion) elected.push(process);
+      if (type === promotionIn(simulation)) elected.push(process);
+      if (type === 'exited') exiting.add(process);
       if (isLoss({ type })) lostAt ||= at; // servers that are dead from the start are no loss to recover from
       if (type === 'clusterDown') down.add(process);
       else if (type === 'clusterUp' || isLoss({ type })) down.delete(process);
@@ -84,21 +86,41 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
     settledFor: () => (agreedAt === null || cause !== undefined ? -1 : simulation.now - agreedAt),
     outcome() {
       look();
-      const { missing, since, missingReads, readsFail } = simulation.service();
-      const [outage, readOutage] = [since === null ? missing : null, readsFail ? null : missingReads];
-      const writesLost = simulation.ledger().acknowledged === 0 ? 0 : lostIn(simulation);
       const from = lostAt ?? partedAt ?? 0;
       return {
-        seed: simulation.seed,
-        outage,
-        ...(readOutage !== outage && { readOutage }),
-        writesLost,
-        ...(simulation.config.preload > 0 && { keysLost: simulation.survey().totals.keysLost }),
+        ...costOf(simulation),
         agreement: agreedAt === null ? null : Math.max(0, agreedAt - from),
         elected,
       };
     },
   };
+}
+
+/** Measures the outage and the losses of a run. */
+function costOf(simulation: Simulation): Omit<Outcome, 'agreement' | 'elected'> {
+  const { missing, since, missingReads, readsFail } = simulation.service();
+  const outage = since === null ? missing : null;
+  const readOutage = readsFail ? null : missingReads;
+  return {
+    seed: simulation.seed,
+    outage,
+    ...(readOutage !== outage && { readOutage }),
+    writesLost: simulation.ledger().acknowledged === 0 ? 0 : lostIn(simulation),
+    ...(simulation.config.preload > 0 && { keysLost: simulation.survey().totals.keysLost }),
+  };
+}
+
+/** The type of the note that reports a new master. It changes when a run grows into a cluster. */
+const promotionIn = ({ config }: Simulation): string =>
+  config.deployment === 'cluster' ? 'promoted' : 'becameMaster';
+
+/** Removes the processes that are gone, and says whether there were any. A process still runs for a moment after `exited`. */
+function takeDead(exiting: Set<string>, simulation: Simulation): boolean {
+  const before = exiting.size;
+  if (before === 0) return false;
+  const processes = simulation.read(({ run }) => run.processes);
+  for (const { name, status } of processes) if (status === 'dead') exiting.delete(name);
+  return exiting.size < before;
 }
 
 /** Servers can agree while clients fail, as with NOREPLICAS or at an old address. */

@@ -10,6 +10,12 @@ export const makesCluster = (action: Action): boolean =>
 export const changesDeployment = (action: Action): boolean =>
   makesCluster(action) || (action.type === 'add' && action.sentinels !== undefined);
 
+/** The deployment after an action, if that is not refused. */
+export function deploymentAfter(deployment: Config['deployment'], action: Action): Config['deployment'] {
+  if (deployment === 'cluster' || !changesDeployment(action)) return deployment;
+  return makesCluster(action) ? 'cluster' : 'sentinel';
+}
+
 export interface ProcessCounts {
   readonly servers: number;
   readonly sentinels: number;

@@ -49,6 +49,8 @@ describe('initial keys', () => {
 test.each([
   ['cluster cluster-node-timeout=500', 'kill n1\nrestart n1 disk=no', 'named different owners'],
   ['sentinel sentinels=1 quorum=2', 'kill n1', 'a sentinel followed another'],
+  ['replication', 'add sentinels=1\nkill n1', 'a sentinel followed another'],
+  ['standalone version=redis-8.8', 'operator make-cluster\nrun until=4s\nkill n1', 'named different owners'],
   ['standalone', 'kill n1', "the clients' master was not running"],
 ])('an agreement that never came is explained: %s', async (world, loss, words) => {
   write('never.txt', `${world}\n${loss}\nrun until=5s\n`);

@@ -5,6 +5,7 @@ import { summarise } from '../../../runs/study/summary';
 import type { Config } from '../../../engine';
 import type { Version } from '../../../engine/versions';
 import { isMistake, parseTranscript } from '../../../runs/transcript';
+import { deploymentAfter } from '../../../runs/timeline/growth';
 import { toCsv } from '../../../runs/share/csv';
 import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
 import { isDefault, namesOf, versionsOfScript } from '../versions';
@@ -37,9 +38,11 @@ const disagreements: Readonly<Record<Config['deployment'], string>> = {
 function unagreedIn(transcript: string, done: readonly Done[]): string | null {
   const times = done.filter(({ agreement }) => agreement === null).length;
   const script = times === 0 ? null : parseTranscript(transcript);
-  return script === null || isMistake(script)
-    ? null
-    : `${runs(times)}: ${disagreements[script.world.config.deployment]}`;
+  if (script === null || isMistake(script)) return null;
+  const deployment = script.lines
+    .flatMap(({ statement }) => (statement && 'action' in statement ? statement.action : []))
+    .reduce(deploymentAfter, script.world.config.deployment);
+  return `${runs(times)}: ${disagreements[deployment]}`;
 }
 
 const isBeforeVersions = (by: string): boolean => /\brules [1-3]$/.test(by);
