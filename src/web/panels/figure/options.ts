@@ -1,5 +1,6 @@
 // The choices for a figure. They are the options of a code block, as text, so every export can write them as they are. Pure.
 import type { Config } from '../../../engine/config';
+import { isSentinelName } from '../../../engine/names';
 import { figureThemes, startOf, viewNames } from '../../../export/figure';
 import type { FigureTheme, ViewName } from '../../../export/figure';
 import type { Options } from '../../../export/reader';
@@ -70,9 +71,13 @@ const numbered = (letter: string, count: number): string[] =>
 export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'timeline'>): readonly string[] {
   const { servers, lab }: Config = config;
   if (lab) return [];
-  if (servers.length > 0) return servers.map(({ name }) => name);
+  const listed = servers.map(({ name }) => name).filter((name) => !isSentinelName(name));
   const counts = timeline.map(({ action }) => action).reduce(countsAfter, countsAtStart(config));
-  return [...numbered('n', counts.servers), ...numbered('s', counts.sentinels)];
+  return [
+    ...listed,
+    ...numbered('n', counts.servers).slice(listed.length),
+    ...numbered('s', counts.sentinels),
+  ];
 }
 
 /** Commands that only set a figure up take no longer, µs. */
