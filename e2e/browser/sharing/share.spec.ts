@@ -262,6 +262,22 @@ test('a run is saved as a file and opened again, chosen or dropped; a bad one ch
   await expect(node(page, 'n1')).toHaveAttribute('data-state', 'failed');
 });
 
+test('compose.yaml has the roles on the screen, and the dialog says what it leaves out', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&t=2s');
+  await button(page, 'Kill n1').click();
+  await jumpTo(page, 'n4 becomes master');
+  await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
+  await openShare(page);
+  await unfold(page, 'As text');
+  const save = button(page, 'Save compose.yaml');
+  await expect(save).toHaveAccessibleDescription(/The role of n1. It starts as a replica of n4/);
+  expect(await seriousViolations(page)).toEqual([]);
+  const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+  const compose = await readFile(await download.path(), 'utf8');
+  expect(compose).toContain('# - The role of n1.');
+  expect(compose).toContain('-p 7104 CLUSTER ADDSLOTSRANGE 0 5460');
+});
+
 test('a copied transcript is replayed by the command line to the same hash', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await failover(page);

@@ -1,4 +1,4 @@
-// Texts in YAML, as Docker Compose reads them. Boundary: single values; compose.ts knows the file.
+// Texts in YAML, as Docker Compose reads them. Boundary: single values; index.ts knows the file.
 
 /** JSON escapes the other control characters. YAML allows these only in writing, too. */
 const unprintable = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;

@@ -21,9 +21,7 @@ export const changedRuns = {
     operator scale-out n4
     run for=60s
     operator scale-in n2
-    run for=60s
-    node n2 SHUTDOWN
-    run for=1s`,
+    run for=60s`,
   reconfigured: `cluster masters=3 replicas=1
     node * CONFIG SET cluster-node-timeout 1000
     node * CONFIG REWRITE
