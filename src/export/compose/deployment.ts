@@ -2,7 +2,6 @@
 // Boundary: types, and the settings that the file decides itself. atStart.ts and present.ts make a deployment.
 import type { PlacedServer } from '../../engine/servers';
 import type { Version } from '../../engine/versions';
-import type { Omission } from '../../i18n/compose';
 
 export type Directives = Readonly<Record<string, string>>;
 
@@ -22,6 +21,14 @@ export interface ExportedSentinel {
   /** The quorum, and the other options of SENTINEL SET. */
   readonly settings: Directives;
 }
+
+/** Something on the screen that the real servers of compose.yaml will not have. */
+export type Omission =
+  | { readonly type: 'keys' | 'workload' | 'network' | 'speed' | 'zones' | 'chaos' | 'operation' }
+  /** `names` are those of processes, of removed servers, or of settings. */
+  | { readonly type: 'stopped' | 'removed' | 'settings'; readonly names: readonly string[] }
+  /** The server's role is out of date, so it gets another one. `master` is null if it copies no server. */
+  | { readonly type: 'role'; readonly name: string; readonly master: string | null };
 
 export interface ExportedDeployment {
   readonly isCluster: boolean;

@@ -5,7 +5,7 @@ import type { Version } from '../../engine/versions';
 import type { Language } from '../../i18n';
 import { compose as en } from '../../i18n/en/compose';
 import { compose as ko } from '../../i18n/ko/compose';
-import type { Directives, ExportedDeployment } from './deployment';
+import type { Directives, ExportedDeployment, Omission } from './deployment';
 import { commonOf, sentinelsOf, serversOf } from './places';
 import type { ServerPlace } from './places';
 import { clientOf, stepsOf } from './steps';
@@ -29,9 +29,15 @@ export interface Guesses {
 
 export const composeTexts = { en, ko } as const;
 
+export function describeOmission(omission: Omission, language: Language): string {
+  const texts = composeTexts[language];
+  if (omission.type === 'role') return texts.role(omission.name, omission.master);
+  return 'names' in omission ? texts[omission.type](omission.names) : texts[omission.type];
+}
+
 function omissionLines({ omissions }: ExportedDeployment, language: Language): readonly string[] {
-  const { omitted, omission } = composeTexts[language];
-  return omissions.length > 0 ? [omitted, ...omissions.map((each) => `- ${omission(each)}`)] : [];
+  const items = omissions.map((omission) => `- ${describeOmission(omission, language)}`);
+  return items.length > 0 ? [composeTexts[language].omitted, ...items] : [];
 }
 
 /** `language` is that of the comment about what is left out. */

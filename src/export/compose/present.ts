@@ -5,12 +5,17 @@ import { configFields } from '../../engine/config';
 import { canonicalDirective, wrongDirective } from '../../engine/directives';
 import type { Action } from '../../engine/record';
 import type { NodeView, SentinelView, ServerView } from '../../engine/survey/view';
-import type { Omission } from '../../i18n/compose';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots, isRetired } from '../../scene/diagram/servers';
 import { hasMissed, standingSettings } from '../../scene/offers/standing';
 import { GROUP, isDecided, withoutDecided } from './deployment';
-import type { Directives, ExportedDeployment, ExportedSentinel, ExportedServer } from './deployment';
+import type {
+  Directives,
+  ExportedDeployment,
+  ExportedSentinel,
+  ExportedServer,
+  Omission,
+} from './deployment';
 import { mastersOf } from './roles';
 
 /** `past` are the actions of the run up to that instant. */

@@ -1,13 +1,13 @@
 // Lists what compose.yaml does not carry over from the run that is shared.
 import { useEffect, useState } from 'react';
-import { composeTexts } from '../../../export/compose';
-import type { Omission } from '../../../i18n/compose';
+import { composeTexts, describeOmission } from '../../../export/compose';
+import type { Omission } from '../../../export/compose/deployment';
 import type { Replay } from '../../store/replay';
 import { useWords } from '../../ui/words';
 import { deploymentOf } from './texts';
 
 export function ComposeOmissions({ shared, id }: { readonly shared: Replay; readonly id: string }) {
-  const texts = composeTexts[useWords().language];
+  const { language } = useWords();
   const [omissions, setOmissions] = useState<readonly Omission[]>([]);
   useEffect(() => {
     const control = new AbortController();
@@ -17,11 +17,11 @@ export function ComposeOmissions({ shared, id }: { readonly shared: Replay; read
     );
     return () => control.abort();
   }, [shared]);
-  const lines = omissions.map(texts.omission);
+  const lines = omissions.map((omission) => describeOmission(omission, language));
   return (
     lines.length > 0 && (
       <div className="muted compose-omissions" id={id}>
-        <p>{texts.omitted}</p>
+        <p>{composeTexts[language].omitted}</p>
         <ul>
           {lines.map((line) => (
             <li key={line}>{line}</li>
