@@ -16,7 +16,7 @@ withRedis.describe('bash and the lab', () => {
   });
 
   test.concurrent.for(tutorials)(
-    '[T11] [T12] the steps of $name',
+    '[T11] [T12] the steps of $name on $version',
     { timeout: 240_000 },
     async ({ name, version }, { expect, skip }) => {
       const needed = scriptOf(name).includes('valkey-') ? [version, 'valkey-9.1' as const] : [version];

@@ -1,6 +1,7 @@
 // The texts that run both in bash and in the lab, and what is compared afterwards. Files and output are byte strings.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { versions } from '../../../src/engine';
 import type { Version } from '../../../src/engine';
 import { stockFilesOf } from '../../../src/engine/machine/stockFiles';
 import { versions } from '../../../src/engine/versions';
@@ -16,6 +17,7 @@ export const tutorials: readonly Tutorial[] = [
   { name: 'programs', version: 'redis-8.8' },
   { name: 'valkey', version: 'valkey-9.1' },
   ...versions.map((version) => ({ name: `benchmark.${version}`, version })),
+  ...versions.map((version) => ({ name: 'backup', version })),
 ];
 
 export interface Tutorial {

@@ -31,6 +31,8 @@ export interface File {
   readonly text: string;
   /** In a server's data file: the saved data, which never changes. A copy keeps it, and writing to the file loses it. */
   readonly holds?: object;
+  /** The pids of the servers that append to the file. They go on after it is moved, but do not write to a copy. */
+  readonly openedBy?: readonly number[];
 }
 
 export type Entry = File | { readonly immutable: true; readonly kind: 'directory' };
@@ -189,17 +191,30 @@ export function remove(files: Files, path: string, recursive = false): FileError
   return null;
 }
 
+export const copyOfFile = ({ openedBy: _, ...file }: File): File => file;
+
 /** As cp does it: into `to` if that is a directory. `recursive` is its -r. */
-export function copyPath(files: Files, from: string, to: string, recursive = false): FileError | null {
+export const copyPath = (files: Files, from: string, to: string, recursive = false): FileError | null =>
+  transfer(files, from, to, recursive ? 'copyTree' : 'copyFile');
+
+export const movePath = (files: Files, from: string, to: string): FileError | null =>
+  transfer(files, from, to, 'move') ?? remove(files, from, true);
+
+function transfer(
+  files: Files,
+  from: string,
+  to: string,
+  how: 'copyFile' | 'copyTree' | 'move',
+): FileError | null {
   const kind = kindOf(files, from);
   if (kind === null) return whyMissing(files, from);
-  if (kind === 'directory' && !recursive) return 'Is a directory';
+  if (kind === 'directory' && how === 'copyFile') return 'Is a directory';
   const target = kindOf(files, to) === 'directory' ? resolvePath(to, baseName(from)) : to;
   if (from === '/' || `${target}/`.startsWith(`${from}/`)) return 'Invalid argument';
   for (const path of [from, ...below(files, from)]) {
     const entry = files.get(path) as Entry;
     const there = target + path.slice(from.length);
-    const error = entry.kind === 'file' ? put(files, there, entry) : makeDirectory(files, there, true);
+    const error = entry.kind === 'file' ? put(files, there, how === 'move' ? entry : copyOfFile(entry)) : makeDirectory(files, there, true);
     if (error) return error;
   }
   return null;

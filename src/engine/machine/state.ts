@@ -10,6 +10,21 @@ import type { Launch, Signal } from './system';
 export const MAX_SERVERS = 100;
 export const MAX_PROCESSES = 2000;
 
+/** What a server knows of the files in its append-only directory. */
+export interface AofFiles {
+  /** The numbers in the names of the base and of the incremental file, or 0 before the first one. */
+  baseSeq: number;
+  incrSeq: number;
+  /** The snapshot in the base. */
+  base: object | null;
+  /** The snapshot that the latest rewrite writes. */
+  nextBase: object | null;
+  /** How many appended bytes the incremental file had when it was last brought up to date. */
+  flushedBytes: number;
+  /** `loaded`: the server has started from these files, and is about to append to them. */
+  state: 'loaded' | 'open' | 'closed';
+}
+
 /** A server or sentinel in its latest life. */
 export interface Instance {
   /** Of its process in the run. */
@@ -22,7 +37,7 @@ export interface Instance {
   readonly startedAt: number;
   /** How many entries of its process's log have been printed. */
   logged: number;
-  hasAof: boolean;
+  readonly aof: AofFiles;
   /** How it is about to end by itself, or the signal that ends it. */
   ending: 'shutdown' | 'failure' | Signal;
   hasEnded: boolean;

@@ -5,11 +5,11 @@ import { confText } from '../../cluster/reports';
 import { processAtIndex } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import type { Instant } from '../../kernel/time';
-import { valueIn } from '../../machine/conf';
 import type { Settings } from '../../machine/conf';
-import { makeDirectory, put, readFile, remove, resolvePath, writeFile } from '../../machine/files';
+import { readFile, remove, writeFile } from '../../machine/files';
 import type { Files } from '../../machine/files';
-import type { Instance } from '../../machine/state';
+import type { AofFiles, Instance } from '../../machine/state';
+import type { Launch } from '../../machine/system';
 import type { SentinelProcess } from '../../sentinel';
 import { rewritten } from '../../sentinel/rewrite';
 import type { Setting } from '../../sentinel/rewrite';
@@ -21,25 +21,8 @@ import { diskAt } from '../../server/persistence/disk';
 import type { AppendOnlyFile, Disk, RdbFile } from '../../server/persistence/shapes';
 import { represent } from '../../server/quoting';
 import { readsFormat, traitsOf } from '../../versions';
-
-/** Valkey's own formats begin here, and have another signature. */
-const FIRST_OF_VALKEY = 80;
-
-function rdbText(format: number): string {
-  const header = format < FIRST_OF_VALKEY ? `REDIS00${format}` : `VALKEY0${format}`;
-  return `${header} (binary data)\n`;
-}
-
-const WRONG_SIGNATURE = '# Wrong signature trying to load DB from file';
-
-export const pathOf = (settings: Settings, parameter: string): string =>
-  resolvePath(settings.dir, valueIn(settings, parameter));
-
-const aofPath = (settings: Settings, suffix: string): string =>
-  `${pathOf(settings, 'appenddirname')}/${valueIn(settings, 'appendfilename')}.${suffix}`;
-
-const store = (files: Files, path: string, text: string, holds: object): unknown =>
-  put(files, path, { immutable: true, kind: 'file', text, holds });
+import { followAof, readAof } from './aofFiles';
+import { FIRST_OF_VALKEY, WRONG_SIGNATURE, pathOf, rdbText, store } from './dataFiles';
 
 /** Writes what the server has saved since the last call. */
 export function writeSaved(run: RunState, files: Files, instance: Instance): void {
@@ -58,29 +41,13 @@ export function writeSaved(run: RunState, files: Files, instance: Instance): voi
     return;
   }
   if (isNew('rdb', rdb)) store(files, pathOf(settings, 'dbfilename'), rdbText(rdb.format), rdb);
-  const isOpened = !instance.hasAof && persistence.aof.state === 'on';
-  if (isNew('aof', aof) || isOpened) writeAof(files, instance, aof);
+  followAof(run, files, instance, isNew('aof', aof) ? aof : null);
   if (isNew('conf', configFile)) rewriteConf(files, settings, configFile.parameters);
   if (settings.kind !== 'node') return;
   const { conf } = (state as NodeState).cluster;
   if (!isNew('nodes', conf)) return;
   const text = confText(state as NodeState, { textOf: (interned) => run.texts[interned] ?? '' });
   store(files, pathOf(settings, 'cluster-config-file'), text, conf);
-}
-
-/** The manifest holds the data. What is appended to a file that was removed meanwhile is lost. */
-function writeAof(files: Files, instance: Instance, aof: AppendOnlyFile | null): void {
-  const { settings } = instance;
-  const manifest = aofPath(settings, 'manifest');
-  if (instance.hasAof && !files.has(manifest)) return;
-  instance.hasAof = true;
-  const name = valueIn(settings, 'appendfilename');
-  const text = `file ${name}.1.base.rdb seq 1 type b\nfile ${name}.1.incr.aof seq 1 type i\n`;
-  makeDirectory(files, pathOf(settings, 'appenddirname'));
-  writeFile(files, aofPath(settings, '1.base.rdb'), rdbText(aof?.format || traitsOf(settings).rdbFormat));
-  writeFile(files, aofPath(settings, '1.incr.aof'), '(the lab does not show the appended commands)\n');
-  if (aof === null) writeFile(files, manifest, text);
-  else store(files, manifest, text, aof);
 }
 
 const bare: readonly string[] = [
@@ -125,10 +92,11 @@ function rewriteConf(files: Files, { confPath, version }: Settings, parameters: 
 export interface Saved {
   readonly disk: Disk;
   readonly nodes: NodesConf | null;
+  readonly aofFiles: AofFiles;
 }
 
 /** What a server with these settings finds, or the entry of its log with which it gives up. */
-export function readSaved(files: Files, settings: Settings): Saved | string {
+export function readSaved(files: Files, settings: Settings, launch: Launch): Saved | string {
   const held = (path: string, field: string): object | 'unreadable' | null => {
     const entry = files.get(path);
     if (entry === undefined || (entry.kind === 'file' && entry.text === '')) return null;
@@ -137,13 +105,13 @@ export function readSaved(files: Files, settings: Settings): Saved | string {
   const { kind, parameters } = settings;
   const nodes = kind === 'node' ? held(pathOf(settings, 'cluster-config-file'), 'table') : null;
   const rdb = kind === 'sentinel' ? null : held(pathOf(settings, 'dbfilename'), 'keys');
-  const aof = kind === 'sentinel' ? null : held(aofPath(settings, 'manifest'), 'baseKeys');
+  const { file: aof, error, aofFiles } = readAof(files, settings, launch);
   if (nodes === 'unreadable')
     return '# The lab cannot read a cluster config file that was edited. Remove it.';
   if (rdb === 'unreadable' && !parameters.appendonly) return WRONG_SIGNATURE;
+  if (error !== null && parameters.appendonly) return error;
   const count = kind === 'node' ? 1 : parameters.databases;
-  const [snapshot, log] = [rdb, aof].map((file) => (typeof file === 'string' ? null : file));
-  const disk = { rdb: snapshot as RdbFile | null, aof: log as AppendOnlyFile | null };
+  const disk = { rdb: rdb === 'unreadable' ? null : (rdb as RdbFile | null), aof };
   const loaded = parameters.appendonly ? disk.aof : disk.rdb;
   if (loaded && !readsFormat(settings, loaded.format))
     return loaded.format < FIRST_OF_VALKEY
@@ -154,6 +122,7 @@ export function readSaved(files: Files, settings: Settings): Saved | string {
   return {
     disk: { immutable: true, rdb: fitted(disk.rdb, count), aof: fitted(disk.aof, count), orphan: null },
     nodes: nodes as NodesConf | null,
+    aofFiles,
   };
 }
 

@@ -13,7 +13,7 @@ import type { LogRole } from '../../machine/log';
 import type { Instance, Machine } from '../../machine/state';
 import { isReplica } from '../../server';
 import type { ServerProcess } from '../../server';
-import { pathOf } from './disks';
+import { pathOf } from './dataFiles';
 import { printedUnder } from './oldLogs';
 import { traitsOf } from '../../versions';
 import type { Launch } from '../../machine/system';

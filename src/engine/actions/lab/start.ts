@@ -33,7 +33,9 @@ import { serviceTimeOf } from '../../world/build';
 import { indexOf, noteAction } from '../context';
 import type { Context } from '../context';
 import { beginDeployment, followServers } from './deployment';
-import { pathOf, readSaved, writeSaved } from './disks';
+import { flushAofs } from './aofFiles';
+import { pathOf } from './dataFiles';
+import { readSaved, writeSaved } from './disks';
 import type { Saved } from './disks';
 import { entriesOf, isDaemon, log, printLog, unixMs, usageOf, versionLine } from './output';
 import { canShareCluster, traitsOf } from '../../versions';
@@ -79,7 +81,8 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   if (refusal) return failed([`${launch.program}: ${refusal}`]);
   const status = isDaemon(settings) ? 0 : 1;
   const obstacle = whyNotListening(run, machine, settings);
-  const saved = obstacle ?? readSaved(machine.files, settings);
+  flushAofs(run, machine);
+  const saved = obstacle ?? readSaved(machine.files, settings, launch);
   if (!(typeof saved === 'object' && 'disk' in saved)) {
     const entries = [saved].flat();
     const first = entriesOf(greeting(pid, settings), settings);
@@ -288,7 +291,7 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
     nodes: null,
     conf: kind === 'sentinel' ? null : server.configFile,
   };
-  const flags = { logged: totalLogged(run, index), hasAof: false, hasEnded: false, ending: 'KILL' } as const;
+  const flags = { logged: totalLogged(run, index), aof: saved.aofFiles, hasEnded: false, ending: 'KILL' } as const;
   const instance: Instance = { ...life, ...flags, index, written, startedAt: unixMs(run, machine) };
   machine.instances = [...machine.instances.filter((other) => other.index !== index), instance];
   if (kind === 'server') machine.plainServers.set(settings.port, settings);

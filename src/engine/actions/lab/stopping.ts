@@ -6,7 +6,7 @@ import type { Settings } from '../../machine/conf';
 import type { Instance, Machine } from '../../machine/state';
 import type { Launch } from '../../machine/system';
 import type { ServerProcess } from '../../server';
-import { pathOf } from './disks';
+import { pathOf } from './dataFiles';
 import { running } from './start';
 
 /** A server that has not begun to shut down so long after its signal is stuck, or has refused. */

@@ -18,6 +18,7 @@ import { keyCount } from '../../server/keyspace/slots';
 import type { ServerNote } from '../../server/notes';
 import { act } from '../act';
 import type { Context } from '../context';
+import { flushAofs, onAofRewritten } from './aofFiles';
 import { followServers, markFormed } from './deployment';
 import { writeSaved } from './disks';
 import { isDaemon, printLog, roleOf, unixMs } from './output';
@@ -66,7 +67,10 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
         return result;
       };
       return {
-        files: () => machine().files,
+        files() {
+          flushAofs(held.run, machine());
+          return machine().files;
+        },
         mustWait: (launch) => mustWait(held.run, machine(), launch),
         start: (launch) => call((context) => start(context, machine(), launch, caller)),
         processes: () => running(held.run, machine()).map((instance) => listed(held.run, instance)),
@@ -80,10 +84,11 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
 
 function onNote(run: RunState, machine: Machine, name: string, body: NoteBody): void {
   const fails = body.type === 'simulatedFailure' || body.type === 'confRefused';
-  if (!fails && body.type !== 'exited') return;
+  if (!fails && body.type !== 'exited' && body.type !== 'aofRewritten') return;
   const instance = machine.instances.find(({ index }) => processAtIndex(run, index).name === name);
   if (!instance) return;
   const note = body as ServerNote;
+  if (note.type === 'aofRewritten') return onAofRewritten(run, machine.files, instance);
   instance.ending = note.type !== 'exited' ? 'failure' : note.how === 'crash' ? 'SEGV' : 'shutdown';
 }
 

@@ -113,7 +113,7 @@ export function rm(call: Call): number {
 export function copyOrMove(call: Call): number {
   const moves = call.name === 'mv';
   const { given, operands } = readOptions(call, moves ? 'f' : 'rRapf');
-  const isRecursive = moves || ['r', 'R', 'a'].some((letter) => given.has(letter));
+  const isRecursive = ['r', 'R', 'a'].some((letter) => given.has(letter));
   const [sources, target = ''] = [operands.slice(0, -1), operands.at(-1)];
   const to = pathOf(call, target);
   const files = filesFor(call, call.name);
@@ -123,7 +123,7 @@ export function copyOrMove(call: Call): number {
   if (sources.some(endsInDots)) refuse(`${call.name}: . is not supported. Use DIRECTORY/*.`);
   return forEach(call, sources, moves ? 'move' : 'copy', (_, from) => {
     if (fs.kindOf(files, from) === 'directory') spend(call.job, files.size * files.size);
-    return fs.copyPath(files, from, to, isRecursive) ?? (moves ? fs.remove(files, from, true) : null);
+    return moves ? fs.movePath(files, from, to) : fs.copyPath(files, from, to, isRecursive);
   });
 }
 

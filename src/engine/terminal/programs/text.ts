@@ -1,8 +1,10 @@
 // Programs that print, cut and count text: echo, seq, cat, wc. Source: bash and GNU coreutils.
+import { copyOfFile, put } from '../../machine/files';
 import { countFrom, padded } from '../sh/braces';
-import { linesOf, textOf } from '../sh/context';
+import { filesFor, linesOf, textOf } from '../sh/context';
+import { isBefore } from '../sh/job';
 import { STEPS_PER_NUMBER, refuse, spend } from '../sh/limits';
-import { eachText, print, readOptions } from './call';
+import { eachText, pathOf, print, readOptions } from './call';
 import type { Call } from './call';
 
 const ESCAPED = 'abefnrtv\\"\'?';
@@ -45,8 +47,23 @@ export function seq(call: Call): number {
   return print(call, textOf(all.map((n) => padded(n, width))));
 }
 
-export const cat = (call: Call): number =>
-  eachText(call, readOptions(call, '').operands, (text) => print(call, text));
+export function cat(call: Call): number {
+  const { operands } = readOptions(call, '');
+  const status = eachText(call, operands, (text) => print(call, text));
+  if (operands.length === 1) copyHeldData(call, operands[0] ?? '');
+  return status;
+}
+
+/** L3. `cat FILE > COPY` also copies the data of a server's file, which is not in its text. */
+function copyHeldData(call: Call, name: string): void {
+  const { output } = call.streams;
+  if (output.to !== 'file' || isBefore(8, call.job)) return;
+  const files = filesFor(call, call.name);
+  const source = files.get(pathOf(call, name));
+  const copy = files.get(output.path);
+  if (source?.kind === 'file' && copy?.kind === 'file' && copy.text === source.text)
+    put(files, output.path, copyOfFile(source));
+}
 
 export function wc(call: Call): number {
   const { given, operands } = readOptions(call, 'lwc');

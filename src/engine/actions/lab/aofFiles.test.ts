@@ -1,0 +1,59 @@
+// Copies of an append-only directory, in the cases that e2e/redis/lab/backup.sh does not compare with real servers.
+import { expect, test } from 'vitest';
+import { versions } from '../../versions';
+import { openShell } from '../../testdata/openShell';
+
+const start = (port: number, dir: string, flags = '--appendonly yes'): string =>
+  `mkdir -p ${dir}; redis-server --port ${port} --dir ${dir} --daemonize yes ${flags}; sleep 0.1`;
+
+const live = `${start(7000, 'live')}; redis-cli -p 7000 mset red 1 green 2 blue 3`;
+const restore = `mkdir copy; cp -r live/appendonlydir copy/; ${start(7001, 'copy')}; redis-cli -p 7001 dbsize`;
+
+test.each(versions)("[L3] a copy of a running server's directory has its data on %s", (version) => {
+  const shell = openShell({ lab: true, version });
+  shell.paste(live);
+  expect(shell.paste(restore)).toBe('(integer) 3');
+  shell.paste('redis-cli -p 7000 set later 1; redis-cli -p 7001 shutdown; sleep 1');
+  expect(shell.paste(`${start(7001, 'copy')}; redis-cli -p 7001 dbsize`)).toBe('(integer) 3');
+});
+
+test.each([
+  ['CONFIG SET has turned the file on', start(7000, 'live', ''), 'redis-cli -p 7000 config set appendonly yes'],
+  ['the server has started again', start(7000, 'live'), `redis-cli -p 7000 shutdown; ${start(7000, 'live')}`],
+  ['a rewrite is under way', start(7000, 'live', '--appendonly yes --rdb-key-save-delay 5000000'), 'redis-cli -p 7000 bgrewriteaof'],
+])('[L3] a copy has the earlier and the later writes when %s', (_, first, change) => {
+  const shell = openShell();
+  shell.paste(`${first}; redis-cli -p 7000 set earlier 1; ${change}; sleep 1; redis-cli -p 7000 set later 1`);
+  expect(shell.paste(restore)).toBe('(integer) 2');
+});
+
+test.each(versions)("[L3] a copy of a replica's directory has what it got from its master on %s", (version) => {
+  const shell = openShell({ lab: true, version });
+  shell.paste(`${start(7002, 'master', '--repl-diskless-sync-delay 0')}; redis-cli -p 7002 set earlier 1`);
+  shell.paste(`${start(7000, 'live', '--appendonly yes --replicaof 127.0.0.1 7002')}; sleep 2`);
+  shell.paste('redis-cli -p 7002 set later 1; sleep 0.1');
+  expect(shell.paste(restore)).toBe('(integer) 2');
+});
+
+test('[L3] a snapshot can take the place of the base, unless commands were appended to that', () => {
+  const shell = openShell();
+  shell.paste(`${live}; redis-cli -p 7000 save; ${start(7001, 'copy')}; redis-cli -p 7001 shutdown; sleep 1`);
+  shell.paste('cp live/dump.rdb copy/appendonlydir/appendonly.aof.1.base.rdb');
+  expect(shell.paste(`${start(7001, 'copy')}; redis-cli -p 7001 dbsize`)).toBe('(integer) 3');
+  shell.paste('redis-cli -p 7001 shutdown; sleep 1; cp live/appendonlydir/*.incr.aof copy/appendonlydir');
+  expect(shell.paste('redis-server --port 7001 --dir copy --appendonly yes')).toContain(
+    'cannot apply an incremental file to another base',
+  );
+});
+
+test('[T19] the lines of a stored run get the files of their release', () => {
+  const shell = openShell();
+  const type = (line: string): string => shell.act([{ type: 'type', id: 't1', line, shellRules: 7 }]);
+  type(live);
+  expect(type(restore)).toBe('(integer) 0');
+  type('redis-cli -p 7000 bgrewriteaof; sleep 1; redis-cli -p 7000 shutdown; sleep 1');
+  expect(type('ls -1 live/appendonlydir')).toContain('appendonly.aof.1.incr.aof');
+  expect(type(`${start(7000, 'live')}; redis-cli -p 7000 dbsize`)).toBe('(integer) 3');
+  shell.paste('redis-cli -p 7001 shutdown; redis-cli -p 7000 set later 1; sleep 1; rm -r copy');
+  expect(shell.paste(restore)).toBe('(integer) 4');
+});

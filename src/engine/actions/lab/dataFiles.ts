@@ -1,0 +1,22 @@
+// The paths and the texts of a server's data files. Source: SPEC L3. Boundary: disks.ts and aofFiles.ts write and read them.
+import { valueIn } from '../../machine/conf';
+import type { Settings } from '../../machine/conf';
+import { put, resolvePath } from '../../machine/files';
+import type { Files } from '../../machine/files';
+
+/** Valkey's own formats begin here, and have another signature. */
+export const FIRST_OF_VALKEY = 80;
+
+export const WRONG_SIGNATURE = '# Wrong signature trying to load DB from file';
+
+export function rdbText(format: number): string {
+  const header = format < FIRST_OF_VALKEY ? `REDIS00${format}` : `VALKEY0${format}`;
+  return `${header} (binary data)\n`;
+}
+
+export const pathOf = (settings: Settings, parameter: string): string =>
+  resolvePath(settings.dir, valueIn(settings, parameter));
+
+/** Writes a file that holds saved data. Its text is only for people. */
+export const store = (files: Files, path: string, text: string, holds: object): unknown =>
+  put(files, path, { immutable: true, kind: 'file', text, holds });
