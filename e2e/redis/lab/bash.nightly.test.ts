@@ -18,13 +18,13 @@ withRedis.describe('bash and the lab', () => {
   test.concurrent.for(tutorials)(
     '[T11] [T12] the steps of $name on $version',
     { timeout: 240_000 },
-    async ({ name, version }, { expect, skip }) => {
+    async ({ name, version, recording = name }, { expect, skip }) => {
       const needed = scriptOf(name).includes('valkey-') ? [version, 'valkey-9.1' as const] : [version];
       for (const each of needed) if (findServer(each) === null) skip(needsServer(each));
       const { prefix, release } = await claimPorts();
       const script = scriptOf(name).replaceAll(/\b700(?=\d\b)/g, prefix);
       const inBash = await scriptInBash(script, version).finally(release);
-      await expect(inBash.replaceAll(prefix, '700')).toMatchFileSnapshot(here(`${name}.recorded`));
+      await expect(inBash.replaceAll(prefix, '700')).toMatchFileSnapshot(here(`${recording}.recorded`));
       expect(scriptInLab(script, version)).toBe(inBash);
     },
   );

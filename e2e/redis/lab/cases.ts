@@ -18,12 +18,15 @@ export const tutorials: readonly Tutorial[] = [
   { name: 'valkey', version: 'valkey-9.1' },
   ...versions.map((version) => ({ name: `benchmark.${version}`, version })),
   ...versions.map((version) => ({ name: 'backup', version })),
+  ...versions.map((version) => ({ name: 'stray-keys', version, recording: `stray-keys-${version}` })),
 ];
 
 export interface Tutorial {
   readonly name: string;
   /** Of the lab, and so of redis-server. */
   readonly version: Version;
+  /** The name of the recording, if the versions of one script differ. */
+  readonly recording?: string;
 }
 
 /** A script that runs with several versions has a name for each, such as `benchmark.redis-8.8`. */

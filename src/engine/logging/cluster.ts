@@ -9,11 +9,13 @@ import { FAILING, hasFlag, isMaster, knows, masterOf } from '../cluster/table';
 import { votePause } from '../cluster/voting';
 import { addressText } from '../kernel/state';
 import type { Instant } from '../kernel/time';
+import type { FullLogEvent } from '../log/table';
 import { traitsOf } from '../versions';
 import { indexNamed, leavesMaster, requester, turnsTo } from './lines';
 import type { Moment, Said } from './lines';
 
 type NodeMoment = Moment & NodeState;
+type NodeInRun = Pick<Moment, 'run'> & NodeState;
 
 /** A note names a process. One that has started anew is in the table under its old id, and perhaps under both. */
 function idOf({ run, cluster: { table } }: NodeMoment, name: string, isMeant = (_: number) => true): number {
@@ -25,10 +27,10 @@ function idOf({ run, cluster: { table } }: NodeMoment, name: string, isMeant = (
   return [...table.members.ids].find((id) => isNamed(id) && isMeant(id)) ?? present;
 }
 
-const addressIn = ({ run, cluster: { table } }: NodeMoment, id: number): string =>
+const addressIn = ({ run, cluster: { table } }: NodeInRun, id: number): string =>
   knows(table, id) ? addressText(peerAddress(table, id, { textOf: (text) => run.texts[text] ?? '' })) : '';
 
-const named = (moment: NodeMoment, id: number) => ({
+const named = (moment: NodeInRun, id: number) => ({
   node: moment.run.texts[id] ?? '',
   nodeName: traitsOf(moment.server).logsNodeAddress ? addressIn(moment, id) : '',
 });
@@ -88,6 +90,39 @@ export function clusterLines(note: ClusterNote, moment: NodeMoment): Said[] {
       return electionLines(note, moment);
   }
 }
+
+export type StrayKeysNote = Extract<ClusterNote, { type: 'keysDeleted' | 'slotsFound' }>;
+
+export type SlotLine = FullLogEvent<'strayKeysDeleted' | 'strayKeysImporting' | 'unassignedSlotTaken' | 'dirtySlotDeleted'>;
+
+/** L9. A real server logs every slot. More lines than this would fill a file of the lab. */
+const MAX_SLOT_LINES = 1000;
+
+/**
+ * Returns a line for each slot whose keys the node has deleted, or has found without owning the slot.
+ * `isCheck`: the node is checking its keys (S26). Otherwise a higher epoch has taken its slots (S6).
+ */
+export function strayKeyLines(note: StrayKeysNote, node: NodeInRun, isCheck: boolean): SlotLine[] {
+  if (note.type === 'slotsFound') {
+    const type = note.how === 'taken' ? 'unassignedSlotTaken' : 'strayKeysImporting';
+    return slotsInText(note.slots)
+      .slice(0, MAX_SLOT_LINES)
+      .map((slot) => ({ type, slot }));
+  }
+  const { table, id } = node.cluster;
+  const myself = { ...named(node, id), shard: shardIdOf(table, id) };
+  // The note of a lost epoch also names slots without keys.
+  const slots = node.server.erased.at(-1)?.slots ?? [];
+  return slots
+    .slice(0, MAX_SLOT_LINES)
+    .map((slot) => (isCheck ? { type: 'strayKeysDeleted', slot } : { type: 'dirtySlotDeleted', slot, ...myself }));
+}
+
+const slotsInText = (text: string): number[] =>
+  text.split(',').flatMap((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  });
 
 function electionLines(note: ClusterNote, moment: NodeMoment): Said[] {
   const { cluster, server } = moment;

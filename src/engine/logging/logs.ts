@@ -35,9 +35,12 @@ export function openLog(run: RunState, index: number): Log {
   return log;
 }
 
+/** Drops the oldest entries, except those of the present millisecond, which the lab may not have printed yet. */
 export function append(log: Log, entry: LogEntry): void {
+  const { entries } = log;
   log.total += 1;
-  if (log.entries.push(entry) > KEPT_LINES) log.entries.shift();
+  entries.push(entry);
+  while (entries.length > KEPT_LINES && entries[0]?.unixMs !== entry.unixMs) entries.shift();
 }
 
 export const totalLogged = (run: RunState, index: number): number => logsOf(run).get(index)?.total ?? 0;

@@ -25,7 +25,7 @@ export function serverLines(note: ServerNote, moment: Moment): Said[] {
   switch (note.type) {
     case 'loaded': {
       const seconds = ((run.now - server.bootedAt) / 1_000_000).toFixed(3);
-      return [{ type: note.from === 'aof' ? 'loadedAof' : 'loadedRdb', seconds }, { type: 'ready' }];
+      return [{ type: note.from === 'aof' ? 'loadedAof' : 'loadedRdb', seconds }];
     }
     case 'exited':
       return endLines(note.how, moment);

@@ -17,7 +17,8 @@ import type { ServerProcess } from '../server/state';
 import { traitsOf } from '../versions';
 import { attemptAt, attemptLines } from './attempts';
 import type { Attempt } from './attempts';
-import { clusterLines } from './cluster';
+import { clusterLines, strayKeyLines } from './cluster';
+import type { SlotLine, StrayKeysNote } from './cluster';
 import { indexNamed, textOf } from './lines';
 import type { Said } from './lines';
 import { append, openLog } from './logs';
@@ -29,17 +30,43 @@ export interface LogWriter {
   onHandling(index: number, input: Input | null): void;
 }
 
+/** S26. A server checks its keys after a load or a promotion. The lines come in the order of their slots, and before it is ready. */
+interface KeyCheck {
+  readonly index: number;
+  readonly isStart: boolean;
+  readonly lines: SlotLine[];
+}
+
 export function createLogWriter(held: Held): LogWriter {
   let handled: Input | null = null;
   let attempt: Attempt | null = null;
+  let check: KeyCheck | null = null;
+  function endCheck(): void {
+    if (check === null) return;
+    const lines = check.lines.toSorted((a, b) => a.slot - b.slot);
+    write(held.run, check.index, check.isStart ? [...lines, { type: 'ready' }] : lines);
+    check = null;
+  }
   return {
     onNote(process, body) {
       if (process.startsWith('w')) return; // workloads make most of all notes
       const index = indexNamed(held.run, process);
       const kind = held.run.processes[index]?.kind;
-      if (kind === 'node' || kind === 'server' || kind === 'sentinel') onNote(held.run, index, body, handled);
+      if (kind !== 'node' && kind !== 'server' && kind !== 'sentinel') return;
+      if (body.type === 'keysDeleted' || body.type === 'slotsFound') {
+        const node = stateAt(held.run, index) as NodeState;
+        const lines = strayKeyLines(body as StrayKeysNote, { run: held.run, ...node }, check !== null);
+        if (check) check.lines.push(...lines);
+        else write(held.run, index, lines);
+        return;
+      }
+      if (check?.isStart) endCheck();
+      onNote(held.run, index, body, handled);
+      if (body.type === 'loaded' || body.type === 'promoted')
+        check = { index, isStart: body.type === 'loaded', lines: [] };
     },
     onHandling(index, input) {
+      endCheck();
       if (input === null && handled?.type === 'boot') onBooted(held.run, index);
       if (input === null && attempt) write(held.run, index, attemptLines(attempt), true);
       attempt = input && input.type !== 'message' ? attemptAt(masterLinkAt(held.run, index), input) : null;

@@ -6,13 +6,18 @@ import type { LogEntry } from '../../logging/logs';
 const OF_RULES_4 =
   /^. (?:(?:oO0|\w+ version=|Running mode|Sentinel ID|Node configuration loaded|No cluster configuration|Ready to accept|Cluster state changed|\w+ is now ready to exit|[+-][a-z]).*|\w+ MODE enabled|User requested shutdown\.{3}|\w+ \S+ crashed by signal: 11)/;
 
+/** Lines about keys in slots that the node does not own. */
+const SINCE_RULES_8 = /^. (?:I have keys for|Deleting keys in dirty slot) /;
+
 /** Under rules 4, the last lines had the time and the role of `now`, when the process was gone. */
 export function printedUnder(
   rules: number | undefined,
-  entries: readonly LogEntry[],
+  logged: readonly LogEntry[],
   now: Pick<LogEntry, 'unixMs' | 'role'>,
 ): readonly LogEntry[] {
-  if (rules === undefined || rules > 5) return entries;
+  if (rules === undefined || rules > 7) return logged;
+  const entries = logged.filter(({ text }) => !SINCE_RULES_8.test(text));
+  if (rules > 5) return entries;
   if (rules === 5) return entries.filter(({ isAttempt }) => !isAttempt);
   return entries.flatMap((entry) => {
     const text = OF_RULES_4.exec(entry.text)?.[0];
