@@ -47,10 +47,31 @@ function linesFor(seed: number, chance: Chance): string[] {
   return [...first, ...started, ...joined];
 }
 
-/** Some begin with a server of an earlier try. The last line has time to take effect. */
+const STOP = 'redis-cli -p 7000 SHUTDOWN NOSAVE';
+
+/** A server without a cluster saves keys of several slots, in both kinds of file. */
+const foreignData = [
+  serverAt(6380, '--appendonly yes'),
+  `redis-cli -p 6380 MSET ${from(1, 9)
+    .map((i) => `k${i} v${i}`)
+    .join(' ')}`,
+  'redis-cli -p 6380 SHUTDOWN SAVE',
+];
+
+/** Starts 7000 on the foreign data. Without a cluster, it then loses them with a write, and gets both back from a backup. */
+function restores(seed: number, start: string): string[] {
+  const foreign = [STOP, `rm -rf 7000/appendonlydir; cp -r 6380/* 7000; ${start}`];
+  if (deploymentOf(seed) === 'cluster') return foreign;
+  const backUp = ['redis-cli -p 7000 SET kept v1', 'redis-cli -p 7000 SAVE; cp -r 7000 backup'];
+  return [...foreign, ...backUp, STOP, `rm -r 7000; ${start}`, STOP, `rm -r 7000; mv backup 7000; ${start}`];
+}
+
+/** Some begin with a server of an earlier try, and some end with a start on other files. The last line has time to take effect. */
 export function drawSetUp(seed: number, chance: Chance): Planned[] {
   const earlier = chance(4) === 0 ? [serverAt(6379, ''), 'redis-cli SET a b', 'redis-cli SHUTDOWN'] : [];
-  const lines = [...earlier, ...linesFor(seed, chance)];
+  const isRestored = seed % 5 === 2;
+  const lines = [...earlier, ...(isRestored ? foreignData : []), ...linesFor(seed, chance)];
+  const start = lines.find((line) => line.startsWith('mkdir -p 7000;')) ?? '';
   // Some do not wait for the cluster, and paste a placeholder as it is.
   const isHasty = seed % 3 === 0;
   if (isHasty && deploymentOf(seed) === 'cluster') lines.push(`${lines.pop()}; redis-cli -p 7000 GET b`);
@@ -65,5 +86,9 @@ export function drawSetUp(seed: number, chance: Chance): Planned[] {
   }));
   const unfilled = deploymentOf(seed) === 'cluster' ? '-p 7000 CLUSTER FORGET <node-id>' : '-p <port> PING';
   if (isHasty) setUp.push({ line: `terminal t2 redis-cli ${unfilled}`, wait: 100_000 });
-  return deploymentOf(seed) === 'cluster' ? [...setUp, ...tried] : setUp;
+  const restored = (isRestored ? restores(seed, start) : []).map((line) => ({
+    line: `terminal t2 ${line}`,
+    wait: 3_000_000,
+  }));
+  return [...setUp, ...(deploymentOf(seed) === 'cluster' ? tried : []), ...restored];
 }

@@ -81,9 +81,9 @@ function wrongSums(simulation: Simulation, { rows }: TilesView): string[] {
   const tiles = rows.flatMap((row) => row.tiles);
   const sum = (wanted: WriteState, of: 'writes' | 'initialKeys'): number =>
     tiles.reduce((all, tile) => all + (tile.state === wanted ? tile[of] : 0), 0);
-  const { writesAtRisk, writesLost, keysLost } = simulation.survey().totals;
+  const { writesAtRisk, writesLost, writesRecovered, keysLost } = simulation.survey().totals;
   const shown = [sum('at-risk', 'writes'), sum('lost', 'writes'), sum('lost', 'initialKeys')].join();
-  const counted = [writesAtRisk, writesLost, keysLost].join();
+  const counted = [writesAtRisk, writesLost - writesRecovered, keysLost].join();
   return shown === counted ? [] : [`the tiles add up to ${shown}, the counters to ${counted}`];
 }
 

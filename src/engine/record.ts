@@ -74,6 +74,8 @@ export interface NoteContext extends Inheritance {
   readonly hasEvicted?: true;
   /** Real programs have connected. */
   readonly hasPrograms?: true;
+  /** The node deletes the keys at its start, right after it has loaded this many. */
+  readonly keysLoaded?: number;
   /** No cut is left. */
   readonly isWhole?: boolean;
   /** Of the note's process. */

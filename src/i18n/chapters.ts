@@ -62,6 +62,8 @@ export type ChapterSummary =
       readonly node: string;
       readonly from: 'rdb' | 'aof';
       readonly keys: number;
+      /** How many of the keys it has deleted at once, because it does not own their slots. */
+      readonly deleted?: number;
     }
   | {
       readonly type: 'ended';
@@ -239,6 +241,8 @@ export type ChapterSummary =
       readonly masterUntil: number | null;
       readonly before: number;
       readonly writes: number;
+      /** How many further writes were lost here, and are back. */
+      readonly recovered?: number;
     }
   | MigrationSummary
   | {

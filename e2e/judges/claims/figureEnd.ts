@@ -13,7 +13,8 @@ export const figureEnd: ClaimJudge = {
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
   kinds: ['loss'],
   statements({ look, run: { simulation } }) {
-    const { writesLost, writesAtRisk, keysLost } = totals(simulation.state);
+    const { writesAtRisk, keysLost, ...counters } = totals(simulation.state);
+    const writesLost = counters.writesLost - counters.writesRecovered;
     if (writesLost + writesAtRisk + keysLost === 0) return [];
     const loss = unsaidLoss(look, writesLost, say);
     function check(): string | null {

@@ -23,6 +23,7 @@ import { routingJudge } from './routing';
 import { slotlessJudge } from './slotless';
 import { subjectJudge } from './subject';
 import { terminalJudge } from './terminal';
+import { vanishedDataJudge } from './vanishedData';
 
 export const claimJudges: readonly ClaimJudge[] = [
   clusterJudge,
@@ -37,6 +38,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   countdowns,
   dataJudge,
   initialKeysJudge,
+  vanishedDataJudge,
   centre,
   arrows,
   failures,

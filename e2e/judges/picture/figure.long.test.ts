@@ -33,7 +33,11 @@ function saidOn({ stores }: Page, words: Catalogue, isEnd: boolean) {
   const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
   const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...figuresOf(totals, clients) };
   const say = (of: Known) => sentenceOf(of, words, { keyView, ofStep: null });
-  return withLoss(say(known), isEnd ? unsaidLoss(known, totals.writesLost, say) : null, words);
+  return withLoss(
+    say(known),
+    isEnd ? unsaidLoss(known, totals.writesLost - totals.writesRecovered, say) : null,
+    words,
+  );
 }
 
 const textsIn = (svg: string): string[] =>

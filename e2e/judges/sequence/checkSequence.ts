@@ -111,7 +111,10 @@ export function checkSequence(run: RandomRun, reached = new Map<string, number>(
     const counts = new Map<string, number>();
     const { nodes, totals } = simulation.survey();
     const shown = notes.filter((note) => isShown(note, counts));
-    const chapters = storyOf({ notes: shown, nodes, run: { preset: null } }, totals.writesLost);
+    const chapters = storyOf(
+      { notes: shown, nodes, run: { preset: null } },
+      totals.writesLost - totals.writesRecovered,
+    );
     const triple = {
       config: configAtStart(simulation.config),
       seed: simulation.seed,

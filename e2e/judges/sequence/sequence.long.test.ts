@@ -21,7 +21,10 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
   const { config, seed, now: end } = run.simulation;
   const [counts, { nodes, totals }] = [new Map<string, number>(), run.simulation.survey()];
   const notes = run.notes.filter((note) => isShown(note, counts));
-  const chapters = storyOf({ notes, nodes, run: { preset: null } }, totals.writesLost);
+  const chapters = storyOf(
+    { notes, nodes, run: { preset: null } },
+    totals.writesLost - totals.writesRecovered,
+  );
   const trace = tracer({
     triple: { config, seed, timeline: run.timeline, end },
     key,

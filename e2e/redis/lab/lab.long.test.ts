@@ -10,6 +10,9 @@ test('[T11] [T12] lines without servers print what they print in bash', () => {
   expect(lines.map(lineInLab).join('\n')).toBe(recorded('lines'));
 });
 
-test.each(tutorials)('[T11] [T12] the steps of $name on $version end as with real servers', ({ name, version, recording = name }) => {
-  expect(scriptInLab(scriptOf(name), version)).toBe(recorded(recording));
-});
+test.each(tutorials)(
+  '[T11] [T12] the steps of $name on $version end as with real servers',
+  ({ name, version, recording = name }) => {
+    expect(scriptInLab(scriptOf(name), version)).toBe(recorded(recording));
+  },
+);

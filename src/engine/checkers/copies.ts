@@ -136,6 +136,7 @@ export function sight(
   const reading = persistence.loading?.file ?? null;
   const inSameLife = before?.runId === runId;
   if (runId !== '' && before?.replid !== replid) learnHistory(histories, inSameLife ? before : null, server);
+  histories.replids.add(replid);
   while (sightings.length <= index) sightings.push(null);
   sightings[index] = {
     replid,
@@ -183,9 +184,9 @@ function departure(histories: Histories, { index, before, server }: Change): Dep
     other.local.every((mark) => includes(histories, extent, mark)) &&
     extent.erased.every((erasure) => other.erased.includes(erasure));
   // Its files are leftovers for slots that it has just given up.
-  const hasGivenUp = before.erased !== server.erased && server.erased.at(-1)?.told !== undefined;
+  const hasGivenUp = before.erased !== server.erased && wayOf(before, server) === 'slots';
   const isGone = (extent: Extent): boolean =>
-    !(hasGivenUp && extent === before ? now.slice(0, 1) : now).some((other) => covers(other, extent));
+    !(hasGivenUp && memory.includes(extent) ? now.slice(0, 1) : now).some((other) => covers(other, extent));
   const had = [...memory, ...files].filter(isGone);
   if (had.length === 0) return null;
   const { rdb } = before.disk;

@@ -17,9 +17,11 @@ export interface Histories {
   readonly parents: Map<string, Parent>;
   /** W14. The atomic slot migrations that have been completed, in their order. */
   readonly handovers: Handover[];
+  /** Every replid that a server has had. A file with another one comes from an earlier deployment of the lab. */
+  readonly replids: Set<string>;
 }
 
-export const createHistories = (): Histories => ({ parents: new Map(), handovers: [] });
+export const createHistories = (): Histories => ({ parents: new Map(), handovers: [], replids: new Set() });
 
 /** W2. Notes the parent of a server's new history. `before` is its last mark in the same life, or null after a start. */
 export function learnHistory(histories: Histories, before: Mark | null, server: ServerState): void {

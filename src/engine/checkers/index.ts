@@ -17,6 +17,8 @@ import type { Memories } from './deleted';
 import { isAnyAdrift, judgeAdrift, judgeLateReply } from './losses';
 import { watchSides } from './causes';
 import type { PromiseChecks, Promises, Violation } from './promises';
+import { recoverKeys } from './preloaded';
+import { recoverWrites, servedDataIn } from './recovery';
 import { isServer, serverAt, serverNamed, writerOf } from './world';
 import { strayKey } from './rest';
 import { reviewRisk } from './risk';
@@ -65,6 +67,8 @@ export interface CheckerState {
   ending: boolean;
   /** Time of the next check of all processes, µs. */
   sweepAt: number;
+  /** W18. When to look whether lost data has come back, µs. */
+  recoveryAt: number;
 }
 
 /** What the hooks read, and how they make notes. `checks` is null if the promises are not checked. */
@@ -84,6 +88,7 @@ export const createCheckers = (checks: PromiseChecks | null): CheckerState => ({
   strangers: [],
   ending: false,
   sweepAt: SWEEP_US,
+  recoveryAt: Infinity,
 });
 
 export const violationsOf = (state: CheckerState): readonly Violation[] => state.promises?.violations ?? [];
@@ -117,9 +122,16 @@ const upheavals: ReadonlySet<string> = new Set([
   'replicaLinkUp',
 ]);
 
+/** W18. After these, a master has other data at once. Slots move one by one, so other upheavals wait for the next sweep. */
+const bringData: ReadonlySet<string> = new Set(['loaded', 'promoted', 'becameMaster']);
+
 /** Remembers notes about decisions. */
 export function onNote(state: CheckerState, note: NoteNumber, process: string, body: NoteBody): void {
-  if (upheavals.has(body.type)) state.ledger.isShaken = true;
+  if (upheavals.has(body.type)) {
+    state.ledger.isShaken = true;
+    state.recoveryAt = Math.min(state.recoveryAt, state.sweepAt);
+  }
+  if (bringData.has(body.type)) state.recoveryAt = 0;
   switch (body.type) {
     case 'exited':
       state.ending = true;
@@ -192,8 +204,16 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
     if (failed.length > 0) addFailures(ledger.failures, world, process, failed);
   }
   if (state.turns.length > 0) judgeTurns(state, watch, input, index);
+  if (world.now >= state.recoveryAt) lookForRecovered(state, world);
   if (state.promises) checks?.checkAfter(state.promises, world, index, say);
   if (world.now >= state.sweepAt) sweep(state, watch);
+}
+
+function lookForRecovered(state: CheckerState, world: Observed): void {
+  const { ledger } = state;
+  state.recoveryAt = Infinity;
+  if (ledger.recoveries.missing.size > 0) recoverWrites(ledger, world);
+  if (ledger.preloaded.lostKeys.size > 0) recoverKeys(ledger.preloaded, servedDataIn(world));
 }
 
 const isTakeover = ({ type }: Turn): boolean => type === 'slotsTakenOver';

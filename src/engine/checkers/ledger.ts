@@ -21,6 +21,8 @@ import type { Histories } from './histories';
 import type { Past } from './causes';
 import { noPreloaded } from './preloaded';
 import type { Preloaded } from './preloaded';
+import { createRecoveries } from './missingWrites';
+import type { Recoveries } from './missingWrites';
 import { followRenamings, movesValue } from './renamed';
 import { addRow, createRows } from './rows';
 import type { Why } from './row';
@@ -33,7 +35,10 @@ import type { Observed, SeenServer } from './world';
 
 export interface Ledger {
   acknowledged: number;
+  /** The writes that have ever been lost, and how often one was: a write that has come back can be lost again (W18). */
   lost: number;
+  losses: number;
+  readonly recoveries: Recoveries;
   /** Acknowledged writes that swapped databases, or deleted keys other than those written by hand. What they deleted is not lost (W3). */
   deleted: number;
   readonly lostBy: Record<Why, number>;
@@ -78,6 +83,8 @@ const MOST_PENDING = 10_000;
 export const createLedger = (): Ledger => ({
   acknowledged: 0,
   lost: 0,
+  losses: 0,
+  recoveries: createRecoveries(),
   deleted: 0,
   lostBy: {
     unreplicated: 0,

@@ -12,7 +12,7 @@ import type { Memories } from './deleted';
 import { handOver } from './moves';
 import type { Ledger } from './ledger';
 import { isAnyAdrift, judgeAdrift, judgeDepartures } from './losses';
-import { preloadedIn } from './preloaded';
+import { preloadedIn, watchForeignFile } from './preloaded';
 import { serverAt, serversOf } from './world';
 import type { Say, Observed } from './world';
 
@@ -31,6 +31,12 @@ interface Looking {
   readonly say: Say;
 }
 
+function look(ledger: Ledger, index: number, server: ServerState): Departure | null {
+  const { loading } = server.persistence;
+  if (loading && loading.source !== 'master') watchForeignFile(ledger, loading.file);
+  return sight(ledger.sightings, ledger.histories, index, server);
+}
+
 /** Called when a server has handled an input. */
 export function lookAfter(
   ledger: Ledger,
@@ -41,7 +47,7 @@ export function lookAfter(
 ): void {
   const before = ledger.sightings[index];
   const hasWritten = before?.offset !== server.offset || before.unheard !== server.unheard;
-  const departure = sight(ledger.sightings, ledger.histories, index, server);
+  const departure = look(ledger, index, server);
   if (departure !== null) judgeDepartures(ledger, looking, [explained(ledger, looking.world, departure)]);
   if (isAnyAdrift(ledger) && (input.type === 'closed' || ledger.sightings[index] !== before))
     judgeAdrift(ledger, looking.world, looking.say);
@@ -55,7 +61,7 @@ export function lookAtAll(ledger: Ledger, looking: Looking): void {
   const { world, memories } = looking;
   const servers = serversOf(world);
   const gone = servers.flatMap(({ index, server }) => {
-    const departure = sight(ledger.sightings, ledger.histories, index, server);
+    const departure = look(ledger, index, server);
     return departure === null ? [] : [explained(ledger, world, departure)];
   });
   if (gone.length > 0) judgeDepartures(ledger, looking, gone);

@@ -10,6 +10,8 @@ import { hasHad, holds } from './histories';
 import { dismiss, isAmong, isInMemory, watchAgain, watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { countKeysAdrift, countLostKeys } from './preloaded';
+import { rememberMissing } from './recovery';
+import type { MissingWrite } from './missingWrites';
 import { twinsIn } from './renamed';
 import { loseFolded, markLost } from './rows';
 import { wasDeleted } from './deleted';
@@ -141,6 +143,8 @@ function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], s
     certain.map(({ write }) => write),
   );
   const counted = new Set<Write>();
+  const lossesBefore = ledger.losses;
+  const missing: MissingWrite[] = [];
   for (const loss of certain) {
     const { write, process, why, causes } = loss;
     if (counted.has(write)) continue; // two servers that ended at once both had it
@@ -153,14 +157,17 @@ function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], s
     }
     count(ledger, loss, folded, world.now);
     loseFolded(ledger.rows, folded);
+    missing.push({ write, why, process, lossesBefore });
   }
+  rememberMissing(ledger, world, missing);
 }
 
-function count(ledger: Ledger, { why, process }: LostWrite, writes: number, now: number): void {
+function count(ledger: Ledger, { write, why, process }: LostWrite, writes: number, now: number): void {
   if (writes === 0) return;
   ledger.lostOn.set(process, (ledger.lostOn.get(process) ?? 0) + writes);
   ledger.hasLostAgain ||= ledger.lost > 0 && now > ledger.lastLossAt;
   ledger.lastLossAt = now;
-  ledger.lost += writes;
+  ledger.losses += writes;
+  if (!ledger.recoveries.numbers.has(write.number)) ledger.lost += writes;
   ledger.lostBy[why] += writes;
 }

@@ -1,13 +1,17 @@
 // A key that MIGRATE hands over takes its acknowledged writes along. Source: SPEC W6.
 // Boundary: changes where writes are looked for; losses.ts decides what is lost.
+import { markOf } from '../server/persistence/rdbFile';
 import type { Mark } from '../server/persistence/shapes';
 import { includes } from './histories';
 import { isInMemory, settledOf } from './ledger';
 import type { Handed, Ledger } from './ledger';
 import { moveKey } from './preloaded';
+import { recoverLeftover } from './recovery';
 import type { SeenServer } from './world';
 import { isDeletion, placeOf } from './write';
 import type { Write } from './write';
+
+const MAX_FORMER_PLACES = 4;
 
 /** W6. The target of a MIGRATE has the key. Remembers its place there, while the owner's copy still counts. */
 export function handOver({ handed }: Ledger, to: Handed): void {
@@ -18,13 +22,23 @@ export function handOver({ handed }: Ledger, to: Handed): void {
 export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): Write[] {
   const { by, offset, replid, unheard } = to;
   const place = placeOf(to);
+  recoverLeftover(ledger, place, from.server);
   const isHeld = (write: Write): boolean => isInMemory(ledger, from, write);
   const known = [...settledOf(ledger, place), ...ledger.pending.filter((write) => placeOf(write) === place)];
   // The key takes along the writes that its old owner has. With none, it was dropped with its slot and has come back.
   const isTaken = known.some(isHeld)
     ? isHeld
     : (write: Write): boolean => !isDeletion(write) && includes(ledger.histories, from.server, write);
-  const moved = (write: Write): Write => (isTaken(write) ? { ...write, by, offset, replid, unheard } : write);
+  const leftAt = markOf(from.server);
+  function moved(write: Write): Write {
+    if (!isTaken(write)) return write;
+    const at = { replid: write.replid, offset: write.offset, unheard: write.unheard };
+    const formerPlaces = [{ by: write.by, at, leftAt }, ...(write.formerPlaces ?? [])].slice(
+      0,
+      MAX_FORMER_PLACES,
+    );
+    return { ...write, by, offset, replid, unheard, formerPlaces };
+  }
   const taken = known.filter(isTaken).map(moved);
   const earlier = ledger.earlier.writes.get(place);
   if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));

@@ -1,21 +1,23 @@
-// The keys that a world begins with. No client wrote them, so they are counted apart from acknowledged writes.
+// The keys that a world begins with, or that a lab loads from the files of an earlier deployment. No client of the present
+// servers wrote them, so they are counted apart from acknowledged writes.
 // Source: SPEC W12. Boundary: looks at the data that a server has just lost; a key that was written since is the ledger's.
-import { databaseAt, eachEntry, findEntry, freezeDataset, keyAt } from '../server/keyspace/dataset';
-import type { Dataset } from '../server/keyspace/dataset';
+import { databaseAt, eachEntry, findEntry, freezeDataset } from '../server/keyspace/dataset';
+import type { Dataset, Entry } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { countKeys, markOf } from '../server/persistence/rdbFile';
-import type { Extent, Mark } from '../server/persistence/shapes';
+import type { AppendOnlyFile, Extent, Mark, RdbFile } from '../server/persistence/shapes';
 import type { Gone } from './causes';
 import { extentsOf, isAmong, memoryOf, storesOf } from './copies';
+import type { Store } from './copies';
 import { wasEvicted } from './evicted';
 import type { Evicted } from './evicted';
 import { hasHad, holds, reaches, wasGoneFromSlot } from './histories';
 import type { Histories, Written } from './histories';
 import { underWay } from './underWay';
-import { ownersIn, serverAt, serversOf } from './world';
+import { ownersIn, serverAt, serversOf, unixMsIn } from './world';
 import type { Observed, SeenServer } from './world';
 
-/** The data of one master at time 0. */
+/** The data of one master at time 0, or of a file from an earlier deployment. */
 interface Share {
   readonly immutable: true;
   readonly mark: Mark;
@@ -40,15 +42,24 @@ interface Missing {
 }
 
 export interface Preloaded {
-  readonly shares: readonly Share[];
+  shares: readonly Share[];
   /** Where a key is in the history of the last server that it was migrated to. Null for a key that is lost. */
   readonly places: Map<string, (Written & { readonly immutable: true }) | null>;
+  /** A loss whose keys have all come back stays here, with no keys. */
   readonly losses: KeyLoss[];
+  /** For each lost key, the index of its loss. */
+  readonly lostKeys: Map<string, number>;
   /** Keys that no server has, but that are still under way. */
   readonly adrift: Missing[];
 }
 
-export const noPreloaded = (): Preloaded => ({ shares: [], places: new Map(), losses: [], adrift: [] });
+export const noPreloaded = (): Preloaded => ({
+  shares: [],
+  places: new Map(),
+  losses: [],
+  lostKeys: new Map(),
+  adrift: [],
+});
 
 export const preloadedIn = (world: Observed): Preloaded => ({
   ...noPreloaded(),
@@ -56,6 +67,18 @@ export const preloadedIn = (world: Observed): Preloaded => ({
     .filter(({ server }) => server.master === null && countKeys(server.dataset) > 0)
     .map(({ server }) => ({ immutable: true, mark: markOf(server), dataset: freezeDataset(server.dataset) })),
 });
+
+/** W12. Called while a server loads a file. If no server of this deployment has written it, its keys become initial keys. */
+export function watchForeignFile(
+  { preloaded, histories }: Pick<Watching, 'preloaded' | 'histories'>,
+  { aside: { replid, offset, unheard }, dataset }: RdbFile | AppendOnlyFile,
+): void {
+  if (histories.replids.has(replid) || countKeys(dataset) === 0) return;
+  const isSameFile = ({ mark }: Share): boolean =>
+    mark.replid === replid && mark.offset === offset && mark.unheard === unheard;
+  if (!preloaded.shares.some(isSameFile))
+    preloaded.shares = [...preloaded.shares, { immutable: true, mark: { replid, offset, unheard }, dataset }];
+}
 
 export const keysIn = (losses: readonly KeyLoss[]): number => losses.reduce((sum, { keys }) => sum + keys, 0);
 
@@ -148,16 +171,35 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
   const isComing = (place: Written): boolean =>
     [...coming.extents.values()].some((extent) => holds(histories, extent, place));
   const [lost, adrift]: [string[], string[]] = [[], []];
-  for (const key of missing.keys) {
+  for (const key of new Set(missing.keys)) {
     const [place, copy] = [placeOf(preloaded, key), handed.get(key)];
     if (!place || wasEvicted(watching, place) || shows(owners.of(keySlot(key)), key)) continue;
     const places = [place, placeAt(missing.had, key), ...(copy ? [placeAt(copy, key)] : [])];
     if (!places.some(isHeld)) (coming.brings(key) || places.some(isComing) ? adrift : lost).push(key);
   }
-  for (const key of lost) preloaded.places.set(key, null);
   if (adrift.length > 0) preloaded.adrift.push({ ...missing, keys: adrift });
-  if (lost.length > 0)
-    record(preloaded, { immutable: true, index: missing.index, at: world.now, keys: lost.length });
+  if (lost.length === 0) return;
+  record(preloaded, { immutable: true, index: missing.index, at: world.now, keys: lost.length });
+  for (const key of lost) {
+    preloaded.places.set(key, null);
+    preloaded.lostKeys.set(key, preloaded.losses.length - 1);
+  }
+}
+
+/** W18. A lost key is no longer counted once its master has it with its first value again. */
+export function recoverKeys(preloaded: Preloaded, servedData: (slot: number) => readonly Store[]): void {
+  const { places, losses, lostKeys } = preloaded;
+  for (const [key, index] of lostKeys) {
+    const store = servedData(keySlot(key)).find(({ dataset }) => {
+      const entry = findEntry(databaseAt(dataset, 0), key);
+      return entry !== null && hasFirstValue(preloaded, entry);
+    });
+    if (!store) continue;
+    const loss = losses[index] as KeyLoss;
+    losses[index] = { ...loss, keys: loss.keys - 1 };
+    lostKeys.delete(key);
+    places.set(key, placeAt(store.extent, key));
+  }
 }
 
 /** Slots go one by one. What a server loses within so long is one loss, µs. */
@@ -173,16 +215,18 @@ function record({ losses }: Preloaded, loss: KeyLoss): void {
 function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: Gone): readonly string[] {
   const { world, memories, isWritten } = looking;
   const { disk, index, had, way } = gone;
+  const nowMs = unixMsIn(world);
   if (disk !== null)
     return untouchedIn(
       preloaded,
       [disk.rdb, disk.aof].find((file) => file && isAmong(had, file.aside))?.dataset,
+      nowMs,
     );
   const server = serverAt(world, index)?.server;
   if (!server || way === 'deleted') return [];
-  if (way !== 'slots') return untouchedIn(preloaded, memories[index]);
+  if (way !== 'slots') return untouchedIn(preloaded, memories[index], nowMs);
   return preloaded.shares.flatMap(({ mark, dataset }) =>
-    untouchedIn(preloaded, dataset).filter((key) => {
+    untouchedIn(preloaded, dataset, nowMs).filter((key) => {
       const place = preloaded.places.get(key) ?? placeAt(mark, key);
       const wasThere = had.some((extent) => holds(histories, extent, place));
       return (
@@ -195,11 +239,16 @@ function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: G
   );
 }
 
-function untouchedIn({ shares: [share] }: Preloaded, dataset: Dataset | undefined): readonly string[] {
-  if (!share || !dataset) return [];
-  const first = databaseAt(share.dataset, 0);
-  const initial = findEntry(first, keyAt(first, 0))?.value; // all keys of time 0 have the same
+const hasFirstValue = ({ shares }: Preloaded, { key, value }: Entry): boolean =>
+  shares.some(({ dataset }) => findEntry(databaseAt(dataset, 0), key)?.value === value);
+
+/** Returns the initial keys that have their first value in this data set, and have not expired. */
+function untouchedIn(preloaded: Preloaded, dataset: Dataset | undefined, nowMs: number): readonly string[] {
   const keys: string[] = [];
-  eachEntry(dataset, ({ key, value }, db) => db === 0 && value === initial && keys.push(key));
+  if (dataset)
+    eachEntry(dataset, (entry, db) => {
+      if (db === 0 && (entry.expiresAt ?? Infinity) > nowMs && hasFirstValue(preloaded, entry))
+        keys.push(entry.key);
+    });
   return keys;
 }

@@ -67,7 +67,7 @@ export interface Rows {
   /** The same by replid. */
   readonly foldedIn: Map<string, number>;
   /** The lost writes among them, in no order. */
-  readonly olderLosses: OlderLoss[];
+  olderLosses: OlderLoss[];
 }
 
 export const createRows = (): Rows => ({
@@ -122,6 +122,18 @@ export function markLost(rows: Rows, write: Write, loss: Omit<Loss, 'immutable'>
   if (write.number > rows.foldedRows) return;
   loseFolded(rows, 1);
   keepIfLost(rows, write);
+}
+
+/** W18. Takes the mark off the rows of writes that have come back. Returns the numbers of those that were counted as lost. */
+export function unmarkLost(rows: Rows, writes: readonly Write[]): Set<number> {
+  const numbers = new Set(writes.map(({ number }) => number));
+  const older = rows.olderLosses.filter(({ write }) => numbers.has(write.number));
+  const unmarked = new Set(older.map(({ write }) => write.number));
+  for (const number of numbers) if (rows.losses.delete(number)) unmarked.add(number);
+  if (older.length > 0) rows.olderLosses = rows.olderLosses.filter(({ write }) => !numbers.has(write.number));
+  for (const number of unmarked) if (number <= rows.foldedRows) rows.folded.masterOnly += 1;
+  for (const { folded = 0 } of writes) rows.folded.masterOnly += folded;
+  return unmarked;
 }
 
 /** W8. Writes whose rows have been dropped are lost. Where they were counted is forgotten, so the least safe places give way. */

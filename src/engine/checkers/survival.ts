@@ -104,7 +104,7 @@ function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
 export function checkSurvival(
   { written, lost, unanswered }: Survival,
   world: Observed,
-  { rows }: Ledger,
+  { rows, recoveries }: Ledger,
 ): string[] {
   const copies = serversOf(world).flatMap(copiesOf);
   const wrong: string[] = [];
@@ -126,6 +126,7 @@ export function checkSurvival(
     );
     if (copy === undefined) continue;
     lost.delete(place);
+    if (recoveries.numbers.has(write.number)) continue;
     wrong.push(`write ${write.version} to ${write.key} is lost, and ${copy.name} has it`);
   }
   return wrong;

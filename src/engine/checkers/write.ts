@@ -42,10 +42,19 @@ export interface Write extends Mark {
   readonly movedBy?: number;
   /** W5. The database and key that it was written to, if its value has moved since. */
   readonly origin?: string;
+  /** W18. Where it was before MIGRATE moved its key, the latest first. */
+  readonly formerPlaces?: readonly FormerPlace[];
   /** W7. Only in the row of a real program's write. */
   readonly sender?: Sender;
   /** W7. Only in a row: the other keys of the write, as `placeOf` names them. */
   readonly further?: readonly string[];
+}
+
+/** A write's place in the history of a former owner of its key, and the point at which the key left that server. */
+interface FormerPlace {
+  readonly by: string;
+  readonly at: Mark;
+  readonly leftAt: Mark;
 }
 
 export interface Sender {

@@ -1,8 +1,9 @@
 // The lost writes, counted by key and by client. Source: SPEC W7, W8. Boundary: reads; it counts the rows that the ledger keeps.
+import { stillLost } from '../checkers/recovery';
 import { rowAt } from '../checkers/rows';
 import { keyAt, placeOf } from '../checkers/write';
 import type { Write } from '../checkers/write';
-import { ledgerOf, totals } from '../survey/observers';
+import { ledgerOf } from '../survey/observers';
 import type { Looked } from './looked';
 
 export interface LossesQuestion {
@@ -67,6 +68,6 @@ export function readLosses({ run }: Looked): Losses {
     byKey: tally(lost.map(keysOf)),
     hasFurtherKeys: lost.some(({ further }) => further !== undefined),
     byClient: tally(lost.map((write) => [clientOf(write)])),
-    forgotten: totals(run).writesLost - lost.length,
+    forgotten: stillLost(ledgerOf(run)) - lost.length,
   };
 }

@@ -93,7 +93,9 @@ export function clusterLines(note: ClusterNote, moment: NodeMoment): Said[] {
 
 export type StrayKeysNote = Extract<ClusterNote, { type: 'keysDeleted' | 'slotsFound' }>;
 
-export type SlotLine = FullLogEvent<'strayKeysDeleted' | 'strayKeysImporting' | 'unassignedSlotTaken' | 'dirtySlotDeleted'>;
+export type SlotLine = FullLogEvent<
+  'strayKeysDeleted' | 'strayKeysImporting' | 'unassignedSlotTaken' | 'dirtySlotDeleted'
+>;
 
 /** L9. A real server logs every slot. More lines than this would fill a file of the lab. */
 const MAX_SLOT_LINES = 1000;
@@ -115,7 +117,9 @@ export function strayKeyLines(note: StrayKeysNote, node: NodeInRun, isCheck: boo
   const slots = node.server.erased.at(-1)?.slots ?? [];
   return slots
     .slice(0, MAX_SLOT_LINES)
-    .map((slot) => (isCheck ? { type: 'strayKeysDeleted', slot } : { type: 'dirtySlotDeleted', slot, ...myself }));
+    .map((slot) =>
+      isCheck ? { type: 'strayKeysDeleted', slot } : { type: 'dirtySlotDeleted', slot, ...myself },
+    );
 }
 
 const slotsInText = (text: string): number[] =>

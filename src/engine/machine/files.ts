@@ -214,7 +214,10 @@ function transfer(
   for (const path of [from, ...below(files, from)]) {
     const entry = files.get(path) as Entry;
     const there = target + path.slice(from.length);
-    const error = entry.kind === 'file' ? put(files, there, how === 'move' ? entry : copyOfFile(entry)) : makeDirectory(files, there, true);
+    const error =
+      entry.kind === 'file'
+        ? put(files, there, how === 'move' ? entry : copyOfFile(entry))
+        : makeDirectory(files, there, true);
     if (error) return error;
   }
   return null;

@@ -52,13 +52,21 @@ function lossesIn(run: RunState): DataView['lost'] {
     const pile = piles.get(name) ?? { name, writes: 0, keys: 0 };
     piles.set(name, { ...pile, keys: pile.keys + keys });
   }
-  return [...piles.values()];
+  return [...piles.values()].filter(({ writes, keys }) => writes + keys > 0);
 }
 
-/** W12. Absent while it has lost none. */
-export function keyLossesOf(run: RunState, index: number): Pick<ServerView, 'keyLosses'> {
-  const own = ledgerOf(run).preloaded.losses.filter((loss) => loss.index === index);
-  return own.length > 0 ? { keyLosses: own.map(({ at, keys }) => ({ at, keys })) } : {};
+/** W12, W18. Returns a server's lost initial keys and recovered writes. Each list is absent while it is empty. */
+export function lossesOf(run: RunState, index: number): Pick<ServerView, 'keyLosses' | 'recoveries'> {
+  const { preloaded, recoveries } = ledgerOf(run);
+  const { name } = processAtIndex(run, index);
+  const lost = preloaded.losses.filter((loss) => loss.index === index && loss.keys > 0);
+  const back = [...recoveries.groups.values()].filter(({ process }) => process === name);
+  return {
+    ...(lost.length > 0 && { keyLosses: lost.map(({ at, keys }) => ({ at, keys })) }),
+    ...(back.length > 0 && {
+      recoveries: back.map(({ lossesBefore, writes }) => ({ lossesBefore, writes })),
+    }),
+  };
 }
 
 function hotKeyIn({ processes }: RunState): HotKey | null {

@@ -67,6 +67,7 @@ import { cutsIn } from './cuts';
 import type { Blocker, Cut, LedgerTotals, PastCondition, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
+import { stillLost } from '../checkers/recovery';
 import { eachAtRiskOn, writesAtRisk } from '../checkers/risk';
 import type { RiskVisitor } from '../checkers/risk';
 import { placesOf, rowsFrom, supersededIn } from '../checkers/rows';
@@ -199,7 +200,7 @@ function sampleLoad(run: RunState): void {
 
 function updateIncident(run: RunState): void {
   const { incident, monitor, checkers } = stateOf(run);
-  rememberLosses(incident, monitor.writes, checkers.ledger.lost);
+  rememberLosses(incident, monitor.writes, checkers.ledger.losses);
   followOutage(incident, monitor.writes, run.now);
   countBlockage(incident, monitor, run.now);
 }
@@ -315,12 +316,12 @@ const masterWithoutSlots = (run: RunState): SeenServer | undefined =>
 /** W7. What has become of all writes. It looks at every remembered write, so it is too slow for every frame. */
 export function ledgerTotals(run: RunState): LedgerTotals {
   const { ledger } = stateOf(run).checkers;
-  const { acknowledged, lost, lostBy, rows } = ledger;
+  const { acknowledged, lostBy, rows } = ledger;
   return {
     sent: [...clientsOf(run), ...terminalsOf(run)].reduce((sum, { writesSent }) => sum + writesSent, 0),
     acknowledged,
     failed: ledger.failures.count,
-    lost,
+    lost: stillLost(ledger),
     lostBy: { ...lostBy },
     ...placesOf(ledger, run, masterWithoutSlots(run)),
     firstRow: rows.foldedRows + 1,
@@ -380,6 +381,7 @@ export function totals(run: RunState): Totals {
     ...sum,
     writesAcknowledged: checkers.ledger.acknowledged,
     writesLost,
+    writesRecovered: writesLost - stillLost(checkers.ledger),
     keysLost: keysIn(checkers.ledger.preloaded.losses),
     keysEvicted: keysEvictedIn(run),
     missRatio: missRatioOf(strainsOf(run).lookups),
@@ -388,7 +390,7 @@ export function totals(run: RunState): Totals {
     unreadable: totalAt(monitor.reads, run.now),
     unservedInIncident: unserved - before.unserved,
     outagesInIncident: monitor.writes.ended.length - before.outages,
-    lostInIncident: writesLost - before.lost,
+    lostInIncident: stillLost(checkers.ledger, before.lost),
     unexplained: unexplainedTime(incident, run, monitor.isCluster),
     outageFrom: firstAfter(monitor.writes, before.unserved),
     lastOutageFrom: monitor.writes.ended.at(-1)?.[0],

@@ -20,7 +20,7 @@ import { isOperating } from '../actions/operator';
 import { countHidden } from '../server/keyspace/imports';
 import { clients } from './clients';
 import { newLinkView } from './replication/firstCopy';
-import { keyLossesOf } from './data';
+import { lossesOf } from './data';
 import { hotKeyOf } from './load/hotKey';
 import { sentinelOutlook } from '../checkers/sentinelOutlook';
 import { copyLoopOf } from './replication/copyLoops';
@@ -185,6 +185,7 @@ type OwnView = Pick<
   | 'pausedBy'
   | 'history'
   | 'keyLosses'
+  | 'recoveries'
   | 'diskStalled'
   | 'awaitsCopy'
   | 'connects'
@@ -236,7 +237,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
     hotKey: episode?.condition === 'overloaded' ? hotKeyOf(run, processAtIndex(run, index)) : null,
     pausedBy: episode?.condition === 'paused' ? ([...server.pauses.keys()].at(-1) ?? null) : null,
     history: historyOf(run, index),
-    ...keyLossesOf(run, index),
+    ...lossesOf(run, index),
     ...endingOf(run, seen),
     diskStalled: status !== 'dead' && server.persistence.stalledUntil > run.now,
     ...newLinkView(run, seen, master),

@@ -101,6 +101,8 @@ export interface ServerView extends ProcessView {
   readonly history?: readonly PastCondition[];
   /** W12. When (µs) it lost the last copy of initial keys, and of how many. */
   readonly keyLosses?: readonly { readonly at: number; readonly keys: number }[];
+  /** W18. How many of the writes that it lost are back, for each event. An event is known by the number of losses before it. */
+  readonly recoveries?: readonly { readonly lossesBefore: number; readonly writes: number }[];
   /** Its disk syncs nothing. It may go on serving meanwhile. */
   readonly diskStalled: boolean;
   /** Its link has never been up, and nothing is wrong: it shakes hands, or its master has yet to begin the copy. */
@@ -280,8 +282,10 @@ export interface Totals {
   readonly redirects: number;
   readonly errors: number;
   readonly writesAcknowledged: number;
+  /** The writes that have ever been lost, and how many of them are back (W18). */
   readonly writesLost: number;
-  /** W12. Keys of time 0 that were lost before any client wrote them. */
+  readonly writesRecovered: number;
+  /** W12. Initial keys that were lost before any client wrote them, and are not back. */
   readonly keysLost: number;
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;
@@ -292,7 +296,7 @@ export interface Totals {
   /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */
   readonly unserved: number;
   readonly unreadable: number;
-  /** The parts of `unserved` and `writesLost` since the last fault, outage or change of master began (`incident.ts`). */
+  /** The parts of `unserved` and of the writes that are still lost since the last fault, outage or change of master began (`incident.ts`). */
   readonly unservedInIncident: number;
   readonly lostInIncident: number;
   /** How many ended outages `unservedInIncident` adds up. */

@@ -2,7 +2,7 @@
 import type { Config, TimedAction } from '../../engine';
 import { isSentinel, isServer } from '../../scene/diagram/servers';
 import type { StageInput } from '../../scene/diagram/stage';
-import { figuresOf, justFrom, recentFrom } from '../../scene/story/facts';
+import { figuresOf, justFrom, recentFrom, writesStillLost } from '../../scene/story/facts';
 import type { Known } from '../../scene/story/facts';
 import type { DataWanted } from '../../scene/run';
 import type { KeyView } from '../../worker/key/keyView';
@@ -89,7 +89,7 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     recentFrom: recentFrom(notes, at),
   };
   const exchanges = shownExchanges(frame.exchanges, view?.setUp);
-  const { writesLost } = frame.totals;
+  const writesLost = writesStillLost(frame.totals);
   return {
     at,
     known,

@@ -25,7 +25,7 @@ import { some } from './clauses';
 import { failoverChapters } from './failoverChapters';
 import { follows } from './followsChapter';
 import { at, count, length, list, number } from './format';
-import { keysLost } from './initialKeys';
+import { keysLost, loaded } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine, moves } from './slotClaim';
 import { isClientName, isTerminalName } from '../../engine/names';
@@ -146,11 +146,7 @@ export const summaries: ChapterTexts['summaries'] = {
         hasMoved && (who.length === 1 ? 'It has a new address.' : 'They have new addresses.'),
       ),
   },
-  loaded: {
-    title: ({ node, keys }) => `${node} has ${count(keys, 'key', 'keys')} again`,
-    line: ({ from }) =>
-      `It has read its ${from === 'rdb' ? 'RDB file, which lacks any write since the save' : 'append-only file, which Redis keeps only with appendonly yes'}.`,
-  },
+  loaded,
   ended,
   cut: {
     title: cutTitle,
@@ -314,12 +310,23 @@ export const summaries: ChapterTexts['summaries'] = {
   ...resyncChapters,
   keysLost,
   lost: {
-    title({ writes, before }) {
+    title({ writes, before, recovered }) {
+      if (writes === 0 && recovered)
+        return `${count(recovered, 'acknowledged write survives', 'acknowledged writes survive')} after all`;
       if (writes === 0) return 'Acknowledged writes are lost';
       const write = `${before > 0 ? 'more ' : ''}acknowledged write`;
       return `${count(writes, `${write} is`, `${write}s are`)} lost`;
     },
-    line: (lost) => lossLine(lost, at),
+    line(lost) {
+      const { writes, recovered } = lost;
+      if (!recovered) return lossLine(lost, at);
+      return writes === 0
+        ? `Another copy had ${recovered === 1 ? 'it' : 'them'}. The counter keeps the earlier loss.`
+        : sentences(
+            lossLine(lost, at),
+            `The counter also includes ${number(recovered)} that another copy had.`,
+          );
+    },
   },
   moved: {
     title: ({ from, to, step, ...end }) =>

@@ -1,8 +1,17 @@
 // Keys of time 0 that are gone, in English.
 import type { SummaryOf } from '../chapters';
 import type { InitialKeysTexts } from '../initialKeys';
-import { count } from './format';
+import { count, number } from './format';
 import { lossOf } from './said';
+
+/** "42 of its 60 keys" */
+function shareOfKeys(deleted: number, loaded: number): string {
+  if (deleted < loaded) return `${number(deleted)} of its ${number(loaded)} keys`;
+  return loaded === 1 ? 'its only key' : `all ${number(loaded)} keys`;
+}
+
+const foreignSlots = (keys: number): string =>
+  keys === 1 ? 'Another master owns its slot.' : 'Other masters own their slots.';
 
 export const initialKeys: InitialKeysTexts = {
   incomplete: 'Clients are served, but data is missing',
@@ -14,6 +23,10 @@ export const initialKeys: InitialKeysTexts = {
     return `${parts.filter(Boolean).join(' and ')} ${keys + writes === 1 ? 'is' : 'are'} lost`;
   },
   lost: lossOf,
+  deletedAtStart: ({ node, deleted, loaded }) => ({
+    headline: `${node} deleted ${shareOfKeys(deleted, loaded)} at startup`,
+    line: foreignSlots(deleted),
+  }),
   lacks: (master, holder) => `${master} lacks data that ${holder} still has.`,
   stranded: (holder, { slot, owner, keys }) =>
     `${holder} has ${count(keys, 'key', 'keys')} of slot ${slot}, but clients look for ${keys === 1 ? 'it' : 'them'} on ${owner}.`,
@@ -27,4 +40,15 @@ export const keysLost = {
     return `${count(keys, `${key} is`, `${key}s are`)} lost`;
   },
   line: ({ node }: SummaryOf<'keysLost'>): string => `${node} had the last copy.`,
+};
+
+export const loaded = {
+  title: ({ node, keys, deleted }: SummaryOf<'loaded'>): string =>
+    deleted
+      ? `${node} loads its data and deletes ${shareOfKeys(deleted, keys)}`
+      : `${node} has ${count(keys, 'key', 'keys')} again`,
+  line: ({ from, deleted }: SummaryOf<'loaded'>): string =>
+    deleted
+      ? foreignSlots(deleted)
+      : `It has read its ${from === 'rdb' ? 'RDB file, which lacks any write since the save' : 'append-only file, which Redis keeps only with appendonly yes'}.`,
 };

@@ -16,7 +16,7 @@ import { conditions, endings } from './conditions';
 import { some, subject } from './clauses';
 import { failoverChapters } from './failoverChapters';
 import { follows } from './followsChapter';
-import { keysLost } from './initialKeys';
+import { keysLost, loaded } from './initialKeys';
 import { lossLine } from './lostWrites';
 import { claimed, moveLine } from './slotClaim';
 import { isClientName, isTerminalName } from '../../engine/names';
@@ -121,13 +121,7 @@ export const summaries: ChapterTexts['summaries'] = {
         hasMoved && '주소가 바뀌었습니다.',
       ),
   },
-  loaded: {
-    title: ({ node, keys }) => `${josa(node, '이/가')} 키 ${number(keys)}개를 복구했습니다`,
-    line: ({ from }) =>
-      from === 'rdb'
-        ? 'RDB 파일에서 읽었습니다. 저장한 뒤의 쓰기는 들어 있지 않습니다.'
-        : 'AOF에서 읽었습니다. AOF는 appendonly yes로 켜야 기록됩니다.',
-  },
+  loaded,
   ended: {
     title: ({ node, how, ending }) =>
       `${josa(node, '이/가')} ${ending ? endings[ending][0] : { crash: '비정상 종료됐습니다', shutdown: '종료됐습니다', unreadable: '시작하지 못했습니다' }[how]}`,
@@ -319,9 +313,17 @@ export const summaries: ChapterTexts['summaries'] = {
   ...resyncChapters,
   keysLost,
   lost: {
-    title: ({ writes, before }) =>
-      `OK를 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
-    line: (lost) => lossLine(lost, at),
+    title: ({ writes, before, recovered }) =>
+      writes === 0 && recovered
+        ? `사라졌던 쓰기 ${number(recovered)}개를 되찾았습니다`
+        : `OK를 받고도 ${before > 0 ? '추가로 ' : ''}유실된 쓰기${writes > 0 ? ` ${number(writes)}개` : ''}`,
+    line(lost) {
+      const { writes, recovered } = lost;
+      if (!recovered) return lossLine(lost, at);
+      return writes === 0
+        ? '유실 집계에는 남아 있지만, 다른 사본에서 찾았습니다.'
+        : `${lossLine(lost, at)} 유실 집계에는 다른 사본에서 되찾은 ${number(recovered)}개도 들어 있습니다.`;
+    },
   },
   moved: {
     title({ from, to, step, ...end }) {

@@ -1,8 +1,17 @@
 // Keys of time 0 that are gone, in Korean.
 import type { SummaryOf } from '../chapters';
 import type { InitialKeysTexts } from '../initialKeys';
+import { josa } from '../josa';
 import { number } from './format';
 import { lossOf } from './said';
+
+/** 키 60개 중 42개를 */
+const shareOfKeys = (deleted: number, loaded: number): string =>
+  deleted < loaded
+    ? `키 ${number(loaded)}개 중 ${number(deleted)}개를`
+    : `키 ${number(loaded)}개를${loaded > 1 ? ' 모두' : ''}`;
+
+const FOREIGN_SLOTS = '다른 마스터가 맡은 슬롯의 키이기 때문입니다.';
 
 export const initialKeys: InitialKeysTexts = {
   incomplete: '서비스는 되지만 일부 데이터가 없습니다',
@@ -11,6 +20,10 @@ export const initialKeys: InitialKeysTexts = {
     return `${parts.filter(Boolean).join(', ')}가 유실됐습니다`;
   },
   lost: lossOf,
+  deletedAtStart: ({ node, deleted, loaded }) => ({
+    headline: `${josa(node, '이/가')} 시작하면서 ${shareOfKeys(deleted, loaded)} 삭제했습니다`,
+    line: FOREIGN_SLOTS,
+  }),
   lacks: (master, holder) => `${holder}에 남아 있는 데이터가 ${master}에는 없습니다.`,
   stranded: (holder, { slot, owner, keys }) =>
     `슬롯 ${slot}의 키 ${number(keys)}개가 ${holder}에 있지만, 클라이언트는 ${owner}에서 찾습니다.`,
@@ -21,4 +34,15 @@ export const keysLost = {
   title: ({ keys, isFurther }: SummaryOf<'keysLost'>): string =>
     `초기 키 ${number(keys)}개가 ${isFurther ? '추가로 ' : ''}유실됐습니다`,
   line: ({ node }: SummaryOf<'keysLost'>): string => `마지막까지 ${node}에 남아 있던 키입니다.`,
+};
+
+export const loaded = {
+  title: ({ node, keys, deleted }: SummaryOf<'loaded'>): string =>
+    `${josa(node, '이/가')} ${deleted ? `파일에서 읽은 ${shareOfKeys(deleted, keys)} 삭제했습니다` : `키 ${number(keys)}개를 복구했습니다`}`,
+  line({ from, deleted }: SummaryOf<'loaded'>): string {
+    if (deleted) return FOREIGN_SLOTS;
+    return from === 'rdb'
+      ? 'RDB 파일에서 읽었습니다. 저장한 뒤의 쓰기는 들어 있지 않습니다.'
+      : 'AOF에서 읽었습니다. AOF는 appendonly yes로 켜야 기록됩니다.';
+  },
 };

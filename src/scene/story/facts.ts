@@ -41,6 +41,10 @@ function commonMaster(clients: readonly ClientView[]): string | null {
 /** No figure of a run is read in µs. */
 export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 
+/** Sentences speak only of writes that are not back. The counter also has those that are. */
+export const writesStillLost = ({ writesLost, writesRecovered }: Totals): number =>
+  writesLost - writesRecovered;
+
 /** What sentences take from the counters and the clients, which change all the time. */
 export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figures => ({
   ...trafficOf(clients),
@@ -54,7 +58,7 @@ export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figur
   keysLost: totals.keysLost,
   atRisk: totals.writesAtRisk,
   earlierOutage: toWholeMs(totals.unserved) > toWholeMs(totals.unservedInIncident),
-  earlierLoss: totals.writesLost > totals.lostInIncident,
+  earlierLoss: writesStillLost(totals) > totals.lostInIncident,
 });
 
 /** How long a redirect or a stale read is shown, µs of virtual time. */

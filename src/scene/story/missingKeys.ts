@@ -1,13 +1,19 @@
-// While initial keys are gone, or keys are stranded by a move, no sentence may say that all is well with the data. Pure.
+// While initial keys are gone, keys are stranded by a move, or a start has just deleted keys,
+// no sentence may say that all is well with the data. Pure.
 // Boundary: a sentence with a cost tells the loss itself; this amends the others.
+import { isLoss } from '../../engine/actions/notes';
 import type { Said, Situation, SlotlessSituation } from '../../i18n';
 import type { InitialKeysTexts } from '../../i18n/initialKeys';
 import { hasLoss } from '../../i18n/loss';
-import { costOf } from './facts';
+import type { Note } from '../run';
+import { costOf, isPromotion } from './facts';
 import type { Known } from './facts';
 import type { HeadlineRow } from './kinds';
+import { about } from './subjects/shared';
+import type { Told } from './subjects/shared';
 
 type Any = Situation | SlotlessSituation;
+type Amendment = Said & Partial<Pick<Told, 'subject'>>;
 
 /** The replica has come from another shard. Its keys are those of its former master, and this one has its own. */
 const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolean =>
@@ -35,13 +41,28 @@ function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string |
   return last?.master ? texts.lacks(last.master, last.name) : null;
 }
 
+const isIncident = (note: Note): boolean =>
+  isLoss(note) || isPromotion(note) || note.type === 'restarted' || note.type === 'slotOpened';
+
+/** Tells that a master has deleted keys at its start. Null if that is no longer the latest event, or the node is no master. */
+function deletionAtStart(known: Known, texts: InitialKeysTexts): Amendment | null {
+  const note = known.notes.findLast((each) => each.context?.keysLoaded !== undefined || isIncident(each));
+  const loaded = note?.context?.keysLoaded;
+  if (note?.type !== 'keysDeleted' || loaded === undefined) return null;
+  const { process: node, keys: deleted } = note;
+  if (!known.nodes.some(({ name, role }) => name === node && role === 'master')) return null;
+  const cost = costOf(known);
+  const { headline, line } = texts.deletedAtStart({ node, deleted, loaded });
+  return { headline, line: hasLoss(cost) ? `${line} ${texts.lost(cost)}` : line, subject: about(node) };
+}
+
 /** Null if the sentence stands as it is. */
 export function withMissingKeys(
   said: Said,
   { situation, reassures }: { readonly situation: Any; readonly reassures: HeadlineRow['reassures'] },
   known: Known,
   texts: InitialKeysTexts,
-): Said | null {
+): Amendment | null {
   if (!reassures && situation.type !== 'astray') return null;
   const cost = costOf(known);
   // While redis-cli runs, it may be about to move them.
@@ -52,6 +73,8 @@ export function withMissingKeys(
     return { headline: texts.incomplete, line: line + loss };
   }
   if (situation.type === 'astray') return null;
+  const deletion = (reassures === 'headline' || cost.keysLost > 0) && deletionAtStart(known, texts);
+  if (deletion) return deletion;
   const gap = lackIn(situation, known, texts);
   if (gap === null && cost.keysLost === 0) return null;
   const isTold = 'keysLost' in situation && hasLoss(cost);

@@ -74,7 +74,12 @@ export function toneOfSummary(summary: {
   readonly isPlanned?: boolean;
   readonly step?: string;
   readonly hasLost?: boolean;
+  readonly deleted?: number;
+  readonly writes?: number;
+  readonly recovered?: number;
 }): Tone {
+  if (summary.deleted) return 'suspected';
+  if (summary.recovered && summary.writes === 0) return 'quiet';
   if (summary.type === 'growth' && (summary.step === 'stopped' || summary.hasLost)) return 'failed';
   if (summary.type === 'growth' && summary.step === 'done') return 'agreed';
   if (summary.isPlanned) return 'quiet';

@@ -198,6 +198,7 @@ export const noTotals: Totals = {
   errors: 0,
   writesAcknowledged: 0,
   writesLost: 0,
+  writesRecovered: 0,
   writesAtRisk: 0,
   unserved: 0,
   unreadable: 0,

@@ -31,6 +31,7 @@ const totals = {
   errors: 0,
   writesAcknowledged: 0,
   writesLost: 0,
+  writesRecovered: 0,
   writesAtRisk: 0,
   unserved: 0,
   unreadable: 0,

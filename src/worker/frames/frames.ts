@@ -287,6 +287,7 @@ function metricsOf({ nodes }: Survey, processes: number): Float64Array {
 
 const hasTurned = (before: Totals, now: Totals): boolean =>
   before.writesLost !== now.writesLost ||
+  before.writesRecovered !== now.writesRecovered ||
   before.keysLost !== now.keysLost ||
   before.writesAtRisk > 0 !== now.writesAtRisk > 0;
 

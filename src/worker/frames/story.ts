@@ -133,6 +133,7 @@ function topicOf(note: Note, command: number): string {
       return `${note.type} ${command} ${from === undefined ? '' : `${from} ${note.owner}`}`;
     }
     case 'replicaLinkUp':
+    case 'keysDeleted':
       return `${note.type} ${note.process}`;
     case 'foundMaster':
       return `${note.type} ${note.master}`;

@@ -51,7 +51,7 @@ export function missingWritesTo(
 ): MissingWrites | undefined {
   if (!master || !simulation.processes.includes(CLIENTS)) return undefined;
   const [{ now }, isAtRisk] = [simulation, totals.writesAtRisk > 0];
-  const asked = `${totals.writesLost} ${isAtRisk} ${master.name} ${master.history} ${key}`;
+  const asked = `${totals.writesLost} ${totals.writesRecovered} ${isAtRisk} ${master.name} ${master.history} ${key}`;
   const last = known.get(asked);
   if (last && last.at <= now && (!isAtRisk || now - last.at < AT_RISK_US)) return last.found;
   const owners = new Set([master.name, ...ring.map(({ owner }) => owner)]);

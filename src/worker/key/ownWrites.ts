@@ -48,9 +48,22 @@ function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
   return { type: 'evicted', node: last.by, value: shortValue(stored.value), n: answered.n, at };
 }
 
-/** The record as it is now: no note and no message tells of an expiry, an eviction or a start without a file. */
+/** A write is no longer lost once a master of its key has its value again. */
+function withoutUndoneLoss(key: string, record: KeyRecord, run: Run): KeyRecord {
+  const { write, fates } = record;
+  if (write?.fate?.type !== 'lost' || !write.stored || hasExpired(write, run.now)) return record;
+  if (!holders(run, key, write).some(({ claims }) => claims)) return record;
+  const { n } = write.fate;
+  return {
+    ...record,
+    write: { ...write, fate: null },
+    fates: fates.filter((fate) => fate.type !== 'lost' || fate.n !== n),
+  };
+}
+
+/** The record as it is now: no note and no message tells of an expiry, an eviction, a recovery or a start without a file. */
 export function withEnd(key: string, given: KeyRecord, run: Run): KeyRecord {
-  const record = afterStart(key, given, run);
+  const record = withoutUndoneLoss(key, afterStart(key, given, run), run);
   const { write, fates } = record;
   const end = write && !write.isExpiryTold && (evictionOf(key, write, run) ?? expiryOf(write, run.now));
   if (!end) return record;

@@ -1,4 +1,5 @@
 // The judge of the story's chapters. A chapter tells its own time, so it is checked when it appears and whenever its words change.
+import { stillLost } from '../../../../src/engine/checkers/recovery';
 import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
 import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../../src/scene/story/chapters';
@@ -142,9 +143,14 @@ function isCounted(at: Evidence): boolean {
   );
   const until = starts.find((n) => n > from) ?? Infinity;
   const losses = notesOf(at, 'writeLost');
+  const earlier = chaptersOn(at).filter((each) => (each.notes[0]?.n ?? from) < from);
+  const back = earlier.reduce(
+    (sum, each) => sum + (each.summary.type === 'lost' ? (each.summary.recovered ?? 0) : 0),
+    0,
+  );
   return (
-    summary.before === losses.filter(({ n }) => n < from).length &&
-    summary.writes === losses.filter(({ n }) => n >= from && n < until).length
+    summary.before + back === losses.filter(({ n }) => n < from).length &&
+    summary.writes + (summary.recovered ?? 0) === losses.filter(({ n }) => n >= from && n < until).length
   );
 }
 
@@ -173,7 +179,7 @@ export function chaptersOn({ look, run }: Screen): readonly Chapter[] {
   const last = look.notes.at(-1) ?? look;
   const chapters = noted.get(last) ?? chaptersOf(look.notes, look.run);
   noted.set(last, chapters);
-  const counted = withLosses(chapters, ledgerOf(run.simulation.state).lost);
+  const counted = withLosses(chapters, stillLost(ledgerOf(run.simulation.state)), look.nodes);
   return withConditions(withKeyLosses(counted, look.nodes), look.nodes, look.run.config);
 }
 

@@ -5,8 +5,9 @@ import type { Histories } from '../../../../src/engine/checkers/histories';
 import type { Ledger } from '../../../../src/engine/checkers/ledger';
 import type { Why } from '../../../../src/engine/checkers/row';
 import { rowAt } from '../../../../src/engine/checkers/rows';
+import { versionIn } from '../../../../src/engine/checkers/survival';
 import type { Write } from '../../../../src/engine/checkers/write';
-import type { Extent } from '../../../../src/engine/server/persistence/shapes';
+import type { AppendOnlyFile, Extent, RdbFile } from '../../../../src/engine/server/persistence/shapes';
 import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { justNow, namesOfKind, notesOf, stateOf } from './evidence';
@@ -29,9 +30,15 @@ const inMemory = (loss: Loss, name: string): boolean => has(loss, memoryOf(serve
 function inFile(loss: Loss, name: string, which: 'read' | 'unread'): boolean {
   const { configFile, persistence } = serverOf(loss.at, name);
   const { disk, aof } = persistence;
+  const { write } = loss;
+  // A file that was saved after the key was migrated has the write's history, but not the key.
+  const isIn = (file: RdbFile | AppendOnlyFile | null | undefined): boolean =>
+    !!file &&
+    has(loss, file.aside) &&
+    (processOf(loss.at, name).kind !== 'node' || !!write.leaves || versionIn(file.dataset, write) >= 0);
   if (configFile.parameters.appendonly !== (which === 'read'))
-    return has(loss, disk.rdb?.aside) || has(loss, disk.orphan?.file.aside);
-  return aof.state === 'on' ? inMemory(loss, name) : has(loss, disk.aof?.aside);
+    return isIn(disk.rdb) || isIn(disk.orphan?.file);
+  return aof.state === 'on' ? inMemory(loss, name) : isIn(disk.aof);
 }
 const onDisk = (loss: Loss, name: string): boolean =>
   inFile(loss, name, 'read') || inFile(loss, name, 'unread');

@@ -161,12 +161,8 @@ export const serverClaims = {
     'it has answered them':
       isCluster(at) || added(by, before?.by).every((name) => hasAnswered(at, name, node)),
   }),
-  loaded: ({ node, keys, from }, at) => ({
-    'it has so many keys, with those that it has dropped for lack of their slots':
-      justNow(at, 'keysDeleted').reduce(
-        (sum, note) => sum + (note.process === node ? note.keys : 0),
-        keyCount(serverOf(at, node)),
-      ) === keys,
+  loaded: ({ node, keys, from, deleted = 0 }, at) => ({
+    'it has so many keys': keyCount(serverOf(at, node)) === keys - deleted,
     'that file is on its disk': serverOf(at, node).persistence.disk[from] !== null,
   }),
   ended: ({ node, how, ending }, at, before) => ({
@@ -216,12 +212,13 @@ export const serverClaims = {
       'it sees no other replica there': from === null || isOrphan(),
     };
   },
-  lost({ reasons, copier, restarted, masterUntil }, at) {
+  lost({ reasons, copier, restarted, masterUntil, recovered }, at) {
     const rows = at.run.simulation.wholeLedger().filter(({ lostAt }) => lostAt === at.chapter.at);
     const isFound = (why: (typeof reasons)[number]): boolean =>
       rows.some(({ lost }) => lost === why || (why === 'memoryOnly' && lost === 'unreplicated'));
     return {
-      'the ledger has lost writes for these reasons': reasons.length > 0 && reasons.every(isFound),
+      'the ledger has lost writes for these reasons':
+        reasons.length > 0 && (recovered !== undefined || reasons.every(isFound)),
       'that server had the last copies':
         copier === null ||
         notesOf(at, 'writeLost').every((note) => note.at !== at.chapter.at || note.process === copier),

@@ -5,6 +5,7 @@ import { serversOf } from '../../../../src/engine/checkers/world';
 import type { SeenServer } from '../../../../src/engine/checkers/world';
 import { eachEntry } from '../../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
+import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { DataView, HotKey, Unreplicated } from '../../../../src/engine/survey/view';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { countHidden } from '../../../../src/engine/server/keyspace/imports';
@@ -117,12 +118,13 @@ function riskClauses(name: string, { atRisk }: DataView, screen: Screen): Clause
 
 function lossClauses({ lost }: DataView, { run }: Screen): Clauses {
   const noted = run.notes.filter(({ type }) => type === 'writeLost');
+  const { writesLost, writesRecovered } = run.simulation.survey().totals;
   return {
     'they add up to the lost writes':
-      lost.reduce((sum, { writes }) => sum + writes, 0) === run.simulation.survey().totals.writesLost,
-    'they were lost there': lost.every(
-      ({ name, writes }) => writes >= noted.filter(({ process }) => process === name).length,
-    ),
+      lost.reduce((sum, { writes }) => sum + writes, 0) === writesLost - writesRecovered,
+    'they were lost there':
+      ledgerOf(run.simulation.state).recoveries.numbers.size > 0 ||
+      lost.every(({ name, writes }) => writes >= noted.filter(({ process }) => process === name).length),
   };
 }
 

@@ -1,5 +1,5 @@
 // The claims of "7.8 s without service. No acknowledged write was lost."
-import { totals } from '../../../../src/engine/survey/observers';
+import { ledgerOf, totals } from '../../../../src/engine/survey/observers';
 import type { Cost } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
 import { otherTimeIn } from './otherOutages';
@@ -23,7 +23,7 @@ const faults: ReadonlySet<string> = new Set([
 export function costClauses(cost: Cost, screen: Screen): Clauses {
   const { simulation, notes } = screen.run;
   const { missing, since, outages } = simulation.service();
-  const { writesLost, lostInIncident, keysLost } = totals(simulation.state);
+  const { writesLost, writesRecovered, lostInIncident, keysLost } = totals(simulation.state);
   const tails = [simulation.now - (since ?? simulation.now)];
   for (const [from, to] of outages.toReversed()) tails.push((tails.at(-1) ?? 0) + to - from);
   const isShownAs = (us: number): boolean => Math.abs(us - cost.unserved) <= 500;
@@ -39,13 +39,15 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
     'a moment of service does not hide the time before it': !isFinal || !isSplit,
     'the time is that of the last outages': tails.some(isShownAs),
     'the time is that of one outage, or says of how many': !isFinal || isShownAs(tails[cost.outages] ?? 0),
-    'no write of an earlier outage is counted': !isFinal || cost.lost <= writesLost - lostEarlier,
+    'no write of an earlier outage is counted':
+      !isFinal || cost.lost <= ledgerOf(simulation.state).losses - lostEarlier,
     'the time is that of the counter, or is marked as a part': cost.earlierOutage || isShownAs(missing),
     'there was an earlier outage': !cost.earlierOutage || missing > cost.unserved,
     'the outage is over': cost.ongoing || screen.look.ring.every(({ served }) => served),
     'so many writes were lost': cost.lost === lostInIncident,
     'so many initial keys were lost': cost.keysLost === keysLost,
-    'the loss is that of the counter, or is marked as a part': cost.earlierLoss === cost.lost < writesLost,
+    'the loss is that of the counter, or is marked as a part':
+      cost.earlierLoss === cost.lost < writesLost - writesRecovered,
     ...riskClauses(cost.atRisk, screen),
   };
 }

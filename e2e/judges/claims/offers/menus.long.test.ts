@@ -158,7 +158,7 @@ test.each(sweep(60, 6))(
   },
 );
 
-test.each([...sweep(60, 8), 270102021, 270102023])(
+test.each([...sweep(60, 8), 270101043, 270102021, 270102023])(
   'in a walk over the menus, each sentence holds, and no loss is unannounced: seed %i',
   (seed) => {
     const { plan, unannounced } = menuWalk(seed);

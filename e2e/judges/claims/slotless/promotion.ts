@@ -1,4 +1,5 @@
 // The claims under the news of a promotion: the cost is that of this promotion, and clients have had a way to the new master.
+import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { Simulation } from '../../../../src/engine';
 import type { Cost } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
@@ -31,7 +32,7 @@ export function ownCostClauses(node: string, cost: Cost, screen: Screen): Clause
   const lostBefore = notes.filter(({ type, at }) => type === 'writeLost' && at < start).length;
   const unserved = periods.reduce((sum, [from, to]) => sum + (from >= start ? to - from : 0), 0);
   return {
-    'no write was lost before the change began': cost.lost <= simulation.ledger().lost - lostBefore,
+    'no write was lost before the change began': cost.lost <= ledgerOf(simulation.state).losses - lostBefore,
     'no outage was over before the change began': cost.unserved <= unserved + 500,
   };
 }

@@ -18,22 +18,33 @@ test.each(versions)("[L3] a copy of a running server's directory has its data on
 });
 
 test.each([
-  ['CONFIG SET has turned the file on', start(7000, 'live', ''), 'redis-cli -p 7000 config set appendonly yes'],
+  [
+    'CONFIG SET has turned the file on',
+    start(7000, 'live', ''),
+    'redis-cli -p 7000 config set appendonly yes',
+  ],
   ['the server has started again', start(7000, 'live'), `redis-cli -p 7000 shutdown; ${start(7000, 'live')}`],
-  ['a rewrite is under way', start(7000, 'live', '--appendonly yes --rdb-key-save-delay 5000000'), 'redis-cli -p 7000 bgrewriteaof'],
+  [
+    'a rewrite is under way',
+    start(7000, 'live', '--appendonly yes --rdb-key-save-delay 5000000'),
+    'redis-cli -p 7000 bgrewriteaof',
+  ],
 ])('[L3] a copy has the earlier and the later writes when %s', (_, first, change) => {
   const shell = openShell();
   shell.paste(`${first}; redis-cli -p 7000 set earlier 1; ${change}; sleep 1; redis-cli -p 7000 set later 1`);
   expect(shell.paste(restore)).toBe('(integer) 2');
 });
 
-test.each(versions)("[L3] a copy of a replica's directory has what it got from its master on %s", (version) => {
-  const shell = openShell({ lab: true, version });
-  shell.paste(`${start(7002, 'master', '--repl-diskless-sync-delay 0')}; redis-cli -p 7002 set earlier 1`);
-  shell.paste(`${start(7000, 'live', '--appendonly yes --replicaof 127.0.0.1 7002')}; sleep 2`);
-  shell.paste('redis-cli -p 7002 set later 1; sleep 0.1');
-  expect(shell.paste(restore)).toBe('(integer) 2');
-});
+test.each(versions)(
+  "[L3] a copy of a replica's directory has what it got from its master on %s",
+  (version) => {
+    const shell = openShell({ lab: true, version });
+    shell.paste(`${start(7002, 'master', '--repl-diskless-sync-delay 0')}; redis-cli -p 7002 set earlier 1`);
+    shell.paste(`${start(7000, 'live', '--appendonly yes --replicaof 127.0.0.1 7002')}; sleep 2`);
+    shell.paste('redis-cli -p 7002 set later 1; sleep 0.1');
+    expect(shell.paste(restore)).toBe('(integer) 2');
+  },
+);
 
 test('[L3] a snapshot can take the place of the base, unless commands were appended to that', () => {
   const shell = openShell();

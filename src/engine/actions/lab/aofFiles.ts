@@ -49,7 +49,12 @@ const usesOldLayout = ({ shellRules }: Launch): boolean => shellRules !== undefi
 // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Opens and closes the files when the server does. `closed` is their content if the server has just stopped appending. */
-export function followAof(run: RunState, files: Files, instance: Instance, closed: AppendOnlyFile | null): void {
+export function followAof(
+  run: RunState,
+  files: Files,
+  instance: Instance,
+  closed: AppendOnlyFile | null,
+): void {
   const { aof, settings, launch } = instance;
   const server = serverOf(run, instance);
   const { child, aof: log } = server.persistence;
@@ -184,7 +189,8 @@ export function readAof(files: Files, settings: Settings, launch: Launch): AofRe
     if (lines === null) return '# Invalid AOF manifest file format';
     if (lines.length === 0) return '# Found an empty AOF manifest';
     const missing = lines.find((line) => !partOf(line));
-    if (missing) return `# Unable to obtain the AOF file ${missing.name} length. stat: No such file or directory`;
+    if (missing)
+      return `# Unable to obtain the AOF file ${missing.name} length. stat: No such file or directory`;
     const isIntact = (line: ManifestLine): boolean => {
       const { holds, text } = partOf(line) as File;
       return holds ? (line.type === 'b' ? 'keys' : 'result') in holds : line.type === 'i' && text === '';

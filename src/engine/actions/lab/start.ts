@@ -291,7 +291,12 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
     nodes: null,
     conf: kind === 'sentinel' ? null : server.configFile,
   };
-  const flags = { logged: totalLogged(run, index), aof: saved.aofFiles, hasEnded: false, ending: 'KILL' } as const;
+  const flags = {
+    logged: totalLogged(run, index),
+    aof: saved.aofFiles,
+    hasEnded: false,
+    ending: 'KILL',
+  } as const;
   const instance: Instance = { ...life, ...flags, index, written, startedAt: unixMs(run, machine) };
   machine.instances = [...machine.instances.filter((other) => other.index !== index), instance];
   if (kind === 'server') machine.plainServers.set(settings.port, settings);

@@ -185,8 +185,8 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   operatorDone: (run, { ok }, previous) =>
     !ok && isRefusedByReplica(run, previous) ? { isRefusedByReplica: true, uneven: unevenIn(run) } : {},
   conversionStep(run) {
-    const { unserved, writesLost, keysLost } = totals(run);
-    return { ...census(run), cost: { unserved, lost: writesLost + keysLost } };
+    const { unserved, writesLost, writesRecovered, keysLost } = totals(run);
+    return { ...census(run), cost: { unserved, lost: writesLost - writesRecovered + keysLost } };
   },
   healed: ({ paths }) => ({ isWhole: paths.cuts.size === 0 }),
   pfail: suspicion,
@@ -204,7 +204,8 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
     const cluster = clusterOf(run, note);
     return { isMasterFailed: !iAmMaster(cluster) && hasFlag(cluster.table, myMaster(cluster), FAIL) };
   },
-  writeLost: (run, note) => ({ lostBefore: ledgerOf(run).lost - 1, ...copiedMaster(run, note.process) }),
+  writeLost: (run, note) => ({ lostBefore: ledgerOf(run).losses - 1, ...copiedMaster(run, note.process) }),
+  keysDeleted: (_, __, previous) => (previous?.type === 'loaded' ? { keysLoaded: previous.keys } : {}),
   promoted: (run, note) => ({
     ...promotion(run, note),
     ...inheritance(run, stateOf(run, note.process) as NodeState),

@@ -76,7 +76,7 @@ function countInitialKeys({ ledger, shard }: Reading, holder: Holder, tileAt: Ti
     const copies = shard.holders.filter(({ has }) => isIn(has)).length;
     if (isIn(holder.has)) tileAt(0, copies > 1 ? 'copied' : 'only-here').initialKeys += countKeys(dataset);
     else if (copies > 0 && isIn(holder.expected)) tileAt(0, 'missing').initialKeys += countKeys(dataset);
-    else if (copies === 0 && lost === 0 && losses.length > 0 && holder.had.some(isIn))
+    else if (copies === 0 && lost === 0 && keysIn(losses) > 0 && holder.had.some(isIn))
       tileAt(0, 'dropped').initialKeys += countKeys(dataset);
   }
   if (lost > 0) tileAt(0, 'lost').initialKeys += lost;

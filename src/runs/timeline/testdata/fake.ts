@@ -37,6 +37,7 @@ const totals = {
   unservedInIncident: 0,
   lostInIncident: 0,
   outagesInIncident: 0,
+  writesRecovered: 0,
   keysLost: 0,
   keysEvicted: 0,
   missRatio: 0,

@@ -88,14 +88,30 @@ function withDemotion(chapter: Chapter, notes: readonly Note[]): Chapter {
   return { ...chapter, summary: { ...summary, masterUntil: demotion?.at ?? null } };
 }
 
-/** The page gets only the first notes of a loss. So a chapter counts up to the next one, and the last up to the counter. */
-export function withLosses(chapters: readonly Chapter[], writesLost: number): readonly Chapter[] {
+/**
+ * Counts the writes of each loss, apart from those that are back. `stillLost` is the total without these.
+ * The page gets only the first notes of a loss. So a chapter counts up to the next one, and the last up to the total.
+ */
+export function withLosses(
+  chapters: readonly Chapter[],
+  stillLost: number,
+  nodes: readonly NodeView[],
+): readonly Chapter[] {
   const starts = chapters.flatMap(({ summary }) => (summary.type === 'lost' ? summary.before : []));
+  const recoveries = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : (node.recoveries ?? [])));
+  const recoveredBefore = (losses: number): number =>
+    recoveries.reduce((sum, { lossesBefore, writes }) => sum + (lossesBefore < losses ? writes : 0), 0);
   return chapters.map((chapter) => {
     const { summary } = chapter;
     if (summary.type !== 'lost') return chapter;
-    const end = starts.find((start) => start > summary.before) ?? writesLost;
-    return { ...chapter, summary: { ...summary, writes: Math.max(0, end - summary.before) } };
+    const end = starts.find((start) => start > summary.before) ?? stillLost + recoveredBefore(Infinity);
+    const earlier = recoveredBefore(summary.before);
+    const recovered = recoveredBefore(end) - earlier;
+    const writes = Math.max(0, end - summary.before - recovered);
+    return {
+      ...chapter,
+      summary: { ...summary, before: summary.before - earlier, writes, ...(recovered > 0 && { recovered }) },
+    };
   });
 }
 
@@ -161,9 +177,9 @@ export function withConditions(
 }
 
 /** The whole story of one look at a run. The page does the same in steps, and remembers each. */
-export function storyOf({ notes, run, nodes }: Told, writesLost: number): readonly Chapter[] {
+export function storyOf({ notes, run, nodes }: Told, stillLost: number): readonly Chapter[] {
   return withConditions(
-    withKeyLosses(withLosses(chaptersOf(notes, run), writesLost), nodes),
+    withKeyLosses(withLosses(chaptersOf(notes, run), stillLost, nodes), nodes),
     nodes,
     run.config,
   );

@@ -304,7 +304,7 @@ const places: Places = {
   keyMigrated: () => joins('moved'),
   migrationFailed: () => joins('moved'),
   slotClosed: () => joins('moved'),
-  keysDeleted: () => joins('moved'),
+  keysDeleted: ({ process, context }) => (context?.keysLoaded ? joins('loaded', process) : joins('moved')),
   slotMigrationStarted: migrationPlace,
   slotSnapshotBegun: migrationPlace,
   slotMigrationPaused: migrationPlace,

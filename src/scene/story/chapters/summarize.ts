@@ -178,7 +178,10 @@ const summarizers: Summarizers<NotedType> = {
   },
   loaded: (chapter) => {
     const note = all(chapter, 'loaded')[0];
-    return note && note.keys > 0 ? { node: note.process, from: note.from, keys: note.keys } : null;
+    const deleted = all(chapter, 'keysDeleted')[0]?.keys;
+    return note && note.keys > 0
+      ? { node: note.process, from: note.from, keys: note.keys, ...(deleted && { deleted }) }
+      : null;
   },
   ended: (chapter) => {
     const note = all(chapter, 'exited')[0];

@@ -9,6 +9,7 @@ import { subjectAttributes, useSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
 import { useBehind, useComputing } from '../../ui/served';
 import { useWords } from '../../ui/words';
+import { writesStillLost } from '../../../scene/story/facts';
 import type { Known } from '../../../scene/story/facts';
 import { sentenceOf } from '../../../scene/story/sentence';
 import { authoredSubject } from '../../../scene/story/subjects/authored';
@@ -27,7 +28,7 @@ export function useHeadline(isEnd: boolean): Told | null {
   const words = useWords();
   const authored = useDirection((direction) => direction.headline);
   const known = useKnown();
-  const writesLost = useRunLive(({ totals }) => totals.writesLost);
+  const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
   const { headline: ofStep, question, isFixed, isAsking, isStoryHidden } = useStepScene();
   const keyView = useRunState((state) => state.keyView);
   const own = authored ?? (isFixed ? (ofStep ?? '') : null);

@@ -1,5 +1,6 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
+import { writesStillLost } from '../../../scene/story/facts';
 import type { Dropped } from '../../../scene/story/chapters/dropped';
 import { useLook } from '../../ui/look';
 import { useHasPrograms } from '../../ui/served';
@@ -19,8 +20,8 @@ export function useChapters(): readonly Chapter[] {
   const notes = useRunState((state) => state.notes);
   const nodes = useRunState((state) => state.nodes);
   const noted = useMemo(() => (run ? withoutFirstRedirects(chaptersOf(notes, run)) : []), [notes, run]);
-  const writesLost = useRunLive(({ totals }) => totals.writesLost);
-  const counted = useMemo(() => withLosses(noted, writesLost), [noted, writesLost]);
+  const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
+  const counted = useMemo(() => withLosses(noted, writesLost, nodes), [noted, writesLost, nodes]);
   return useMemo(
     () => withConditions(withKeyLosses(counted, nodes), nodes, run?.config),
     [counted, nodes, run],

@@ -1,0 +1,132 @@
+// Lost writes that come back: from a backup, from an old snapshot, or as a leftover that is migrated again.
+// Source: SPEC W18. Boundary: losses.ts decides what is lost. A recovered write is watched like any other.
+import type { Extent } from '../server/persistence/shapes';
+import { storesOf } from './copies';
+import type { Store } from './copies';
+import { holds, reaches } from './histories';
+import type { Ledger } from './ledger';
+import type { MissingWrite } from './missingWrites';
+import { unmarkLost } from './rows';
+import { hasKey } from './undone';
+import { ownersIn, serversOf, unixMsIn } from './world';
+import type { Observed } from './world';
+import { byPlace } from './write';
+import type { Write } from './write';
+
+/** W18. Writes that are lost after so many others stay lost. */
+const MAX_REMEMBERED_LOSSES = 100_000;
+
+/** The lost writes that have not come back. */
+export function stillLost({ losses, recoveries }: Ledger, since = 0): number {
+  let lost = losses - since;
+  for (const { lossesBefore, writes } of recoveries.groups.values())
+    if (lossesBefore >= since) lost -= writes;
+  return lost;
+}
+
+/** Remembers writes that were just lost. An old file of a dead master may have them all the same (W6). */
+export function rememberMissing(ledger: Ledger, world: Observed, lost: readonly MissingWrite[]): void {
+  const { missing } = ledger.recoveries;
+  const kept = lost.slice(0, Math.max(0, MAX_REMEMBERED_LOSSES - (lost[0]?.lossesBefore ?? 0)));
+  const byWrite = new Map(kept.map((each) => [each.write, each]));
+  const places = byPlace([...byWrite.keys()]);
+  for (const [place, writes] of places) {
+    const added = writes.map((write) => byWrite.get(write) as MissingWrite);
+    missing.set(place, { immutable: true, writes: [...(missing.get(place)?.writes ?? []), ...added] });
+  }
+  if (places.size > 0) recoverWrites(ledger, world, places.keys());
+}
+
+/** Returns the data that clients get for a slot: its master's memory or, if that is dead, the file of its next start. */
+export function servedDataIn(world: Observed): (slot: number) => readonly Store[] {
+  const servers = serversOf(world);
+  const stores = new Map(
+    servers.map(({ index, server }) => [index, server.master === null ? storesOf(server).slice(0, 1) : []]),
+  );
+  if (servers.every(({ cluster }) => cluster === null)) {
+    const all = [...stores.values()].flat();
+    return () => all;
+  }
+  const owners = ownersIn(world, servers.some(({ status }) => status === 'up') ? 'running' : 'all');
+  return (slot) => stores.get(owners.of(slot)?.index ?? -1) ?? [];
+}
+
+/** W18. Recovers the lost writes to these keys that their masters have. */
+export function recoverWrites(
+  ledger: Ledger,
+  world: Observed,
+  places: Iterable<string> = ledger.recoveries.missing.keys(),
+): void {
+  const servedData = servedDataIn(world);
+  const nowMs = unixMsIn(world);
+  recover(ledger, places, (write) => {
+    for (const { extent, dataset } of servedData(write.slot)) {
+      if (holds(ledger.histories, extent, write)) return write;
+      const former = asBeforeMove(ledger, extent, write);
+      if (former && hasKey(dataset, write, nowMs)) return former;
+    }
+    return null;
+  });
+}
+
+/** W18. A server is migrating a key that it kept as a leftover. Recovers the lost writes that the key has there. */
+export function recoverLeftover(ledger: Ledger, place: string, before: Extent): void {
+  if (ledger.recoveries.missing.has(place))
+    recover(ledger, [place], (write) =>
+      holds(ledger.histories, before, write) ? write : asBeforeMove(ledger, before, write),
+    );
+}
+
+/** Returns the write at its place on a former owner of its key, if the data set is from before the key left there. */
+function asBeforeMove({ histories }: Ledger, extent: Extent, write: Write): Write | null {
+  for (const { by, at, leftAt } of write.formerPlaces ?? []) {
+    const former = { ...write, ...at, by };
+    if (holds(histories, extent, former) && !reaches(histories, extent, leftAt)) return former;
+  }
+  return null;
+}
+
+/** `find` returns a write at the place where it is again, or null. */
+function recover(ledger: Ledger, places: Iterable<string>, find: (write: Write) => Write | null): void {
+  const { missing } = ledger.recoveries;
+  const found: MissingWrite[] = [];
+  for (const place of places) {
+    const before = missing.get(place)?.writes ?? [];
+    const left = before.filter((each) => {
+      const write = find(each.write);
+      if (write) found.push({ ...each, write });
+      return !write;
+    });
+    if (left.length === 0) missing.delete(place);
+    else if (left.length < before.length) missing.set(place, { immutable: true, writes: left });
+  }
+  if (found.length === 0) return;
+  const unmarked = unmarkLost(
+    ledger.rows,
+    found.map(({ write }) => write),
+  );
+  // A write to several keys was counted once.
+  for (const each of found)
+    uncount(ledger, each, Number(unmarked.delete(each.write.number)) + (each.write.folded ?? 0));
+  ledger.pending = [...ledger.pending, ...found.map(({ write }) => write)].sort(
+    (a, b) => a.number - b.number,
+  );
+  ledger.isShaken = true;
+}
+
+function uncount(ledger: Ledger, { write, why, process, lossesBefore }: MissingWrite, writes: number): void {
+  if (writes === 0) return;
+  const { numbers, groups } = ledger.recoveries;
+  const name = `${process} ${lossesBefore}`;
+  numbers.add(write.number);
+  groups.set(name, {
+    immutable: true,
+    process,
+    lossesBefore,
+    writes: (groups.get(name)?.writes ?? 0) + writes,
+  });
+  ledger.lostBy[why] -= writes;
+  const left = (ledger.lostOn.get(process) ?? 0) - writes;
+  if (left > 0) ledger.lostOn.set(process, left);
+  else ledger.lostOn.delete(process);
+}
