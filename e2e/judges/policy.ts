@@ -7,7 +7,13 @@ import type { ProfileName } from './profiles';
 const harmful: Readonly<Record<string, readonly RegExp[]>> = {
   // The engine's own assertions throw, which fails the test without a finding.
   brokenInvariant: [/^migration$/],
-  uncountedLoss: [/^initialKeys\//, /^data\/lost$/, /^(?:figureEnd|key|tiles)\/loss$/, /\/writes are lost$/],
+  uncountedLoss: [
+    /^initialKeys\//,
+    /^vanishedData\/(?:vanished|figureEnd)$/,
+    /^data\/lost$/,
+    /^(?:figureEnd|key|tiles)\/loss$/,
+    /\/writes are lost$/,
+  ],
   adviceLosesKeys: [/^recovery\/.*\/keys are lost$/, /^open slot\//, /^offers\/(?:lastCopy|next)$/],
 };
 

@@ -69,7 +69,7 @@ function restores(seed: number, start: string): string[] {
 /** Some begin with a server of an earlier try, and some end with a start on other files. The last line has time to take effect. */
 export function drawSetUp(seed: number, chance: Chance): Planned[] {
   const earlier = chance(4) === 0 ? [serverAt(6379, ''), 'redis-cli SET a b', 'redis-cli SHUTDOWN'] : [];
-  const isRestored = seed % 5 === 2;
+  const isRestored = seed % 5 === 2 && deploymentOf(seed) !== 'sentinel';
   const lines = [...earlier, ...(isRestored ? foreignData : []), ...linesFor(seed, chance)];
   const start = lines.find((line) => line.startsWith('mkdir -p 7000;')) ?? '';
   // Some do not wait for the cluster, and paste a placeholder as it is.
