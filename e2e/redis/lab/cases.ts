@@ -1,7 +1,6 @@
 // The texts that run both in bash and in the lab, and what is compared afterwards. Files and output are byte strings.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { versions } from '../../../src/engine';
 import type { Version } from '../../../src/engine';
 import { stockFilesOf } from '../../../src/engine/machine/stockFiles';
 import { versions } from '../../../src/engine/versions';

@@ -42,6 +42,8 @@ const CHANGED_LINES: readonly { readonly since: number; readonly pattern: RegExp
       /\b(?:printf|cut|tr|sort|uniq|time(?!-)|benchmark|(?:big|mem|hot)keys|homebrew|local\/etc|dev\/(?:zero|u?random))\b|\b(?:head|tail)\b[^|;]{0,200} -[fF]?c|\\x?0|^[ \t]*seq /,
   },
   { since: 8, pattern: /\b(?:benchmark|(?:big|mem|hot)keys|import)\b/ },
+  // Copies of a server's data files.
+  { since: 8, pattern: /appendonlydir|\.aof\b|\.rdb *>|\bcp -\w{0,4}[rRa]/ },
 ];
 
 function mayHaveChanged(rules: number, { statement }: Line): boolean {
