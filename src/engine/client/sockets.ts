@@ -68,6 +68,8 @@ export interface SocketsState {
   answered: Asked | null;
   /** C96. The longest wait that has ended, in µs. */
   longestWait: number;
+  /** C96. The longest wait that has ended with its connection, in µs. */
+  longestUnansweredWait: number;
   requests: number;
   redirects: number;
   errors: number;
@@ -82,6 +84,7 @@ export const createSockets = (): SocketsState => ({
   errorsBy: new Map(),
   answered: null,
   longestWait: 0,
+  longestUnansweredWait: 0,
   requests: 0,
   redirects: 0,
   errors: 0,
@@ -170,6 +173,7 @@ function recordWait(state: SocketsState, pending: PendingCommands, now: number):
 function forget(state: SocketsState, { number, caller, pending }: Socket, now: number): void {
   const { sockets, ended } = state;
   recordWait(state, pending, now);
+  state.longestUnansweredWait = Math.max(state.longestUnansweredWait, currentWaitOf(pending, now));
   sockets.delete(number);
   const name = nameOf(caller);
   addCounts(ended, ended.has(name) || ended.size < MOST_NAMES ? name : '', caller);

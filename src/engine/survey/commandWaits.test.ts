@@ -11,6 +11,7 @@ function connected() {
   for (const socket of [1, 2]) act({ type: 'socket', socket, does: 'open', to: 'n1', early: false });
   return {
     act,
+    unanswered: () => Math.round(waitTotalsOf(run.state).longestUnansweredWait / 1e6),
     say(lines: string, socket = 1) {
       for (const line of lines.split('; '))
         act({ type: 'socket', socket, does: 'say', argv: line.split(' ') });
@@ -36,12 +37,13 @@ test.each<[string, Action]>([
   ['the client gives up', { type: 'socket', socket: 1, does: 'close' }],
   ['the server is killed', { type: 'kill', id: 'n1' }],
 ])('[C96] a wait counts while it lasts, and ends when %s', (_, ending) => {
-  const { act, say, after } = connected();
+  const { act, say, after, unanswered } = connected();
   act(FREEZE);
   say('SET a 1');
   expect(after(12)).toEqual({ longest: 12, current: 12, waiting: 1 });
   act(ending);
   expect(after(5)).toEqual({ longest: 12, current: 0, waiting: 0 });
+  expect(unanswered()).toBe(ending === THAW ? 0 : 12);
 });
 
 test('[C96] each command of a pipeline counts, on every connection, and an idle one does not', () => {

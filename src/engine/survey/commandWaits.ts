@@ -12,5 +12,10 @@ export function waitTotalsOf({ processes, now }: RunState): WaitTotals {
     currentWait = Math.max(currentWait, currentWaitOf(pending, now));
     commandsWaiting += countWaiting(pending, now);
   }
-  return { longestWait: Math.max(clients?.longestWait ?? 0, currentWait), currentWait, commandsWaiting };
+  return {
+    longestWait: Math.max(clients?.longestWait ?? 0, currentWait),
+    longestUnansweredWait: clients?.longestUnansweredWait ?? 0,
+    currentWait,
+    commandsWaiting,
+  };
 }

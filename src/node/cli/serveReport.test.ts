@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openBridge } from '../bridge';
 import { programAt } from '../bridge/testdata/testing';
-import { watchClients } from './serveReport';
+import { summaryOf, watchClients } from './serveReport';
 
 async function watched() {
   const bridge = await openBridge({ port: 0, seed: 7 }, () => null);
@@ -62,8 +62,38 @@ test('a client that stays with a frozen master waits longer than the pause, also
   expect([currentWait, commandsWaiting, requestsWaiting]).toEqual([longestWait, 2, 0]);
   await bridge.close();
   expect(fullSummary()).toMatch(
-    /^longest pause \d\.\d s, .*, longest wait for a reply 3\d\.\d s \(not over\), 2 commands still waiting$/,
+    /^longest pause \d\.\d s, .*, longest wait for a reply 3\d\.\d s \(not over; .*\), 2 commands still waiting$/,
   );
+});
+
+const CAVEAT = 'retries and reconnects are not counted';
+test.each([
+  ['no wait that is tiny beside the pause', { longestWait: 1000 }, ''],
+  [
+    'no wait that a timeout of the client has cut short',
+    { longestWait: 2e6, longestUnansweredWait: 2e6 },
+    '',
+  ],
+  ['no usual round trip', { longestPause: 0, longestWait: 1000 }, ''],
+  [
+    'a wait without a pause',
+    { longestPause: 0, longestWait: 2e6 },
+    `, longest wait for a reply 2.0 s (${CAVEAT})`,
+  ],
+  [
+    'a wait that ended without a reply',
+    { longestWait: 16.5e6, longestUnansweredWait: 16.5e6 },
+    `, longest wait for a reply 16.5 s (the connection closed first; ${CAVEAT})`,
+  ],
+  [
+    'a command that still waits, however briefly',
+    { longestWait: 1e6, currentWait: 1e6, commandsWaiting: 1 },
+    ', 1 command still waiting',
+  ],
+])('the summary has %s', async (_, waits, ending) => {
+  const { bridge } = await watched();
+  const summary = summaryOf({ ...bridge.state().totals, longestPause: 7.3e6, ...waits });
+  expect(summary.split('0 lost writes')[1]).toBe(ending);
 });
 
 test('writes that only a frozen, replaced master has are at risk, in the summary and in the state', async () => {

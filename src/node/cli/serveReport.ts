@@ -36,30 +36,48 @@ export function watchClients(bridge: Bridge, say: (line: string) => void): () =>
 }
 
 export function summaryOf(totals: ClientTotals & WaitTotals): string {
-  const { writesLost, writesAtRisk, writesReplaced } = totals;
+  const { writesLost, writesAtRisk, writesReplaced, commandsWaiting } = totals;
   const more = [
     ...(writesAtRisk > 0 ? [`${writesAtRisk} more at risk`] : []),
     ...(writesReplaced > 0 ? [`${writesReplaced} more replaced or expired`] : []),
   ];
   const lost = count(writesLost, 'lost write') + (more.length > 0 ? ` (${more.join(', ')})` : '');
-  return [pauseIn(totals), errorsIn(totals), lost, ...waitsIn(totals)].join(', ');
+  const waiting = commandsWaiting > 0 ? [`${count(commandsWaiting, 'command')} still waiting`] : [];
+  return [pauseIn(totals), errorsIn(totals), lost, ...longestWaitIn(totals), ...waiting].join(', ');
 }
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-function durationOf(longest: number, current: number): string {
-  const length =
-    longest < 1_000_000 ? `${Math.ceil(longest / 1000)} ms` : `${(longest / 1_000_000).toFixed(1)} s`;
-  return longest === current ? `${length} (not over)` : length;
+const formatDuration = (microseconds: number): string =>
+  microseconds < 1_000_000
+    ? `${Math.ceil(microseconds / 1000)} ms`
+    : `${(microseconds / 1_000_000).toFixed(1)} s`;
+
+function pauseIn({ longestPause, currentPause }: ClientTotals): string {
+  if (longestPause === 0) return 'no pause';
+  return `longest pause ${formatDuration(longestPause)}${longestPause === currentPause ? ' (not over)' : ''}`;
 }
 
-const pauseIn = ({ longestPause, currentPause }: ClientTotals): string =>
-  longestPause === 0 ? 'no pause' : `longest pause ${durationOf(longestPause, currentPause)}`;
+/** A shorter wait is an ordinary round trip. */
+const MIN_REPORTED_WAIT_US = 100_000;
 
-const waitsIn = ({ longestWait, currentWait, commandsWaiting }: WaitTotals): string[] => [
-  ...(longestWait > 0 ? [`longest wait for a reply ${durationOf(longestWait, currentWait)}`] : []),
-  ...(commandsWaiting > 0 ? [`${count(commandsWaiting, 'command')} still waiting`] : []),
-];
+/**
+ * Describes the longest wait, unless it is short beside the pause.
+ * The clients were then probably retrying or reconnecting, and waited longer than the servers can know.
+ */
+function longestWaitIn(totals: ClientTotals & WaitTotals): string[] {
+  const { longestWait, longestUnansweredWait, currentWait, longestPause } = totals;
+  if (longestWait < Math.max(MIN_REPORTED_WAIT_US, longestPause / 2)) return [];
+  const ending =
+    longestWait === currentWait
+      ? 'not over; '
+      : longestWait === longestUnansweredWait
+        ? 'the connection closed first; '
+        : '';
+  return [
+    `longest wait for a reply ${formatDuration(longestWait)} (${ending}retries and reconnects are not counted)`,
+  ];
+}
 
 function errorsIn({ errors }: ClientTotals): string {
   const kinds = Object.entries(errors).toSorted(([, a], [, b]) => b - a);

@@ -48,11 +48,14 @@ export interface ClientTotals {
 
 /**
  * How long the commands of real clients wait for their replies. A wait also ends with its connection.
+ * A retry is a new command, and the servers do not see one that a client holds back while it reconnects.
  * A blocking command, such as BLPOP, waits only from the end of its timeout on. A subscriber does not wait.
  */
 export interface WaitTotals {
   /** The longest wait of any command, also one that is not over. In microseconds. */
   readonly longestWait: number;
+  /** The longest wait whose connection ended before a reply came, or 0. In microseconds. */
+  readonly longestUnansweredWait: number;
   /** The longest wait that is not over, or 0. In microseconds. */
   readonly currentWait: number;
   /** The commands that wait now. Each command of a pipeline counts. */
