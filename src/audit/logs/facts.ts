@@ -1,5 +1,6 @@
 // Which event of the story a line is. Most lines are steps in between, and are none.
 // Boundary: a reply may repeat a password, so only its code is kept. No text of a client or of `+set` is kept.
+import type { Instance } from '../../engine/log/fields';
 import type { LogEvent, LogEventType } from '../../engine/log/table';
 import type { Cause, Kind } from './kinds';
 import { addFact, addressOf, hostOf, isAddress, placeOf, WRITER } from './run';
@@ -90,6 +91,13 @@ const cannotConnect = (event: { readonly instance: Located; readonly reason: str
   kind: 'cannotConnect',
   about: placeOf(event.instance),
   detail: errorIn(event),
+});
+
+const promotionTimedOut = ({ instance }: { readonly instance: Instance }, run: Run): Draft => ({
+  kind: 'givesUp',
+  cause: 'timeout',
+  about: placeOf(instance),
+  chosen: run.chosenReplicas.get(instance.name),
 });
 
 const MAX_PATH_LENGTH = 200;
@@ -211,8 +219,8 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
     votes: tallyLostElection(run, instance.name),
   }),
   '-failover-abort-no-good-slave': ofInstance('givesUp', 'noGoodReplica'),
-  '-failover-abort-slave-timeout': ofInstance('givesUp', 'timeout'),
-  '-failover-abort-master-timeout': ofInstance('givesUp', 'timeout'),
+  '-failover-abort-slave-timeout': promotionTimedOut,
+  '-failover-abort-master-timeout': promotionTimedOut,
   '+failover-end-for-timeout': ofInstance('failoverTimedOut'),
   '+fix-slave-config': ofInstance('wrongMaster'),
   '+sentinel-invalid-addr': ofInstance('dropsSentinel', 'addressReused'),
@@ -239,7 +247,11 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   handshakeUnanswered: ofMaster('unreachable'),
   psyncUnanswered: ofMaster('unreachable'),
   protectedMode: ofMaster('refused', 'protectedMode'),
-  passwordRejected: ofMaster('refused', 'wrongPassword'),
+  passwordRejected: ({ reason }, { master }) => ({
+    kind: 'refused',
+    cause: /called without|no password is set/.test(reason) ? 'unexpectedPassword' : 'wrongPassword',
+    about: master,
+  }),
   passwordMissing: ofMaster('refused', 'noPassword'),
   pingRefused: refused,
   psyncRefused: refused,

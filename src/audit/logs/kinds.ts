@@ -77,6 +77,7 @@ export type Cause =
   | 'protectedMode'
   | 'wrongPassword'
   | 'noPassword'
+  | 'unexpectedPassword'
   | 'memory'
   | 'disk'
   | 'aof'
@@ -153,11 +154,11 @@ export type OutcomeKind = (typeof outcomeKinds)[number];
 
 export const isOpen = ({
   kind,
-  isOver,
+  isLasting,
 }: {
   readonly kind: OutcomeKind;
-  readonly isOver?: boolean;
-}): boolean => !isOver && open.some((one) => one === kind);
+  readonly isLasting?: boolean;
+}): boolean => isLasting ?? open.some((one) => one === kind);
 
 const ofFailover: readonly Kind[] = [
   'suspects',

@@ -5,7 +5,7 @@ import { noteClues } from './clues';
 import { noteFact, settle } from './facts';
 import { endLife, isOfCrash, noteLife } from './life';
 import type { LogLine } from './line';
-import { noteReconfiguration } from './reconfiguration';
+import { noteChosenReplica, noteReconfiguration } from './reconfiguration';
 import type { Run } from './run';
 import type { Quoted, Role } from './types';
 
@@ -19,6 +19,7 @@ export function noteLine(run: Run, line: LogLine, event: LogEvent | null, quote:
   if (line.at !== null && line.letter !== 'C') run.wroteAt = run.last;
   if (event && line.at !== null) noteClues(run, event, line.at);
   const kind = event && !isRoutine(event.type) ? noteFact(run, event, line.at, quote) : null;
+  if (event) noteChosenReplica(run, event);
   if (event) noteReconfiguration(run, event, quote);
   noteLife(run, line, { event, kind }, quote);
 }

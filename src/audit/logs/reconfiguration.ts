@@ -1,10 +1,28 @@
-// Follows the replicas that a sentinel points at the new master, to tell which of them it gave up waiting for.
+// Follows the replicas that a sentinel promotes or points at the new master, to tell which of them it gave up waiting for.
 // Source: sentinelFailoverReconfNextSlave and sentinelFailoverDetectEnd in sentinel.c. Boundary: facts.ts tells the timeout itself.
 import type { Instance } from '../../engine/log/fields';
 import type { LogEvent } from '../../engine/log/table';
 import { addFact, placeOf } from './run';
 import type { Ref, Run } from './run';
 import type { Quoted } from './types';
+
+/** Remembers the replica that a sentinel has chosen, until it is promoted or the attempt is over. */
+export function noteChosenReplica({ chosenReplicas }: Run, event: LogEvent): void {
+  switch (event.type) {
+    case '+selected-slave':
+    case '+failover-state-send-slaveof-noone':
+    case '+failover-state-wait-promotion':
+      if (event.instance.master) chosenReplicas.set(event.instance.master.name, placeOf(event.instance));
+      break;
+    case '+promoted-slave':
+    case '+try-failover':
+    case '-failover-abort-slave-timeout':
+    case '-failover-abort-master-timeout':
+      chosenReplicas.delete((event.instance.master ?? event.instance).name);
+      break;
+    default:
+  }
+}
 
 export function noteReconfiguration(run: Run, event: LogEvent, quote: () => Quoted): void {
   switch (event.type) {

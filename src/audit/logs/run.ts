@@ -39,6 +39,8 @@ export interface Draft extends ElectionResult {
   readonly actor?: Ref | null;
   /** Of a promotion: the master that was replaced, or `WRITER`. */
   readonly old?: Ref | null;
+  /** The replica that a sentinel had chosen for a failover that timed out. */
+  readonly chosen?: Ref | null;
   readonly cause?: Cause;
   readonly detail?: string;
 }
@@ -117,6 +119,8 @@ export function createRun(input: object, label: string, pid: number, at: number)
     master: null as Ref | null,
     epoch: 0,
     elections: createElections(),
+    /** The replica that a sentinel is about to promote, by the name of its master. */
+    chosenReplicas: new Map<string, Ref | null>(),
     /** The replicas that a sentinel has told to follow a new master, until it sees them do so. */
     awaitedReplicas: new Map<Ref, { readonly group: string; isOverdue: boolean }>(),
     hasNotices: false,
@@ -154,9 +158,9 @@ const FLAP_MS = 60_000;
 const ECHO_MS = 1000;
 
 export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quoted[], type = ''): void {
-  const { kind, about, actor, cause, detail } = draft;
+  const { kind, about, actor, chosen, cause, detail } = draft;
   const { latest, facts, twins } = run;
-  const key = `${kind} ${about} ${actor} ${cause} ${detail}`;
+  const key = `${kind} ${about} ${actor} ${chosen} ${cause} ${detail}`;
   // Redis often writes a general line right after the one with the cause.
   const isEcho =
     latest?.fact.kind === kind &&

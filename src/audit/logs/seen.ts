@@ -9,6 +9,8 @@ export interface Seen extends Readonly<ElectionResult> {
   readonly by: string;
   readonly about: string | null;
   readonly old: string | null;
+  /** The replica that a sentinel had chosen for a failover that timed out. */
+  readonly chosen: string | null;
   readonly cause: Cause | null;
   readonly detail: string;
   readonly at: number;

@@ -23,8 +23,8 @@ const troubles = {
   [`-failover-abort-slave-timeout ${MASTER}`]: 's1 could not fail over: a timeout.',
   [`-failover-abort-master-timeout ${MASTER}`]: 's1 could not fail over: a timeout.',
   [`+failover-end-for-timeout ${MASTER}`]: 's1 ended the failover of 7000 when failover-timeout had passed.',
-  [`-slave-reconf-sent-timeout ${REPLICA}`]: 's1 gave up waiting for 7001 to follow the new master.',
-  [`+slave-reconf-sent-be ${REPLICA}`]: 's1 gave up waiting for 7001 to follow the new master.',
+  [`-slave-reconf-sent-timeout ${REPLICA}`]: 's1 gave up waiting for 7001 to sync with the new master.',
+  [`+slave-reconf-sent-be ${REPLICA}`]: 's1 gave up waiting for 7001 to sync with the new master.',
   [`+fix-slave-config ${REPLICA}`]: 's1 told 7001 to follow the current master instead of another.',
   [`+sentinel-invalid-addr ${SENTINEL}`]:
     's1 dropped the old entry for the sentinel 26001: a sentinel with another ID announced that address.',
@@ -122,7 +122,8 @@ test('a warning of another version is quoted', () => {
 
 describe('a failover that ends by timeout', () => {
   const log = sampleLog('ended-by-timeout.log');
-  const STRAGGLER = '192.0.2.13:6379 was not seen to follow the new master in time';
+  const STRAGGLER = '192.0.2.13:6379 was not seen to sync with the new master in time';
+  const NO_PASSWORD = 'the replica has masterauth set, but the master has no password';
   const timeout = [`+slave-reconf-sent ${REPLICA}`, `+failover-end-for-timeout ${MASTER}`];
 
   test('is told below the failover, with the replica that did not follow', () => {
@@ -132,7 +133,7 @@ describe('a failover that ends by timeout', () => {
       'The failover of 192.0.2.11:6379 ended by timeout',
       STRAGGLER,
     ]);
-    expect(saidOf(story)).toContain('No line shows that 192.0.2.13:6379 ever followed it.');
+    expect(saidOf(story)).toMatch(/No line after \S+ shows that 192\.0\.2\.13:6379 synced again\./);
     expect(saidOf(story)).not.toContain('times');
   });
 
@@ -156,6 +157,27 @@ describe('a failover that ends by timeout', () => {
     expect(titlesOf(story)).toEqual(['The failover of 7000 ended by timeout']);
   });
 
+  test.each([
+    ['-WRONGPASS invalid username-password pair or user is disabled.', 'the password was not accepted'],
+    ['-ERR AUTH <password> called without any password configured for the default user.', NO_PASSWORD],
+    ['-ERR Client sent AUTH, but no password is set', NO_PASSWORD],
+  ])('says why a replica that was refused with %s did not sync', (reply, reason) => {
+    const replica = logOf(
+      [
+        'Running mode=standalone, port=7001.',
+        'Connecting to MASTER 127.0.0.1:7002',
+        "REPLICAOF 127.0.0.1:7002 enabled (user request from 'id=6')",
+        `Unable to AUTH to MASTER: ${reply}`,
+      ],
+      '502:S',
+    );
+    const said = saidOf(storyIn(Object.entries({ s1: logOf(timeout), db: replica })));
+    expect(said).toContain(`7002 refused db: ${reason}.`);
+    expect(said).toContain('shows that db synced again.');
+    // It does follow the new master, and only its sync fails.
+    expect(said).not.toContain('follow');
+  });
+
   test('says so if the log of the replica shows that it followed later', () => {
     const replica = logOf(
       [
@@ -167,7 +189,7 @@ describe('a failover that ends by timeout', () => {
     );
     const said = saidOf(storyIn(Object.entries({ s1: logOf(timeout), db: replica })));
     expect(said).toContain('db finished a full copy from 7002.');
-    expect(said).not.toContain('ever followed');
+    expect(said).not.toContain('No line after');
   });
 });
 
@@ -179,5 +201,5 @@ test('a replica that does not react is told, although the failover ends as usual
 test('a replica that follows after its timeout is told as such', () => {
   const said = saidOf(storyOf(`-slave-reconf-sent-timeout ${REPLICA}`, `+slave-reconf-done ${REPLICA}`));
   expect(said).toContain('s1 saw that 7001 follows the new master.');
-  expect(said).not.toContain('ever followed');
+  expect(said).not.toContain('No line after');
 });

@@ -140,9 +140,9 @@ function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string 
       const other = fact.actor && !fact.about ? writer : named(fact.about);
       if (other === by && (fact.kind === 'votes' || fact.kind === 'namesMaster')) return [];
       const kind = fact.kind === 'started' && isSudden ? 'restarted' : fact.kind;
-      const [about, old] = [other === by ? null : other, named(fact.old)];
+      const others = { about: other === by ? null : other, old: named(fact.old), chosen: named(fact.chosen) };
       return [
-        { kind, writer, by, about, old, cause, detail, at, until, order, count, lines, votes, clusterVotes },
+        { kind, writer, by, ...others, cause, detail, at, until, order, count, lines, votes, clusterVotes },
       ];
     });
   });

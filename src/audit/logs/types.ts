@@ -78,7 +78,7 @@ export interface Finding extends Partial<FindingCounts> {
     | 'noMajority'
     | 'quorumOrMajority'
     | 'clusterVotes'
-    | 'neverFollowed'
+    | 'notPromoted'
     | 'clusterPromotesItself'
     | 'loadedKeys'
     | 'deletedKeysUncounted'
@@ -122,8 +122,8 @@ export interface Outcome {
   readonly warnings: readonly Warning[];
   /** How a process that is down has ended. That is then the title. */
   readonly end?: 'crashed' | 'startFailed';
-  /** No line shows that this trouble lasts, although its kind usually does. */
-  readonly isOver?: boolean;
+  /** Whether this trouble lasts until the end of the logs. By default, its kind decides. */
+  readonly isLasting?: boolean;
   /** The number of failovers, events or slots. */
   readonly count?: number;
   readonly lineCount?: number;

@@ -1,10 +1,10 @@
-// Failovers that were given up, and why a candidate was not elected.
+// Failovers that were given up, and why: a lost election, or a replica that was not promoted.
 // Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests on the votes that the log shows, and says so.
-import { grouped, latest } from '../seen';
+import { grouped, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Finding, Outcome } from '../types';
 import type { VoteTally } from '../votes';
-import { outcome } from './ending';
+import { marksOf, outcome } from './ending';
 import type { Ending } from './ending';
 
 /** Returns the attempts that no outcome in `found` has among its evidence, as one outcome for each master. */
@@ -16,18 +16,39 @@ export function ofAbortedFailovers(ending: Ending, found: readonly Outcome[]): O
       ),
     );
   const untold = ending.all('givesUp').filter((attempt) => !isTold(attempt));
-  return [...grouped(untold, ({ about }) => about)].map(([master, attempts]) =>
-    outcome(
-      'failoverAborted',
-      attempts.map(({ by }) => by),
-      attempts,
-      { other: master, findings: whyNotElected(ending, attempts) },
-    ),
-  );
+  return [...grouped(untold, ({ about }) => about)].map(([master, attempts]) => {
+    const isLasting = master !== null && isStillFailed(ending, master, attempts);
+    const findings = whyAborted(ending, attempts);
+    if (isLasting) findings.push({ kind: 'noSuccessor' });
+    const names = attempts.map(({ by }) => by);
+    return outcome('failoverAborted', names, attempts, { other: master, findings, isLasting });
+  });
 }
 
-/** Explains the last lost election among these attempts. */
-export function whyNotElected(ending: Ending, attempts: readonly Seen[]): Finding[] {
+/**
+ * Decides whether a master is still down, in an excerpt that begins after it was marked as failed.
+ * Unless it gets the command, a sentinel only fails over a master that is down.
+ */
+function isStillFailed(ending: Ending, master: string, attempts: readonly Seen[]): boolean {
+  const { did, got, life, failovers, mayHaveLog } = ending;
+  const attempt = latest(attempts.filter(({ by }) => did(by, 'ordered').length === 0));
+  if (!attempt || marksOf(ending, master).length > 0) return false;
+  const isBack =
+    got(master, 'answers', 'seesRestart').length > 0 ||
+    life(master).wroteAt > attempt.until ||
+    since(got(master, 'copyBegins', 'caughtUp'), attempt).length > 0;
+  return !isBack && !failovers.some(({ old }) => old === master || old === null || mayHaveLog(old));
+}
+
+/** Explains the last lost election among these attempts, and names each replica that was chosen and not promoted. */
+export function whyAborted(ending: Ending, attempts: readonly Seen[]): Finding[] {
+  const unpromoted = [...grouped(attempts, ({ chosen }) => chosen)].flatMap(([name, timeouts]): Finding[] =>
+    name === null ? [] : [{ kind: 'notPromoted', name, names: [...new Set(timeouts.map(({ by }) => by))] }],
+  );
+  return [...unpromoted, ...whyNotElected(ending, attempts)];
+}
+
+function whyNotElected(ending: Ending, attempts: readonly Seen[]): Finding[] {
   const attempt = latest(attempts.filter(({ cause }) => cause === 'notElected'));
   if (!attempt) return [];
   const { by: name, votes, clusterVotes } = attempt;

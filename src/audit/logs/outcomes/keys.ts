@@ -27,7 +27,7 @@ export function ofKeys(ending: Ending): Outcome[] {
     const isRefilled = around(name).some(({ at, keys }) => at > start.at && keys > 0);
     const isCopied = got(name, 'copyDone').some(({ until }) => until >= start.at);
     const findings = findingsOf([had, start, ...copied]);
-    return [outcome('backEmpty', [name], [], { findings, isOver: isRefilled || (!had && !isCopied) })];
+    return [outcome('backEmpty', [name], [], { findings, isLasting: !isRefilled && (!!had || isCopied) })];
   });
 
   const replicas = processes.flatMap(({ name }) => {

@@ -4,7 +4,7 @@ import { grouped, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Finding, Outcome, Process, Warning } from '../types';
 import { lastOf } from '../warnings';
-import { whyNotElected } from './elections';
+import { whyAborted } from './elections';
 import { ENDS, marksOf, outcome, outcomeIfAny, silenceOf, STARTS, strongest, withSignal } from './ending';
 import type { Absence, Ending } from './ending';
 
@@ -78,7 +78,7 @@ function ofDown(ending: Ending, kind: OutcomeKind, name: string, { ends, marks }
     kind === 'ended'
       ? []
       : all('givesUp').filter(({ about, until }) => until >= from && (about ?? name) === name);
-  const findings = [...whyNotElected(ending, attempts), ...(end ? [] : silenceOf(ending, name))];
+  const findings = [...whyAborted(ending, attempts), ...(end ? [] : silenceOf(ending, name))];
   if (kind !== 'ended' && missed.length > 0) findings.push({ kind: 'noSuccessor' });
   return outcome(kind, [name], [...withSignal(ending, name, ends), ...repeats, ...missed, ...attempts], {
     findings,

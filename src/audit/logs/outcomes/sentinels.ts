@@ -33,8 +33,9 @@ function ofOverdueReplica({ did, got, failovers }: Ending, name: string, timeout
   const timeout = latest(timeouts);
   const promotion = failovers.findLast(({ first }) => timeout && first.at <= timeout.until)?.first;
   const syncs = [...got(name, 'reconfDone'), ...did(name, 'copyDone', 'caughtUp')];
-  const [sync] = since(syncs, promotion ?? timeout);
+  const start = promotion ?? timeout;
+  const [sync] = since(syncs, start);
   return outcome('reconfTimedOut', [name], [...timeouts, sync], {
-    findings: sync ? [] : [{ kind: 'neverFollowed', name }],
+    findings: sync ? [] : [{ kind: 'notSynced', name, from: start?.until }],
   });
 }

@@ -58,7 +58,7 @@ export const english: LogTexts = {
     follows: (by, about = 'another master') => `${by} began to replicate ${about}`,
     failoverTimedOut: (by, about = 'a master') =>
       `${by} ended the failover of ${about} when failover-timeout had passed`,
-    reconfTimedOut: (by, about = REPLICA) => `${by} gave up waiting for ${about} to follow the new master`,
+    reconfTimedOut: (by, about = REPLICA) => `${by} gave up waiting for ${about} to sync with the new master`,
     reconfDone: (by, about = REPLICA) => `${by} saw that ${about} follows the new master`,
     wrongMaster: (by, about = REPLICA) =>
       `${by} told ${about} to follow the current master instead of another`,
@@ -91,6 +91,7 @@ export const english: LogTexts = {
     protectedMode: 'protected mode',
     wrongPassword: 'the password was not accepted',
     noPassword: 'a password is required',
+    unexpectedPassword: 'the replica has masterauth set, but the master has no password',
     memory: 'out of memory',
     disk: 'a file could not be written',
     aof: 'the append-only file could not be written',
@@ -134,7 +135,7 @@ export const english: LogTexts = {
     unresolved: (all) => `${names(all)} cannot resolve a host name`,
     tookOver: (all, other) => `${names(all)} ${other ? `took over from ${other}` : 'became master'}`,
     failoverTimedOut: (all) => `The failover of ${names(all)} ended by timeout`,
-    reconfTimedOut: (all) => `${names(all)} was not seen to follow the new master in time`,
+    reconfTimedOut: (all) => `${names(all)} was not seen to sync with the new master in time`,
     failoverAborted: (all, other) => `A failover ${other ? `of ${other}` : `by ${names(all)}`} was given up`,
     wrongMaster: (all) => `${names(all)} followed the wrong master`,
     cannotConnect: (all) => `A sentinel could not connect to ${names(all)}`,
@@ -185,7 +186,8 @@ export const english: LogTexts = {
     quorumOrMajority: ({ votes, sentinels }) =>
       `So either the quorum is above ${votes}, or it knows at least ${sentinels} sentinels. ${FIND_DEAD}`,
     clusterVotes: ({ name, votes, quorum }) => `${name} had ${votes} of the ${quorum} votes that it needed.`,
-    neverFollowed: ({ name }) => `No line shows that ${name} ever followed it.`,
+    notPromoted: ({ name, names: sentinels }) =>
+      `${names(sentinels)} chose ${name}, but did not see it become master in time.`,
     clusterPromotesItself: () =>
       'Sentinels cannot promote a cluster node, because it refuses REPLICAOF. The cluster holds its own election, and they only see the result.',
     loadedKeys: ({ name, from, keys }) =>

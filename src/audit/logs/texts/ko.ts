@@ -58,7 +58,7 @@ export const korean: LogTexts = {
     follows: (by, about = '다른 마스터') => `${who(by)} ${about}의 레플리카가 됐습니다`,
     failoverTimedOut: (by, about = MASTER) =>
       `${who(by)} failover-timeout 초과로 ${about}의 페일오버를 끝냈습니다`,
-    reconfTimedOut: (by, about = REPLICA) => `${who(by)} ${about}의 새 마스터 연결을 기다리다 포기했습니다`,
+    reconfTimedOut: (by, about = REPLICA) => `${who(by)} ${about}의 새 마스터 동기화를 기다리다 포기했습니다`,
     reconfDone: (by, about = REPLICA) => `${who(by)} ${about}의 새 마스터 연결을 확인했습니다`,
     wrongMaster: (by, about = REPLICA) => `${who(by)} ${about}에 현재 마스터를 복제하라고 명령했습니다`,
     linkLost: (by, about = MASTER) => `${by}에서 ${along(about)}의 복제 연결이 끊겼습니다`,
@@ -89,6 +89,7 @@ export const korean: LogTexts = {
     protectedMode: 'protected mode',
     wrongPassword: '비밀번호 인증 실패',
     noPassword: '비밀번호 필요',
+    unexpectedPassword: '레플리카에 masterauth가 설정됐지만 마스터에는 비밀번호가 없음',
     memory: '메모리 부족',
     disk: '파일 쓰기 실패',
     aof: 'AOF 쓰기 실패',
@@ -134,7 +135,7 @@ export const korean: LogTexts = {
     unresolved: (all) => `${who(names(all))} 호스트 이름을 조회하지 못합니다`,
     tookOver: (all, other) => `${who(names(all))} ${other ? `${other} 대신 ` : ''}마스터가 됐습니다`,
     failoverTimedOut: (all) => `${names(all)}의 페일오버가 타임아웃으로 끝났습니다`,
-    reconfTimedOut: (all) => `${names(all)}의 새 마스터 연결이 제한 시간 안에 확인되지 않았습니다`,
+    reconfTimedOut: (all) => `${names(all)}의 새 마스터 동기화가 제한 시간 안에 확인되지 않았습니다`,
     failoverAborted: (all, other) => `${other ?? names(all)}의 페일오버 시도가 중단됐습니다`,
     wrongMaster: (all) => `${who(names(all))} 잘못된 마스터를 복제하도록 설정돼 있었습니다`,
     cannotConnect: (all) => `센티널이 ${names(all)}에 연결하지 못했습니다`,
@@ -186,7 +187,8 @@ export const korean: LogTexts = {
       `따라서 쿼럼이 ${votes}표보다 크거나, 등록된 센티널이 ${sentinels}대 이상입니다. ${FIND_DEAD}`,
     clusterVotes: ({ name, votes, quorum }) =>
       `${who(name)} 필요한 ${quorum}표 중 ${votes > 0 ? `${votes}표만 얻었습니다` : '한 표도 얻지 못했습니다'}.`,
-    neverFollowed: ({ name }) => `${who(name)} 새 마스터와 동기화됐다는 기록은 없습니다.`,
+    notPromoted: ({ name, names: sentinels }) =>
+      `${who(names(sentinels))} ${whom(name)} 새 마스터로 선택했지만 제한 시간 안에 승격을 확인하지 못했습니다.`,
     clusterPromotesItself: () =>
       '클러스터 노드는 REPLICAOF 명령을 거부하므로 센티널이 승격할 수 없습니다. 승격은 클러스터가 자체 선거로 하고, 센티널은 결과만 확인합니다.',
     loadedKeys: ({ name, from, keys }) =>
