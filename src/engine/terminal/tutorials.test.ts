@@ -28,9 +28,44 @@ test.each([
   'sudo apt install -y redis',
   'sysctl -w a=1',
   'ufw allow 1',
+  'tar xzf redis-7.0.15.tar.gz',
+  'tar -C /tmp -xzvf ~/redis-stable.tar.gz',
+  'tar --extract --file=valkey-9.1.0-jammy-x86_64.tar.gz',
+  'tar zxf 7.2.4.tar.gz',
+  'make -j 4 BUILD_TLS=yes install',
+  'make -C src test',
+  'yum -y install gcc',
+  'brew install redis',
+  'gcc --version',
+  'chmod -R 755 f',
+  'chmod o-rw f',
+  'firewall-cmd --permanent --add-port=6379/tcp',
 ])('[T12] the line goes on after %s', (step) =>
-  expect(openShell().paste(`${step} && echo ran`)).toMatch(/^\w+: skipped\. .*\nran$/),
+  expect(openShell().paste(`${step} && echo ran`)).toMatch(/^[\w-]+: skipped\. .*\nran$/),
 );
+
+test.each([
+  ['tar czf b.tgz a/appendonlydir', 'cp -r'],
+  ['tar czf redis-7.0.15.tar.gz x', 'cp -r'],
+  ['tar xzf redis-backup.tgz', 'cp -r'],
+  ['tar xzf redis-2027-01-02.tgz', 'cp -r'],
+  ['tar xzf b.tgz -C redis-7.0.15', 'cp -r'],
+  ['brew services start redis', 'redis-server FILE &'],
+  ['snap stop redis', 'redis-cli shutdown'],
+  ['apt remove redis', 'Type help'],
+  ['make backup', 'Type help'],
+  ['gcc a.c', 'Type help'],
+  ['chmod 000 dump.rdb', 'no file permissions'],
+  ['chmod -R a-w data', 'no file permissions'],
+  ['ufw deny 6379', 'no firewall'],
+  ['firewall-cmd --remove-port=6379/tcp', 'no firewall'],
+])('[T12] %s fails, except in a stored run', (step, advice) => {
+  const line = `${step} && echo ran`;
+  const shell = openShell();
+  expect(shell.paste(line).split('\n')).toEqual([expect.stringContaining(advice)]);
+  expect(shell.paste('echo $?')).toBe('127');
+  expect(shell.act([{ type: 'type', id: 't1', line, shellRules: 7 }])).toMatch(/skipped\. .*\nran$/);
+});
 
 test.each(['git clone x', 'wget x', 'curl -O x'])('[T12] %s is told how files get here', (step) => {
   expect(openShell().paste(`${step} && echo ran`)).toMatch(/no network.*installed.*vi FILE\.$/);

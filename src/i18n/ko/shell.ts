@@ -26,6 +26,15 @@ const advice: ReadonlyMap<string, string> = new Map([
         `설정 파일에 넣을 내용입니다. vi ${file} 명령으로 파일을 열어 붙여 넣으세요.`,
       ] as const,
   ),
+  [
+    'The lab has no archives. To back up or restore files, use cp -r.',
+    '여기서는 압축 파일을 만들거나 풀 수 없습니다. 백업과 복원에는 cp -r 명령을 쓰세요.',
+  ],
+  ['The lab has no file permissions.', '여기서는 파일 권한을 시뮬레이션하지 않습니다.'],
+  [
+    'The lab has no firewall. Drag a line across the picture to cut the network.',
+    '여기에는 방화벽이 없습니다. 네트워크를 차단하려면 화면을 가로질러 선을 그으세요.',
+  ],
   ['The lab needs no such step.', '여기서는 이 단계가 필요 없습니다.'],
   ['ps aux lists the servers with their ports.', 'ps aux로 서버와 포트를 볼 수 있습니다.'],
   ['Use cat.', 'cat을 쓰세요.'],

@@ -99,14 +99,16 @@ describe('a stored transcript', () => {
     expect(asWrittenUnder(RULES, benchmark)).toBe(benchmark);
   });
 
-  test.each(['cp -r live backup', 'mv live/appendonlydir backup', 'cat dump.rdb > copy'])(
-    '[T19] of rules 7 is marked if it copies data files: %s',
-    (line) => {
-      expect(meaningOf(asWrittenUnder(7, `lab\n$ ${line}`))[1]?.statement).toMatchObject({
-        action: { line, shellRules: 7 },
-      });
-    },
-  );
+  test.each([
+    'cp -r live backup',
+    'mv live/appendonlydir backup',
+    'cat dump.rdb > copy',
+    'tar czf b.tgz live',
+  ])('[T19] of rules 7 is marked if it copies or packs data files: %s', (line) => {
+    expect(meaningOf(asWrittenUnder(7, `lab\n$ ${line}`))[1]?.statement).toMatchObject({
+      action: { line, shellRules: 7 },
+    });
+  });
 
   test.each([
     [7, text],

@@ -44,6 +44,8 @@ const CHANGED_LINES: readonly { readonly since: number; readonly pattern: RegExp
   { since: 8, pattern: /\b(?:benchmark|(?:big|mem|hot)keys|import)\b/ },
   // Copies of a server's data files.
   { since: 8, pattern: /appendonlydir|\.aof\b|\.rdb *>|\bcp -\w{0,4}[rRa]/ },
+  // Programs that were skipped whatever their arguments.
+  { since: 8, pattern: /\b(?:tar|make|gcc|apt|yum|dnf|apk|brew|snap|gem|chmod(?! \+x)|ufw|firewall-cmd)\b/ },
 ];
 
 function mayHaveChanged(rules: number, { statement }: Line): boolean {

@@ -2,10 +2,12 @@
 import { systemOf } from '../../machine/system';
 import type { System } from '../../machine/system';
 import { adviceOnContainers, cliForMaster, commandForCluster, commandForServer } from '../hints';
+import { isBefore } from '../sh/job';
 import { refuse } from '../sh/limits';
 import { complain, print } from './call';
 import type { Call } from './call';
 import { ADMINISTERS, INSTALLS } from './names';
+import { isSetupStep } from './skippedSteps';
 import { traitsOf } from '../../versions';
 
 const IN_THE_LAB = `Redis      redis-server  redis-sentinel  redis-cli
@@ -49,16 +51,16 @@ export const SEND_COMMANDS = withMaster(
 
 export const CONTAINERS = /^(?:docker|podman|kubectl|helm)/;
 
+const START_AND_STOP =
+  'Start a server with redis-server FILE &, and stop it with kill or redis-cli shutdown.';
+
 const advice: readonly (readonly [names: RegExp, instead: Advice])[] = [
   [CONTAINERS, adviceOnContainers],
   [
     /^(?:git|wget|curl)$/,
     'The lab has no network, and Redis is installed already. Paste any other file with vi FILE.',
   ],
-  [
-    /^(?:systemctl|service)$/,
-    'Start a server with redis-server FILE &, and stop it with kill or redis-cli shutdown.',
-  ],
+  [/^(?:systemctl|service)$/, START_AND_STOP],
   [/^redis-trib/, 'Use redis-cli --cluster.'],
   [/^create-cluster$/, (system) => `To make a cluster, use: ${commandForCluster(system)}`],
   [/^(?:ruby|python3?|node|java|go|php)$/, SEND_COMMANDS],
@@ -80,10 +82,22 @@ const needless: readonly (readonly [names: RegExp, why: string])[] = [
   [ADMINISTERS, 'The lab needs no such step.'],
 ];
 
+/** Advice for the uses of those programs that cannot be skipped. */
+const adviceOnEffects: readonly (readonly [line: RegExp, instead: string])[] = [
+  [/^tar /, 'The lab has no archives. To back up or restore files, use cp -r.'],
+  [/^(?:brew services|snap (?:start|stop|restart))\b/, START_AND_STOP],
+  [/^chmod /, 'The lab has no file permissions.'],
+  [/^(?:ufw|firewall-cmd) /, 'The lab has no firewall. Drag a line across the picture to cut the network.'],
+];
+
 /** T12. A step that the lab does not need succeeds, so that its line goes on. */
 export function skipOrRefuse(call: Call): number {
   const why = needless.find(([names]) => names.test(call.name))?.[1];
   if (why === undefined || !systemOf(call.out)) notFound(call);
+  if (!isBefore(8, call.job) && !isSetupStep(call.name, call.args)) {
+    const line = `${call.name} ${call.args.join(' ')}`;
+    notFound(call, adviceOnEffects.find(([pattern]) => pattern.test(line))?.[1]);
+  }
   complain(call, `skipped. ${why}`);
   return 0;
 }
