@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { create } from '../../../src/engine';
 import type { Instant, Note } from '../../../src/engine';
+import { dataOf } from '../../../src/engine/survey/data';
 import { catalogue as en } from '../../../src/i18n/en';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
@@ -112,4 +113,19 @@ test('the assumed client stays when the old master returns to a replica of its o
   pass(6_000_000);
   type(SHUTDOWN, PROMOTE, WRITE, 'redis-server --port 7000 &', 'kill -9 %2');
   expect(simulation.service().blocker?.node).toBe('7001');
+});
+
+test.each([
+  ['', 'rm dump.rdb', { file: null, keys: 0 }],
+  ['', 'redis-cli shutdown; sleep 0.2; mv dump.rdb old', { file: null, keys: 0 }],
+  ['', 'rm dump.rdb; redis-cli save', { file: 'rdb', keys: 2 }],
+  ['', 'mv dump.rdb old; redis-cli flushall; cp old dump.rdb', { file: 'rdb', keys: 2 }],
+  ['--appendonly yes', 'rm dump.rdb', { file: 'aof', keys: 2 }],
+  ['--appendonly yes', 'rm -r appendonlydir', { file: null, keys: 0 }],
+])('the disk of `redis-server %s` follows `%s`', (options, change, disk) => {
+  const simulation = create({ lab: true }, 1);
+  const line = `redis-server ${options} --daemonize yes; redis-cli mset a 1 b 2; redis-cli save; ${change}`;
+  simulation.act({ type: 'type', id: 't1', line });
+  simulation.runUntil(1_000_000 as Instant);
+  expect(dataOf(simulation.state, []).disk).toMatchObject(disk);
 });

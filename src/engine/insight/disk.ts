@@ -5,6 +5,7 @@ import type { Instant } from '../kernel/time';
 import { diskAfterKill, diskAfterOutage, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
 import type { AppendOnlyFile, Disk } from '../server/persistence/shapes';
+import { withLabFiles } from '../survey/labDisk';
 import type { Looked } from './looked';
 
 export interface DiskQuestion {
@@ -40,11 +41,11 @@ export interface SeenDisk {
 export function readDisk({ name }: DiskQuestion, { run }: Looked): SeenDisk | null {
   const seen = serverNamed(run, name);
   if (!seen) return null;
-  const { server, status } = seen;
+  const { index, server, status } = seen;
   const { parameters, persistence, dataset } = server;
   const now = run.now as Instant;
   const dead = status === 'dead';
-  const disk = dead ? diskAt(persistence.disk, now) : diskAfterKill(server, now);
+  const disk = withLabFiles(run, index, dead ? diskAt(persistence.disk, now) : diskAfterKill(server, now));
   const { child } = persistence;
   const kept = (found: Disk): number => keysKept(found, server.configFile.parameters.appendonly);
   return {
@@ -61,7 +62,7 @@ export function readDisk({ name }: DiskQuestion, { run }: Looked): SeenDisk | nu
         : null,
     inMemory: dead ? 0 : countKeys(dataset),
     afterKill: kept(disk),
-    afterOutage: kept(dead ? disk : diskAfterOutage(server, now)),
+    afterOutage: kept(dead ? disk : withLabFiles(run, index, diskAfterOutage(server, now))),
   };
 }
 

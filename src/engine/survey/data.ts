@@ -10,6 +10,7 @@ import type { Instant } from '../kernel/time';
 import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
+import { withLabFiles } from './labDisk';
 import { atRiskOf, ledgerOf } from './observers';
 import { isHeavy } from './load/traffic';
 import { unreplicatedWrites } from './replication/unreplicated';
@@ -34,7 +35,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
       ...(runsEmpty(name, views) && { isOnDisk: true }),
     })),
     lost: lossesIn(run),
-    disk: first && servers.length === 1 && !isSlotted ? diskOf(first, run.now as Instant) : null,
+    disk: first && servers.length === 1 && !isSlotted ? diskOf(run, first) : null,
   };
 }
 
@@ -79,9 +80,10 @@ function hotKeyIn({ processes }: RunState): HotKey | null {
 }
 
 /** A start reads the file that redis.conf names, whatever CONFIG SET has said since. */
-function diskOf({ name, status, server }: SeenServer, now: Instant): DiskView {
+function diskOf(run: RunState, { name, index, status, server }: SeenServer): DiskView {
+  const now = run.now as Instant;
   const { aof, disk: found, loading } = server.persistence;
-  const disk = status === 'dead' ? diskAt(found, now) : diskAfterKill(server, now);
+  const disk = withLabFiles(run, index, status === 'dead' ? diskAt(found, now) : diskAfterKill(server, now));
   const kind = server.configFile.parameters.appendonly ? 'aof' : 'rdb';
   const file = disk[kind];
   const unsynced = aof.state === 'on' && aof.synced ? aof.changes - aof.synced.changes : 0;

@@ -8,6 +8,7 @@ import { diskAfterKill, diskAfterOutage, diskAt } from '../server/persistence/di
 import { countKeys } from '../server/persistence/rdbFile';
 import type { AofTail, AppendOnlyFile } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
+import { withLabFiles } from './labDisk';
 import type { AofView, KeySample, StorageView } from './view';
 
 const MOST_KEYS = 8;
@@ -61,8 +62,12 @@ export function storageOf(run: RunState, followed: readonly string[]): StorageVi
   const { persistence } = server;
   const now = run.now as Instant;
   const isDead = only.status === 'dead';
-  const written = isDead ? diskAt(persistence.disk, now) : diskAfterKill(server, now);
-  const { rdb, aof } = isDead ? written : diskAfterOutage(server, now);
+  const written = withLabFiles(
+    run,
+    only.index,
+    isDead ? diskAt(persistence.disk, now) : diskAfterKill(server, now),
+  );
+  const { rdb, aof } = isDead ? written : withLabFiles(run, only.index, diskAfterOutage(server, now));
   return {
     memory: isDead ? { count: 0, keys: [] } : sampleOf(server.dataset, followed),
     rdb: rdb && { ...sampleOf(rdb.dataset, followed), age: now - (rdb.takenAt ?? 0) },

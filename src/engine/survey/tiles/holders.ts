@@ -8,9 +8,10 @@ import type { SeenServer } from '../../checkers/world';
 import { isCut } from '../../kernel/paths';
 import type { RunState } from '../../kernel/state';
 import type { Instant } from '../../kernel/time';
-import { diskAfterKill, fileToLoad } from '../../server/persistence/disk';
+import { diskAfterKill, diskAt, fileToLoad } from '../../server/persistence/disk';
 import type { Extent } from '../../server/persistence/shapes';
 import type { ServerState } from '../../server/state';
+import { withLabFiles } from '../labDisk';
 import { ledgerOf } from '../observers';
 import type { ServerView } from '../view';
 import { countWhile } from './places';
@@ -70,7 +71,8 @@ export function holdersOf(run: RunState, views: readonly ServerView[], isSingle:
     };
     if (!isSingle) return [own];
     const kind = server.configFile.parameters.appendonly ? 'aof' : 'rdb';
-    const has = isDead ? file : (diskAfterKill(server, now)[kind]?.aside ?? null);
+    const saved = isDead ? diskAt(server.persistence.disk, now) : diskAfterKill(server, now);
+    const has = withLabFiles(run, index, saved)[kind]?.aside ?? null;
     return [
       own,
       { ...own, had: [], isDisk: true, isDead: false, has, expected: has && memory, grows: false },

@@ -1,0 +1,23 @@
+// A server's disk as the lab's files have it, since a person can remove or replace them. Source: SPEC L3 (ours).
+// Boundary: reads only. A server itself notices such a change at its next start.
+import type { RunState } from '../kernel/state';
+import { valueIn } from '../machine/conf';
+import { resolvePath } from '../machine/files';
+import { machineOf } from '../machine/state';
+import type { Disk, RdbFile } from '../server/persistence/shapes';
+
+/** Corrects `saved`, which is what the server with that index has written. Outside the lab it is returned as it is. */
+export function withLabFiles(run: RunState, index: number, saved: Disk): Disk {
+  const machine = machineOf(run);
+  const settings = machine?.instances.find((instance) => instance.index === index)?.settings;
+  if (!machine || !settings) return saved;
+  const entryOf = (parameter: string) =>
+    machine.files.get(resolvePath(settings.dir, valueIn(settings, parameter)));
+  const dump = entryOf('dbfilename');
+  const content = dump?.kind === 'file' ? dump.holds : undefined;
+  return {
+    ...saved,
+    rdb: content && 'keys' in content ? (content as RdbFile) : null,
+    aof: entryOf('appenddirname') ? saved.aof : null,
+  };
+}
