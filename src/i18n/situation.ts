@@ -261,9 +261,12 @@ export type Situation =
       readonly type: 'twoMasters';
       readonly node: string;
       readonly master: string;
+      readonly isReplaced: boolean;
       readonly takesWrites: boolean;
       readonly atRisk: number;
     }
+  /** The node claims slots, but knows no other node and is known by none. `away` is null while it runs. */
+  | { readonly type: 'separate'; readonly node: string; readonly away: Away | null }
   | (Cost & { readonly type: 'rejoined'; readonly node: string; readonly master: string })
   | (Cost & { readonly type: 'recovered' })
 

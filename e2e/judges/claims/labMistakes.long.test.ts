@@ -1,9 +1,11 @@
 // Mistakes that people make in the lab: the headline names the cause, and is true.
 import { describe, expect, test } from 'vitest';
+import { START_CLUSTER } from '../../../src/engine/testdata/importSteps';
 import { openShell } from '../../../src/engine/testdata/openShell';
 import { catalogue as en } from '../../../src/i18n/en';
 import { offerContextOf } from '../../../src/scene/offers/context';
 import { nextOffers } from '../../../src/scene/offers/next';
+import { twoMasters } from '../../../src/scene/story/cluster/calm';
 import { eyes } from '../../../src/scene/story/eyes';
 import { headlineOf } from '../../../src/scene/story/headline';
 import { createStrip } from '../../../src/worker/frames/strip';
@@ -62,6 +64,38 @@ test('a node that was removed has left, and one that never joined has not', () =
   const remove = 'redis-cli --cluster del-node 127.0.0.1:7000 $(redis-cli -p 7003 cluster myid)';
   expect(after(...formed, join, 4, remove, 1)).toMatch(/^7003 has left the cluster/);
   expect(after(...formed, 'redis-cli -p 7003 cluster reset', 1)).toMatch(/^7003 is not part/);
+});
+
+describe('a server that starts as a node on its old keys', () => {
+  const saved = ['redis-server --daemonize yes; redis-cli mset a 1 b 2; redis-cli shutdown', 1];
+  const started = [...saved, START_CLUSTER, 8, 'redis-server --cluster-enabled yes --daemonize yes', 3];
+
+  test('is outside the cluster, and is not offered a MEET that would delete its keys', () => {
+    expect(after(...started)).toMatch(/^6379 is not part of the cluster .* slots of its own\.$/);
+    const { look } = screenOf(started);
+    expect(nextOffers(offerContextOf(look), null).map(({ kind }) => kind)).not.toContain('meet');
+  });
+
+  test('takes its keys with it when it stops', () => {
+    expect(after(...started, 'redis-cli shutdown nosave', 1)).toBe(
+      '6379 has stopped / It was not part of the cluster.',
+    );
+  });
+});
+
+test('a master that was cut off during a failover was replaced', () => {
+  const run = runOf(
+    'cluster cluster-node-timeout=2000 rate=0 seed=7\nrun for=1s\ncut n1 | n2 n3 n4 n5 n6\nrun for=8s',
+  );
+  while (run.step(Infinity));
+  const look = eyes(run.simulation, createStrip(), run.notes)();
+  expect(twoMasters(look)).toMatchObject({ node: 'n1', isReplaced: true });
+});
+
+test('the masters of a second cluster were not replaced', () => {
+  const headline = after(START_CLUSTER, 8, START_CLUSTER.replaceAll('700', '800'), 8);
+  expect(headline).toContain('claim the same slots');
+  expect(headline).not.toContain('replaced');
 });
 
 test('two masters that have stopped are both named', () => {

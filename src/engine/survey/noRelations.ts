@@ -42,6 +42,7 @@ export const noRelations: Relations = {
   lacks: [],
   isBanned: false,
   stillListed: false,
+  isSeparate: false,
   listsLostMaster: false,
   listsStaleId: false,
   freeSlots: [],

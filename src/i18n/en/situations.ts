@@ -262,12 +262,20 @@ export const situations: SituationTexts = {
     headline: `${node} is back`,
     line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
-  twoMasters: ({ node, master, takesWrites, atRisk: open }) => ({
+  twoMasters: ({ node, master, isReplaced, takesWrites, atRisk: open }) => ({
     headline: `${node} and ${master} claim the same slots`,
     line: sentences(
-      takesWrites ? `${node} still takes writes.` : `${node} has not heard that it was replaced.`,
+      takesWrites
+        ? `${node} still takes writes.`
+        : isReplaced
+          ? `${node} has not heard that it was replaced.`
+          : 'Their slot tables differ.',
       open > 0 ? atRisk(open) : '',
     ),
+  }),
+  separate: ({ node, away }) => ({
+    headline: away ? isAway([node], away) : `${node} is not part of the cluster`,
+    line: away ? 'It was not part of the cluster.' : 'It knows no other node, and claims slots of its own.',
   }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${node} is a replica of ${master} now`,

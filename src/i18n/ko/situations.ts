@@ -243,14 +243,22 @@ export const situations: SituationTexts = {
     headline: `${josa(node, '이/가')} 복귀했습니다`,
     line: sentences(returns[how], how === 'waits' && refused === 'some' ? '' : briefly[refused]),
   }),
-  twoMasters: ({ node, master, takesWrites, atRisk: open }) => ({
+  twoMasters: ({ node, master, isReplaced, takesWrites, atRisk: open }) => ({
     headline: `${josa(node, '과/와')} ${josa(master, '이/가')} 같은 슬롯을 맡고 있습니다`,
     line: sentences(
       takesWrites
         ? `${josa(node, '은/는')} 아직 쓰기를 받습니다.`
-        : `${josa(node, '은/는')} 마스터가 바뀌었다는 알림을 받지 못했습니다.`,
+        : isReplaced
+          ? `${josa(node, '은/는')} 마스터가 바뀌었다는 알림을 받지 못했습니다.`
+          : '두 노드의 슬롯 정보가 다릅니다.',
       open > 0 ? atRisk(open) : '',
     ),
+  }),
+  separate: ({ node, away }) => ({
+    headline: away ? isAway([node], away) : `${josa(node, '은/는')} 클러스터에 속해 있지 않습니다`,
+    line: away
+      ? '클러스터에 속하지 않은 노드입니다.'
+      : '노드 목록에 다른 노드가 없고, 슬롯을 따로 맡고 있습니다.',
   }),
   rejoined: ({ node, master, ...cost }) => ({
     headline: `${josa(node, '이/가')} ${master}의 레플리카가 됐습니다`,

@@ -154,9 +154,11 @@ function meetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
     .map((whom) => offer('meet', { who: node, whom }, say(node, 'CLUSTER', 'MEET', ...placeOf(whom))));
 }
 
-/** CLUSTER MEET for a running node that is no part of the cluster. */
+/** CLUSTER MEET for a running node that is no part of the cluster. One that claims slots would lose their keys. */
 export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
-  const node = context.servers.find((one) => one.knows === 1 && !hasSlots(one) && obeys(one));
+  const node = context.servers.find(
+    (one) => one.knows === 1 && !hasSlots(one) && one.claims === null && obeys(one),
+  );
   return node ? meetOffers(node, { ...context, servers: mastersOf(context) }).slice(0, 1) : [];
 }
 

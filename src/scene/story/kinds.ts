@@ -57,6 +57,7 @@ export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
   stranded: { tone: 'failed' },
   reset: { tone: 'failed', yieldsToLoss: true },
   newcomer: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
+  separate: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },
   follows: { tone: 'ink', phase: 'outcome' },
   redirected: { tone: 'redirected', phase: 'calm' },
   awaitsCopy: { tone: 'ink', phase: 'lasting', yieldsToRisk: true },

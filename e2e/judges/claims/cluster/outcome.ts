@@ -8,7 +8,7 @@ import { actionOf } from '../../randomRun';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { costClauses, failoverClauses, riskClauses } from '../headlines/cost';
-import { isAllServed, processOf, serviceOf, wasAway } from '../headlines/truth';
+import { endedAs, isAllServed, processOf, serviceOf, wasAway } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { ancestryOf, isByCreate, lastNote, refusedClauses } from './claim';
 import type { Claims } from './claim';
@@ -149,7 +149,8 @@ export const outcomeClaims = {
     },
   },
   twoMasters: {
-    now: ({ node, master, takesWrites, atRisk }, screen) => ({
+    now: ({ node, master, isReplaced, takesWrites, atRisk }, screen) => ({
+      'a replica was promoted': !isReplaced || screen.run.notes.some(({ type }) => type === 'promoted'),
       'it takes writes':
         !takesWrites ||
         (nodeOf(screen, node).cluster.state === 'ok' && nodeOf(screen, node).server.master === null),
@@ -260,6 +261,15 @@ export const outcomeClaims = {
           copy.waitFor(({ type, process }) => type === 'promoted' && process === heir, 5_000_000) !== null,
       };
     },
+  },
+  separate: {
+    now: ({ node, away }, screen) => ({
+      'it runs, or is away in that way': away
+        ? endedAs(screen, node, away)
+        : nodeOf(screen, node).status === 'up',
+      'it claims slots that it does not own': hasSlots(nodeOf(screen, node)) && !isOwner(screen, node),
+      'it knows no other node': knowsNobody(screen, node),
+    }),
   },
   newcomer: {
     now: ({ node, step }, screen) => ({

@@ -19,6 +19,7 @@ import {
   eachNode,
   hasFlag,
   isMaster,
+  isVoter,
   knows,
   masterOf,
 } from '../../cluster/table';
@@ -203,6 +204,9 @@ export function membershipIn(
     const unaware = movedFrom === null ? [] : members.filter(hasOldAddressOf(seen)).slice(0, MOST_NAMED);
     const master = myMaster(cluster);
     const lostIds = once(lost, table.members, () => [...table.members.ids].filter((one) => !slots.has(one)));
+    const isAlone = table.members.ids.length === 1;
+    const stillListed =
+      isAlone && members.some((other) => other.status !== 'dead' && knows(other.cluster.table, id));
     return {
       orphanedSlots: master === NOBODY || slots.has(master) ? [] : rangesOf(ownership, master),
       addressUnknown: unaware.length > 0,
@@ -210,9 +214,8 @@ export function membershipIn(
       manualFailover: cluster.attempt !== null,
       lacks: table.members.ids.length > 1 ? once(lacked, table.members, lacks) : [],
       isBanned: banned.has(id),
-      stillListed:
-        table.members.ids.length === 1 &&
-        members.some((other) => other.status !== 'dead' && knows(other.cluster.table, id)),
+      stillListed,
+      isSeparate: isAlone && !stillListed && isVoter(table, id) && !slots.get(id)?.length,
       listsLostMaster: lostIds.some((one) => isMaster(table, one)),
       listsStaleId: lostIds.some(
         (one) => !hasFlag(table, one, NOADDR | HANDSHAKE) && answering.has(addressOf(table, one)),

@@ -84,6 +84,8 @@ export interface Relations {
   readonly isBanned: boolean;
   /** It knows no other node, but is still in a member's table, as after CLUSTER RESET. */
   readonly stillListed: boolean;
+  /** The node has slots by its own table only, and neither it nor the cluster knows the other. It may be dead. */
+  readonly isSeparate: boolean;
   /** Its table has a master whose id no node has any more, as after a restart with an empty disk. */
   readonly listsLostMaster: boolean;
   /** Its table has a lost id at the address of a running node, and it has not noticed yet that another node answers there. */

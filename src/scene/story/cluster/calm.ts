@@ -29,8 +29,17 @@ export function trouble(known: Known): Situation | null {
     unfed(known) ??
     cutLine(known);
   return (
-    twoMasters(known) ?? (isCutNews ? (network() ?? stopped()) : (stopped() ?? network())) ?? unsettled(known)
+    twoMasters(known) ??
+    (isCutNews ? (network() ?? stopped()) : (stopped() ?? network())) ??
+    unsettled(known) ??
+    separate(known)
   );
+}
+
+function separate({ nodes, notes }: Known): Situation | null {
+  const candidates = nodes.filter(({ relations }) => relations.isSeparate);
+  const node = candidates.find(isUp) ?? candidates[0];
+  return node ? { type: 'separate', node: node.name, away: isUp(node) ? null : awayOf(node, notes) } : null;
 }
 
 /** `among` are the owners in question. */
@@ -40,11 +49,12 @@ export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation |
     const owner = among.find(
       (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
     );
-    if (owner && old.movesSlotsTo === null)
+    if (owner && old.movesSlotsTo === null && !old.relations.isSeparate)
       return {
         type: 'twoMasters',
         node: old.name,
         master: owner.name,
+        isReplaced: old.relations.replaced,
         takesWrites: owner.clusterState === 'fail' && old.clusterState === 'ok' && old.condition === null,
         atRisk,
       };
@@ -68,7 +78,7 @@ function orphaned({ nodes }: Known): Situation | null {
 
 function away(isGone: (node: ServerView) => boolean, known: Known): Situation | null {
   const { nodes, notes } = known;
-  const gone = nodes.filter((node) => !isOwner(node) && isGone(node));
+  const gone = nodes.filter((node) => !isOwner(node) && !node.relations.isSeparate && isGone(node));
   const last = newsIn(known)[0]?.process;
   const first = gone.find(({ name }) => name === last) ?? gone[0];
   if (!first) return null;

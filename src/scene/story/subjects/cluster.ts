@@ -77,6 +77,7 @@ export const clusterSubjects: Subjects<Situation> = {
   astray: atRisk,
   drained: link,
   reset: ({ node, heir }) => about(node, heir),
+  separate: ({ node }) => about(node),
   newcomer: ({ node }) => gossip(node),
   follows: link,
   redirected: ({ by, to }) => request(by, to),
