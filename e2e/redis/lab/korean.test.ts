@@ -27,6 +27,9 @@ const syntax = [
   '[[ a =~ b ]]',
   'docker exec a redis-cli ping',
   'ls -R',
+  'tar czf b.tgz a',
+  'chmod 000 f',
+  'ufw deny 1',
   'cat -n',
   'kill -USR1 1',
   'sentinel monitor m 127.0.0.1 6379 2',
@@ -43,6 +46,7 @@ test.each([
   'redis-cli debug sleep 0',
   'redis-cli -h store ping',
   'echo "port 1 # a" > f; redis-server f',
+  'redis-cli set a 1; redis-cli save; redis-server --port 7000 --appendonly yes --daemonize yes',
 ])('the hint after `%s` is in Korean', (line) => {
   const printed = openShell().paste(`redis-server --daemonize yes; ${line}`).split('\n');
   expect(shellLine(printed.at(-1) ?? '')).toMatch(/^힌트: /);
@@ -73,6 +77,15 @@ test.each([
   const own = shell.paste(line).match(/^(?:hint|redis-\w+): .*/gm) ?? [];
   expect(own.length).toBeGreaterThan(1);
   expect(own.map(shellLine).filter((each) => !/[가-힣]/.test(each))).toEqual([]);
+});
+
+test.each(['true', 'redis-cli shutdown'])('the hints on other databases are in Korean after `%s`', (line) => {
+  const printed = openShell().paste(
+    `redis-server --daemonize yes; redis-cli -n 1 set a 1; ${line}; ${IMPORT}`,
+  );
+  const hints = printed.match(/^hint: .*/gm) ?? [];
+  expect(hints.length).toBeGreaterThan(1);
+  expect(hints.map(shellLine).filter((each) => !each.startsWith('힌트: '))).toEqual([]);
 });
 
 test('the lines that Ctrl-C drops are counted in Korean', () => {

@@ -26,8 +26,18 @@ export interface Launch {
   readonly shellRules?: number | undefined;
 }
 
+export interface IgnoredSnapshot {
+  readonly port: number;
+  readonly file: string;
+}
+
 /** `lines` is what the program has printed so far. `peers` are the lines of its configuration that may name other servers. */
-export type Launched = { readonly lines: readonly string[]; readonly peers?: readonly string[] } &
+export type Launched = {
+  readonly lines: readonly string[];
+  readonly peers?: readonly string[];
+  /** Set if the server starts empty beside a snapshot with keys, because appendonly is on. */
+  readonly ignoredSnapshot?: IgnoredSnapshot;
+} &
   /** It is over: an error, `--version`, or a server that has daemonized (status 0). No notice follows. A start that failed has the pid of its log, and `untold` is a reason that no log has. */
   (
     | { readonly type: 'exited'; readonly status: number; readonly pid?: number; readonly untold?: string }
@@ -66,6 +76,8 @@ export interface PlainServer {
   readonly dir: string;
   /** The settings for its data files that differ from the defaults. */
   readonly fileSettings: readonly (readonly [name: string, value: string])[];
+  /** The numbers of the databases with keys: in its memory, or in its files if it has ended. */
+  readonly usedDatabases: readonly number[];
 }
 
 export interface System {

@@ -1,7 +1,7 @@
 // The lab's own lines where a tutorial's step cannot work as it is written. Source: SPEC T15 (ours).
 // Boundary: they follow what Redis prints, and never replace it. i18n/ko/shellMessages.ts knows them by their words.
 import type { Address } from '../kernel/process';
-import type { System } from '../machine/system';
+import type { IgnoredSnapshot, System } from '../machine/system';
 
 export function hintOnError(
   system: System,
@@ -63,6 +63,10 @@ export function hintOnComment(lines: readonly string[]): string | null {
 
 export const hintOnDaemon = (why: string): string =>
   `hint: The daemon did not start, and has no logfile to say why: ${why}`;
+
+/** NOSAVE matters: an ordinary shutdown would replace the snapshot with an empty one. */
+export const hintOnIgnoredSnapshot = ({ port, file }: IgnoredSnapshot): string =>
+  `hint: ${port} starts empty. With appendonly yes, it ignores the keys in ${file}. To load them, stop it with SHUTDOWN NOSAVE, start it with --appendonly no, and then run CONFIG SET appendonly yes.`;
 
 /** A word as the shell must get it. */
 export const quoted = (word: string): string =>

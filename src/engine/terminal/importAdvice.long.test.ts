@@ -71,3 +71,38 @@ test('[L11] an empty server gets no advice, and errors of the real program stay'
   );
   expect(shell.paste('redis-cli --cluster import 127.0.0.1:7000')).toContain("'--cluster-from' is required");
 });
+
+describe('keys outside database 0', () => {
+  const fill = `${FILL}; redis-cli -n 1 set 'a b' 5; redis-cli -n 3 set c 6`;
+  const warning = 'hint: A cluster has only database 0, and 6379 also has keys in: db1, db3';
+
+  test.each([IMPORT, START_CLUSTER])('[L11] are moved first, and then the way is shown: %#', (line) => {
+    const shell = openShell();
+    shell.paste(`redis-server --daemonize yes; ${fill}`);
+    const refused = shell.paste(line);
+    expect(refused.split(warning)).toHaveLength(2);
+    expect(adviceIn(refused)).toBe('');
+    shell.paste(/^ {2}for db .*/m.exec(refused)?.[0] ?? '');
+    expect(shell.paste(adviceIn(shell.paste(line)))).toMatch(/\[OK\] 7 keys in 3 /);
+  });
+
+  test('[L11] stay where they are if database 0 has the same name', () => {
+    const shell = openShell();
+    shell.paste('redis-server --daemonize yes; redis-cli set a 0; redis-cli -n 1 set a 1');
+    shell.paste(/^ {2}for db .*/m.exec(shell.paste(IMPORT))?.[0] ?? '');
+    expect(shell.paste('redis-cli get a; redis-cli -n 1 get a')).toBe('"0"\n"1"');
+    expect(shell.paste(IMPORT)).toContain('also has keys in: db1');
+  });
+
+  test.each(['', '--appendonly yes --save ""'])(
+    '[L11] are found in the files of a stopped server: %s',
+    (options) => {
+      const shell = openShell();
+      shell.paste(`redis-server --daemonize yes ${options}; ${fill}; pkill redis-server; ${START_CLUSTER}`);
+      const refused = shell.paste(IMPORT);
+      expect(refused).toContain(warning);
+      expect(refused).toContain('Stop the other servers, and start 6379 as before');
+      expect(adviceIn(refused)).toBe('');
+    },
+  );
+});

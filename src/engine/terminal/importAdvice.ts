@@ -86,7 +86,28 @@ function copyLines(plan: ImportPlan, masters: readonly number[], password: strin
   ];
 }
 
+/** The source's databases with keys, besides database 0. */
+const otherDatabases = (system: System, port: number): number[] =>
+  system.plainServer(port)?.usedDatabases.filter((database) => database > 0) ?? [];
+
+/** A node does not start on keys outside database 0, so they have to be moved before the source is stopped. */
+function adviceOnDatabases({ system, port, version }: ImportPlan, databases: readonly number[]): string {
+  const source = system.processes().find((server) => server.port === port);
+  const cli = `${cliName({ version })} -p ${port}${loginOptions(source?.password ?? '')} -n $db --no-raw`;
+  const names = databases.map((database) => `db${database}`).join(', ');
+  const warning = `hint: A cluster has only database 0, and ${port} also has keys in: ${names}`;
+  if (!source)
+    return `${warning}\nhint: Stop the other servers, and start ${port} as before. Then try again.`;
+  return [
+    warning,
+    'hint: This line moves them to database 0, unless a name is taken there. Rename or delete such keys, and then try again:',
+    `  for db in ${databases.join(' ')}; do ${cli} --scan | sed 's/^/move /' | sed 's/$/ 0/' | ${cli} > /dev/null; done`,
+  ].join('\n');
+}
+
 function adviceFor(plan: ImportPlan): string {
+  const databases = otherDatabases(plan.system, plan.port);
+  if (databases.length > 0) return adviceOnDatabases(plan, databases);
   const running = plan.system.processes();
   const masters = running.filter(({ kind, isReplica }) => kind === 'node' && !isReplica);
   const ports = masters.length > 0 ? masters.map(({ port }) => port) : unusedPorts(plan);
@@ -117,15 +138,17 @@ export function refuseImport(call: Call, argv: readonly string[]): void {
   refuse(adviceFor({ system, cwd: scopeOf(call).cwd, port, version, replaces }), 1);
 }
 
-/** After a node was refused beside a plain server with keys. It is shown once for that server, since nodes start in loops. */
+/** After a node was refused beside a plain server with keys. The same advice is shown once, since nodes start in loops. */
 export function adviseOnImport(call: Call, system: System): void {
   const { terminal, job } = call;
   const source = system
     .processes()
     .find(({ kind, isReplica, hasKeys }) => kind === 'server' && !isReplica && hasKeys);
-  if (!source || terminal.importAdvisedPid === source.pid || isBefore(8, job)) return;
-  terminal.importAdvisedPid = source.pid;
-  const { port } = source;
+  if (!source || isBefore(8, job)) return;
+  const { pid, port } = source;
+  const topic = [pid, ...otherDatabases(system, port)].join();
+  if (terminal.importAdviceTopic === topic) return;
+  terminal.importAdviceTopic = topic;
   const version = system.plainServer(port)?.version ?? terminal.version;
   say(call, adviceFor({ system, cwd: scopeOf(call).cwd, port, version, replaces: false }));
 }

@@ -116,8 +116,8 @@ export interface TerminalState {
   typed: TypedLine[];
   /** T19. Those of the latest line that was read. */
   shellRules?: number | undefined;
-  /** L11. The plain server for which a refused node has last shown how to copy its keys. */
-  importAdvisedPid?: number;
+  /** L11. What a refused node has last given advice on: a plain server's pid, and its databases besides 0. */
+  importAdviceTopic?: string;
   /** The prompt for the next line has been shown. */
   prompted: boolean;
   /** Output that has no line end yet. */

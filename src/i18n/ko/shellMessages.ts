@@ -20,6 +20,22 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
     '실제 프로그램은 슬롯 정보를 다시 읽고 계속 실행합니다. 이 동작은 시뮬레이션하지 않으니, 클러스터가 안정된 뒤에 다시 실행하세요.',
   ],
   [
+    '%1 starts empty. With appendonly yes, it ignores the keys in %2. To load them, stop it with SHUTDOWN NOSAVE, start it with --appendonly no, and then run CONFIG SET appendonly yes.',
+    '%1 서버가 빈 상태로 시작합니다. appendonly yes로 시작하면 %2 파일의 키를 읽지 않습니다. 이 키를 불러오려면 SHUTDOWN NOSAVE로 종료하고 --appendonly no로 시작한 뒤, CONFIG SET appendonly yes를 실행하세요.',
+  ],
+  [
+    'A cluster has only database 0, and %1 also has keys in: %2',
+    '클러스터에는 0번 데이터베이스만 있는데, %1 서버는 %2에도 키가 있습니다.',
+  ],
+  [
+    'Stop the other servers, and start %1 as before. Then try again.',
+    '다른 서버를 종료하고 %1 서버를 이전과 같은 설정으로 시작한 뒤, 다시 시도하세요.',
+  ],
+  [
+    'This line moves them to database 0, unless a name is taken there. Rename or delete such keys, and then try again:',
+    '다음 명령으로 키를 0번 데이터베이스로 옮긴 뒤 다시 시도하세요. 이름이 겹치는 키는 옮기지 않으니, 이름을 바꾸거나 삭제하세요.',
+  ],
+  [
     'These lines copy the keys that %1 has saved into the running cluster:',
     '다음 명령을 실행하면 %1 서버가 저장해 둔 키를 실행 중인 클러스터로 복사합니다.',
   ],

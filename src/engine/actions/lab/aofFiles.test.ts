@@ -1,5 +1,5 @@
 // Copies of an append-only directory, in the cases that e2e/redis/lab/backup.sh does not compare with real servers.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { versions } from '../../versions';
 import { openShell } from '../../testdata/openShell';
 
@@ -67,4 +67,35 @@ test('[T19] the lines of a stored run get the files of their release', () => {
   expect(type(`${start(7000, 'live')}; redis-cli -p 7000 dbsize`)).toBe('(integer) 3');
   shell.paste('redis-cli -p 7001 shutdown; redis-cli -p 7000 set later 1; sleep 1; rm -r copy');
   expect(shell.paste(restore)).toBe('(integer) 4');
+});
+
+describe('a snapshot that a start ignores', () => {
+  const snapshot = `${start(7000, 'old', '')}; redis-cli -p 7000 mset a 1 b 2; redis-cli -p 7000 shutdown; sleep 1`;
+  const hint = /^hint: 7000 starts empty\. With appendonly yes, it ignores the keys in dump\.rdb\./;
+
+  test.each([
+    start(7000, 'old'),
+    start(7000, 'old', '--appendonly yes --cluster-enabled yes'),
+    'redis-server --port 7000 --dir old --appendonly yes > log 2>&1 & sleep 1',
+  ])('[T15] gets one hint: %s', (line) => {
+    const shell = openShell();
+    shell.paste(snapshot);
+    expect(shell.paste(line).match(/^hint.*/gm)).toEqual([expect.stringMatching(hint)]);
+  });
+
+  test('[T15] is loaded by the steps of the hint, also beside an empty append-only file', () => {
+    const shell = openShell();
+    shell.paste(`${snapshot}; ${start(7000, 'old')}; redis-cli -p 7000 shutdown nosave; sleep 1`);
+    expect(shell.paste(start(7000, 'old'))).toMatch(hint);
+    shell.paste(`redis-cli -p 7000 shutdown nosave; ${start(7000, 'old', '--appendonly no')}`);
+    shell.paste('redis-cli -p 7000 config set appendonly yes; sleep 1; redis-cli -p 7000 shutdown; sleep 1');
+    expect(shell.paste(`${start(7000, 'old')}; redis-cli -p 7000 dbsize`)).toBe('(integer) 2');
+  });
+
+  test('[T15] gets no hint if it is empty, or in a stored run', () => {
+    const shell = openShell();
+    shell.paste(`${start(7001, 'new', '')}; redis-cli -p 7001 shutdown; ${snapshot}`);
+    expect(shell.paste(start(7001, 'new'))).toBe('');
+    expect(shell.act([{ type: 'type', id: 't1', line: start(7000, 'old'), shellRules: 7 }])).toBe('');
+  });
 });

@@ -44,7 +44,8 @@ const serverOf = (run: RunState, { index }: Instance): ServerState =>
   (processAtIndex(run, index).state as ServerProcess).server;
 
 /** T19. Before rules 8, the files had fixed names, and the manifest held the data from the time when they were closed. */
-const usesOldLayout = ({ shellRules }: Launch): boolean => shellRules !== undefined && shellRules < 8;
+const usesOldLayout = ({ shellRules }: Pick<Launch, 'shellRules'>): boolean =>
+  shellRules !== undefined && shellRules < 8;
 
 // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -175,7 +176,7 @@ export interface AofReading {
   readonly aofFiles: AofFiles;
 }
 
-export function readAof(files: Files, settings: Settings, launch: Launch): AofReading {
+export function readAof(files: Files, settings: Settings, launch: Pick<Launch, 'shellRules'>): AofReading {
   const manifest = settings.kind === 'sentinel' ? null : fileAt(files, manifestPath(settings));
   const lines = manifest ? parseManifest(manifest.text) : [];
   const lastOf = (type: ManifestLine['type']) => lines?.findLast((line) => line.type === type);

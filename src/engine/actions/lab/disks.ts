@@ -5,11 +5,12 @@ import { confText } from '../../cluster/reports';
 import { processAtIndex } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import type { Instant } from '../../kernel/time';
+import { valueIn } from '../../machine/conf';
 import type { Settings } from '../../machine/conf';
 import { readFile, remove, writeFile } from '../../machine/files';
 import type { Files } from '../../machine/files';
 import type { AofFiles, Instance } from '../../machine/state';
-import type { Launch } from '../../machine/system';
+import type { IgnoredSnapshot, Launch } from '../../machine/system';
 import type { SentinelProcess } from '../../sentinel';
 import { rewritten } from '../../sentinel/rewrite';
 import type { Setting } from '../../sentinel/rewrite';
@@ -18,6 +19,7 @@ import { hashOf, knowsDatabaseRule, userLineOf } from '../../server/config/file'
 import { defaultsOf, definitionsOf, printValue } from '../../server/config/parameters';
 import { createDatabase, keysIn } from '../../server/keyspace/dataset';
 import { diskAt } from '../../server/persistence/disk';
+import { countKeys } from '../../server/persistence/rdbFile';
 import type { AppendOnlyFile, Disk, RdbFile } from '../../server/persistence/shapes';
 import { represent } from '../../server/quoting';
 import { readsFormat, traitsOf } from '../../versions';
@@ -96,7 +98,11 @@ export interface Saved {
 }
 
 /** What a server with these settings finds, or the entry of its log with which it gives up. */
-export function readSaved(files: Files, settings: Settings, launch: Launch): Saved | string {
+export function readSaved(
+  files: Files,
+  settings: Settings,
+  launch: Pick<Launch, 'shellRules'>,
+): Saved | string {
   const held = (path: string, field: string): object | 'unreadable' | null => {
     const entry = files.get(path);
     if (entry === undefined || (entry.kind === 'file' && entry.text === '')) return null;
@@ -124,6 +130,14 @@ export function readSaved(files: Files, settings: Settings, launch: Launch): Sav
     nodes: nodes as NodesConf | null,
     aofFiles,
   };
+}
+
+/** T15. The snapshot whose keys a server with these settings does not load, if it starts empty. */
+export function ignoredSnapshotOf(settings: Settings, { disk: { rdb, aof } }: Saved): IgnoredSnapshot | null {
+  const startsEmpty = settings.parameters.appendonly && (aof === null || countKeys(aof.dataset) === 0);
+  return startsEmpty && rdb !== null && rdb.keys > 0
+    ? { port: settings.port, file: valueIn(settings, 'dbfilename') }
+    : null;
 }
 
 /** The file of a server that had another number of databases. */

@@ -35,7 +35,7 @@ import type { Context } from '../context';
 import { beginDeployment, followServers } from './deployment';
 import { flushAofs } from './aofFiles';
 import { pathOf } from './dataFiles';
-import { readSaved, writeSaved } from './disks';
+import { ignoredSnapshotOf, readSaved, writeSaved } from './disks';
 import type { Saved } from './disks';
 import { entriesOf, isDaemon, log, printLog, unixMs, usageOf, versionLine } from './output';
 import { canShareCluster, traitsOf } from '../../versions';
@@ -99,7 +99,9 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
     `replicaof ${settings.parameters.replicaof}`,
     ...settings.sentinelLines.map(({ text }) => text),
   ];
-  return status === 0 ? { type: 'exited', status, lines, peers } : { type: 'running', pid, lines, peers };
+  const ignoredSnapshot = ignoredSnapshotOf(settings, saved);
+  const report = { lines, peers, ...(ignoredSnapshot && { ignoredSnapshot }) };
+  return status === 0 ? { type: 'exited', status, ...report } : { type: 'running', pid, ...report };
 }
 
 const nameOf = ({ kind, port }: Settings): string => `${kind === 'sentinel' ? 's' : ''}${port}`;

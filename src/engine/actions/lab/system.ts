@@ -14,13 +14,15 @@ import { signals } from '../../machine/system';
 import type { ChildNotice, Listed, PlainServer, Signal, System } from '../../machine/system';
 import type { ServerProcess } from '../../server';
 import { defaultsOf } from '../../server/config/parameters';
+import { keysIn } from '../../server/keyspace/dataset';
+import type { Dataset } from '../../server/keyspace/dataset';
 import { keyCount } from '../../server/keyspace/slots';
 import type { ServerNote } from '../../server/notes';
 import { act } from '../act';
 import type { Context } from '../context';
 import { flushAofs, onAofRewritten } from './aofFiles';
 import { followServers, markFormed } from './deployment';
-import { writeSaved } from './disks';
+import { readSaved, writeSaved } from './disks';
 import { isDaemon, printLog, roleOf, unixMs } from './output';
 import { mustWait } from './stopping';
 import { pidfileOf, running, start } from './start';
@@ -74,7 +76,7 @@ export function createLab(held: { readonly run: RunState }, host: LabHost): Lab 
         mustWait: (launch) => mustWait(held.run, machine(), launch),
         start: (launch) => call((context) => start(context, machine(), launch, caller)),
         processes: () => running(held.run, machine()).map((instance) => listed(held.run, instance)),
-        plainServer: (port) => plainServerOf(machine().plainServers.get(port)),
+        plainServer: (port) => plainServerOf(held.run, machine(), port),
         unixMs: () => unixMs(held.run, machine()),
         signal: (pid, signal, cause) => call((context) => send(context, machine(), { pid, signal, cause })),
       };
@@ -135,7 +137,19 @@ function listed(run: RunState, instance: Instance): Listed {
 
 const FILE_NAME_SETTINGS: readonly string[] = ['dbfilename', 'appenddirname', 'appendfilename'];
 
-function plainServerOf(settings: Settings | undefined): PlainServer | null {
+/** The databases of a server with these settings: in its memory if it runs, or else as a start would load them. */
+function databasesOf(run: RunState, machine: Machine, settings: Settings): Dataset['databases'] {
+  const instance = running(run, machine).find(
+    ({ settings: { kind, port } }) => kind === 'server' && port === settings.port,
+  );
+  if (instance) return (processAtIndex(run, instance.index).state as ServerProcess).server.dataset.databases;
+  const saved = readSaved(machine.files, settings, {});
+  if (typeof saved === 'string') return [];
+  return saved.disk[settings.parameters.appendonly ? 'aof' : 'rdb']?.dataset.databases ?? [];
+}
+
+function plainServerOf(run: RunState, machine: Machine, port: number): PlainServer | null {
+  const settings = machine.plainServers.get(port);
   if (!settings) return null;
   const { version, dir, parameters } = settings;
   const defaults = { version, parameters: defaultsOf(version) };
@@ -143,7 +157,10 @@ function plainServerOf(settings: Settings | undefined): PlainServer | null {
     (name) => valueIn(settings, name) !== valueIn(defaults, name),
   ).map((name): [string, string] => [name, valueIn(settings, name)]);
   if (parameters.appendonly) fileSettings.push(['appendonly', 'yes']);
-  return { version, dir, fileSettings };
+  const usedDatabases = databasesOf(run, machine, settings).flatMap((database, at) =>
+    keysIn(database) > 0 ? at : [],
+  );
+  return { version, dir, fileSettings, usedDatabases };
 }
 
 interface Sent {

@@ -7,7 +7,7 @@ import type { Program } from '../../machine/programs';
 import { signals } from '../../machine/system';
 import type { Listed, Signal } from '../../machine/system';
 import { stopJob } from '../cli';
-import { hintOnComment, hintOnDaemon, hintOnPeer } from '../hints';
+import { hintOnComment, hintOnDaemon, hintOnIgnoredSnapshot, hintOnPeer } from '../hints';
 import { adviseOnImport } from '../importAdvice';
 import { resume, say, scopeOf, systemFor, textOf, write } from '../sh/context';
 import type { Context } from '../sh/context';
@@ -60,6 +60,8 @@ export function server(call: Call): number | Wait {
   const hint =
     launched.peers?.map(hintOnPeer).find(Boolean) ?? (!isBefore(7, job) && hintOnComment(launched.lines));
   if (hint && !isBefore(6, job) && streams.errors.to === 'screen') say(call, hint);
+  if (launched.ignoredSnapshot && !isBefore(8, job))
+    say(call, hintOnIgnoredSnapshot(launched.ignoredSnapshot));
   if (launched.lines.some((line) => line.includes('servers without a cluster are running')))
     adviseOnImport(call, system);
   return launched.type === 'exited' ? launched.status : { for: 'server', program: name, pid: launched.pid };
