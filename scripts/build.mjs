@@ -10,7 +10,8 @@ import { writeSitemap } from './sitemap.mjs';
 
 ensureInstalled();
 const scope = process.argv.includes('--pages') ? 'pages' : 'all';
-const [stampFile, page] = [join(cache, 'built'), join(dist, 'index.html')];
+const stampFile = join(cache, 'built');
+const page = join(dist, 'index.html');
 const sources = fingerprint(['src', 'scripts', 'public', 'index.html', 'embed.html', 'vite.config.ts']);
 /** With the page's time, since other commands build into dist/ too. */
 const stamp = () => `${sources} ${process.env.SITE} ${statSync(page).mtimeMs}`;

@@ -51,10 +51,13 @@ export async function buildManual() {
 /** Makes the playground and the editor link to the manual. A copy without this tag has no such link. */
 export function offerManual() {
   /** @typedef {typeof import('../src/runs/share/siteFiles.ts')} Names */
-  /** @type {[Names['MANUAL_META'], Names['WHOLE_SITE']]} */
-  const [name, mark] = ['hashslot-manual', 'data-whole-site'];
+  /** @type {Names['MANUAL_META']} */
+  const name = 'hashslot-manual';
+  /** @type {Names['WHOLE_SITE']} */
+  const mark = 'data-whole-site';
   for (const [path, manual] of Object.entries({ 'index.html': './docs/', 'editor/index.html': '../docs/' })) {
-    const [page, tag] = [join(dist, path), `<meta name="${name}" content="${manual}" ${mark} />`];
+    const page = join(dist, path);
+    const tag = `<meta name="${name}" content="${manual}" ${mark} />`;
     const html = readFileSync(page, 'utf8');
     if (!html.includes(tag)) writeFileSync(page, html.replace('</head>', `  ${tag}\n  </head>`));
   }

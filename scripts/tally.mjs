@@ -194,7 +194,8 @@ const testsIn = ({ specs = [], suites = [] }) => [
  * @returns {Tally}
  */
 function fromPlaywrightFile(file) {
-  const [name, tests] = [file.title ?? '', testsIn(file)];
+  const name = file.title ?? '';
+  const tests = testsIn(file);
   const failed = tests.filter(({ status }) => status !== 'expected' && status !== 'skipped');
   const skipped = tests.filter(({ status }) => status === 'skipped').length;
   const ms = tests.flatMap(({ results }) => results).reduce((total, { duration }) => total + duration, 0);

@@ -67,7 +67,8 @@ async function chosenStages() {
  * @param {boolean} isAlone
  */
 async function runStep(name, step, isAlone) {
-  const [began, heading] = [Date.now(), `\n── ${name} ──\n`];
+  const began = Date.now();
+  const heading = `\n── ${name} ──\n`;
   const output = isAlone ? null : [heading];
   if (isAlone) process.stdout.write(heading);
   const counted = await step(output).catch((error) => (console.error(error), oneFailed));

@@ -198,7 +198,9 @@ for (const scenario of ['too-busy', 'too-big', 'scale-out', 'hot-key'])
         const [, minutes, rest] = /(\d+):([\d.]+)/.exec(await page.locator('.transport').innerText()) ?? [];
         return 60 * Number(minutes) + Number(rest);
       };
-      const [name, from, began] = [`${scenario}${slower > 1 ? '-slow' : ''}`, await seconds(), Date.now()];
+      const name = `${scenario}${slower > 1 ? '-slow' : ''}`;
+      const from = await seconds();
+      const began = Date.now();
       await reportFrames(page, name);
       report(`${name}-pace`, (1000 * ((await seconds()) - from)) / (Date.now() - began), 'simulated-s/s');
     });

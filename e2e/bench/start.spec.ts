@@ -101,7 +101,8 @@ for (const [name, wanted] of Object.entries(onPhone))
   }) => {
     const pages = wanted.path === 'post' ? { '/post': await blogPost('/', 'animate') } : undefined;
     const link = await slowLink(site, 1_600_000, { roundTripMs: 150, pages, cachesAssets: true });
-    const [marks, visits] = [Object.keys(wanted.marks), [] as (readonly number[])[]];
+    const marks = Object.keys(wanted.marks);
+    const visits = [] as (readonly number[])[];
     while (visits.length < VISITS) {
       const page = await browser.newPage({ viewport: { width: 390, height: 720 } });
       await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });

@@ -126,7 +126,8 @@ export function node(page: Pick<Page, 'locator'>, id: string) {
 
 /** Stops time and jumps from event to event until the time track names this one. */
 export async function jumpTo(page: Page, event: string): Promise<void> {
-  const [track, play] = [page.locator('.strip'), page.locator('.play')];
+  const track = page.locator('.strip');
+  const play = page.locator('.play');
   if ((await play.getAttribute('aria-label')) === 'Pause') await play.click();
   for (;;) {
     await expect(play).toHaveAttribute('aria-label', 'Play'); // "Pause" while it is on its way

@@ -11,7 +11,8 @@ const missing = whyMissing(firefox);
 needing(missing === null, missing ?? '').test(
   'scripts, a stream and eviction have the same hash in Firefox',
   async () => {
-    const [site, { session, close }] = [await serveSite(), await launch(firefox)];
+    const site = await serveSite();
+    const { session, close } = await launch(firefox);
     onTestFinished(() => close().then(() => site.close()));
     await expectScriptedHash(session, site.url);
   },

@@ -134,7 +134,8 @@ export async function launch(browser: Browser) {
   };
   process.once('exit', stop).once('SIGINT', stop);
   try {
-    const [proxyPort, port] = [await listen(proxy), await freePort()];
+    const proxyPort = await listen(proxy);
+    const port = await freePort();
     const capabilities = { alwaysMatch: await browser.startDriver({ port, proxyPort, start }) };
     const driver = `http://127.0.0.1:${port}`;
     await vi.waitFor(() => request(`${driver}/status`), patience);

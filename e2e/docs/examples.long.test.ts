@@ -57,7 +57,8 @@ describe('the program', () => {
       .replace(/^export default/m, 'return');
 
   test.each(examplesOf('js'))('at $place runs', async ({ text, output }) => {
-    const [lines, tests] = [[] as string[], [] as Promise<void>[]];
+    const lines = [] as string[];
+    const tests = [] as Promise<void>[];
     const scope = {
       require: (name: string) => modules[name],
       console: { log: (...values: unknown[]) => lines.push(format(...values)) },

@@ -18,8 +18,19 @@ export type FieldsOf<T extends NoteType> = {
 export type Examples = { readonly [T in NoteType]: readonly [process: string, fields: FieldsOf<T>] };
 
 const moving = { slots: '0-99', from: 'n1', to: 'n2' };
-const [about, master, slots, key, address] = ['n1', 'n1', '0-5460', 'foo', '127.0.0.1:7009'];
-const [epoch, offset, slot, socket, needed, quorum, keys, bytes] = [7, 420, 12_182, 1, 2, 2, 50, 900];
+const about = 'n1';
+const master = 'n1';
+const slots = '0-5460';
+const key = 'foo';
+const address = '127.0.0.1:7009';
+const epoch = 7;
+const offset = 420;
+const slot = 12_182;
+const socket = 1;
+const needed = 2;
+const quorum = 2;
+const keys = 50;
+const bytes = 900;
 const argv = ['SET', key, 'bar'];
 const reply = OK;
 

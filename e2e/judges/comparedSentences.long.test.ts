@@ -56,7 +56,8 @@ test('lost data comes before the time of an earlier failover', () => {
 
 test('the time of a failover is not the sentence when a larger difference has no rule', () => {
   const [a, b] = both('three-masters', [[2, kill('n1')], [20]]);
-  const [own, other] = [comparedOf(a), comparedOf(b)];
+  const own = comparedOf(a);
+  const other = comparedOf(b);
   expect(differenceOf({ ...own, lost: own.lost + 200 }, other)).toBeNull();
   expect(differenceOf(own, { ...other, unserved: other.unserved + 10_000_000 })).toBeNull();
 });

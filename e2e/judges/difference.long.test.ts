@@ -29,7 +29,8 @@ function withAndWithout(script: Script, { rule, has, lacks }: Difference): reado
     (name) => versions.find((version) => versionName(version) === name) ?? expect.fail(),
   ) as [Version, Version];
   const traits: Traits = traitsOf({ version: own });
-  const [kept, asItIs] = [traits[rule], play(script, own).all];
+  const kept = traits[rule];
+  const asItIs = play(script, own).all;
   Object.assign(traits, { [rule]: traitsOf({ version: other })[rule] });
   try {
     return [asItIs, play(script, own).all];
@@ -63,7 +64,8 @@ function isDecisive(script: Script, difference: Difference): boolean {
 }
 
 function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'redis-8.8'): string | null {
-  const [a, b] = [play(script, own), play(script, other)];
+  const a = play(script, own);
+  const b = play(script, other);
   const difference = differenceOf(a, b);
   expect(differenceOf(b, a)).toEqual(difference);
   if (!difference) return null;
@@ -154,7 +156,8 @@ test('nothing is said of versions with the same rules, of a manual failover, or 
 test('two failovers are called alike if they are less than a tenth of a second apart', () => {
   const said = SEEDS.map((seed) => {
     const script = world(`cluster-node-timeout=2000 seed=${seed}`, 'kill n1; run for=5s');
-    const [a, b] = [play(script, 'redis-7.0'), play(script, 'redis-8.8')];
+    const a = play(script, 'redis-7.0');
+    const b = play(script, 'redis-8.8');
     const apart = Math.abs(timeOf(a.all, 'promoted') - timeOf(b.all, 'promoted'));
     expect(isSameFailover(a, b)).toBe(apart < 100_000);
     return isSameFailover(a, b);

@@ -61,8 +61,10 @@ function drawCacheUse(
   const evict = [`maxmemory 1 maxmemory-policy ${policy}`, 'maxmemory 0'].map(
     (pairs) => `node ${owner} CONFIG SET ${pairs}`,
   );
-  const [del, add] = [`client c1 DEL ${key}`, `client c1 XADD ${key} ${count}-* f ${value}`];
-  const [cut, kill] = [`cut ${owner} | ${replica}`, `kill ${owner}`];
+  const del = `client c1 DEL ${key}`;
+  const add = `client c1 XADD ${key} ${count}-* f ${value}`;
+  const cut = `cut ${owner} | ${replica}`;
+  const kill = `kill ${owner}`;
   const write = oneOf(chance, [`'SET',KEYS[1],'${value}s'`, `'DEL',KEYS[1]`]);
   const failing = `client c1 EVAL "redis.call(${write}) redis.call('nope')" 1 ${key}`;
   return oneOf(chance, [
@@ -83,7 +85,8 @@ function drawLines(
   profile: Profile,
 ): string[] {
   const { master, copies, slot } = view();
-  const [owner, value] = [master ?? 'n1', `v${count}`];
+  const owner = master ?? 'n1';
+  const value = `v${count}`;
   const replica = copies.find(({ isMaster }) => !isMaster)?.name ?? 'n2';
   const { nodes } = simulation.survey();
   const target = nodes.find(({ name, slots }) => name !== owner && slots.length > 0);
@@ -132,7 +135,8 @@ export function keyRun(seed: number, profile: ProfileName = 'plain'): KeyRun {
   const run = following(runForClaims(seed, profile), oneOf(chance, ['name', 'owner', 'user:1']));
   const { simulation } = run;
   const planned = [`client c1 SET ${run.key} v0`];
-  let [dueAt, count] = [500_000, 0];
+  let dueAt = 500_000;
+  let count = 0;
   return {
     ...run,
     step(until) {

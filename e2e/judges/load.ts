@@ -12,14 +12,16 @@ import { oneOf } from './randomWorld';
 
 const SECOND = 1_000_000;
 /** The engine's figures are averages of so many seconds. A steady phase has several such windows. */
-const [WINDOW, WINDOWS] = [2, 4];
+const WINDOW = 2;
+const WINDOWS = 4;
 const LOOKS_A_SECOND = 37;
 /** Windows end so long after the engine's sample is due. Just before it, the figures are 250 ms older than the judge's. */
 const AFTER_SAMPLE = SECOND / 10;
 
 function drawWorld(chance: Chance): Partial<Config> {
   const deployment = oneOf(chance, ['standalone', 'replication', 'sentinel', 'cluster', 'cluster']);
-  const [masters, time] = [deployment === 'cluster' ? 3 : 1, oneOf(chance, [4000, 10_000, 20_000])];
+  const masters = deployment === 'cluster' ? 3 : 1;
+  const time = oneOf(chance, [4000, 10_000, 20_000]);
   const policy = oneOf(chance, ['allkeys-lru', 'noeviction', null]);
   return {
     deployment,
@@ -61,7 +63,9 @@ function observe(simulation: Simulation) {
 
 export function checkLoad(seed: number, reached: Map<string, number>): Finding[] {
   const chance = chanceFrom(seed);
-  const [notes, timeline, findings] = [[] as Note[], [] as TimedAction[], new Map<string, Finding>()];
+  const notes = [] as Note[];
+  const timeline = [] as TimedAction[];
+  const findings = new Map<string, Finding>();
   /** By process: the commands that it has answered, by the messages on the wire. A refused one is not executed. */
   const executed = new Map<number, number>();
   const simulation = create(drawWorld(chance), seed, {

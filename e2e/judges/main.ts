@@ -53,7 +53,8 @@ function outcomeOf(judge: Judge, trial: Trial): Outcome {
 }
 
 async function runAll(name: JudgeName, trials: readonly Trial[]): Promise<Outcome[]> {
-  const [queue, outcomes] = [trials.values(), [] as Outcome[]];
+  const queue = trials.values();
+  const outcomes = [] as Outcome[];
   async function work(): Promise<void> {
     const worker = new Worker(new URL(import.meta.url), { workerData: name });
     for (const trial of queue) {

@@ -66,11 +66,9 @@ function migrate(run: Run): boolean {
   const drawn = drawMigration(simulation.survey(), chance);
   if (drawn === null) return true;
   for (const action of drawn.begin) act(run, action);
-  const [awaited, seen, limit] = [
-    oneOf(chance, turns),
-    notes.length,
-    (simulation.now + 8 * SECOND) as Instant,
-  ];
+  const awaited = oneOf(chance, turns);
+  const seen = notes.length;
+  const limit = (simulation.now + 8 * SECOND) as Instant;
   while (!notes.slice(seen).some(({ type }) => type === awaited) && simulation.step(limit));
   for (let faults = chance(4); faults > 0; faults--) {
     wait(run, chance(oneOf(chance, [1, 1000, 1000, SECOND])));

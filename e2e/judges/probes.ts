@@ -82,7 +82,9 @@ export function probe(seed: number): {
   const run = randomRun(seed, { config: { rate: 0 } });
   const { simulation } = run;
   for (const name of seed % 3 === 0 ? ['c1', 'c2'] : ['c1']) simulation.act(actionOf(`client ${name} PING`));
-  const [sent, writes, reads]: [string[], Round[], Round[]] = [[], [], []];
+  const sent: string[] = [];
+  const writes: Round[] = [];
+  const reads: Round[] = [];
   for (let at = PERIOD, unreadable = 0; run.step(at);) {
     if (simulation.now < at) continue;
     const { blocker, missingReads } = simulation.service();

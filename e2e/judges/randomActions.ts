@@ -22,7 +22,9 @@ function any(draw: Draw, fits: (node: NodeView) => boolean = () => true): NodeVi
 }
 const running = (role: NodeView['role']) => (draw: Draw) =>
   any(draw, (node) => node.role === role && node.process === 'up');
-const [master, replica, sentinel] = [running('master'), running('replica'), running('sentinel')];
+const master = running('master');
+const replica = running('replica');
+const sentinel = running('sentinel');
 const server = (draw: Draw): string => (draw.chance(3) > 0 ? master(draw) : replica(draw)).name;
 const victim = (draw: Draw): string => (draw.chance(2) === 0 ? master(draw) : any(draw)).name;
 const dead = (draw: Draw): string => any(draw, ({ process }) => process === 'dead').name;
@@ -110,7 +112,8 @@ const anywhere: readonly Move[] = [
 
 function openSlot(draw: Draw): string[] {
   const { first, owner } = oneOf(draw.chance, draw.survey.ring);
-  const [from, to] = [any(draw, ({ name }) => name === owner), master(draw)];
+  const from = any(draw, ({ name }) => name === owner);
+  const to = master(draw);
   const importing = `node ${to.name} CLUSTER SETSLOT ${first} IMPORTING ${from.id}`;
   return [
     ...(draw.chance(4) ? [importing] : []),

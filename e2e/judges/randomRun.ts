@@ -109,7 +109,8 @@ export function randomRun(seed: number, options: RunOptions = {}): RandomRun {
   const { allows = () => true, breaksReshard = false } = options;
   const profile = profileOf(options.profile ?? 'plain', seed);
   const chance = chanceFrom(seed);
-  const [notes, timeline]: [Note[], TimedAction[]] = [[], []];
+  const notes: Note[] = [];
+  const timeline: TimedAction[] = [];
   let left = 1 + chance(7);
   let dueAt = 1_000_000 + chance(2_000_000);
   const note = (heard: Note): void => {

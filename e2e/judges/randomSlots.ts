@@ -5,7 +5,9 @@ import { oneOf } from './randomWorld';
 export function drawAssignment({ chance, survey }: Pick<Draw, 'chance' | 'survey'>): string[] {
   const masters = survey.nodes.filter(({ role, process }) => role === 'master' && process === 'up');
   if (masters.length === 0 || chance(2) === 0) return [];
-  const [node, other, slot] = [oneOf(chance, masters), oneOf(chance, masters), chance(16_384)];
+  const node = oneOf(chance, masters);
+  const other = oneOf(chance, masters);
+  const slot = chance(16_384);
   const take = `SETSLOT ${slot} NODE ${node.id}`;
   const commands = oneOf<readonly string[]>(chance, [
     [take],

@@ -9,7 +9,8 @@ import { screensOf } from './screens';
 
 export function randomScreen({ seed, profile, only }: Trial): string {
   const chance = chanceFrom(~seed);
-  let [count, chosen] = [0, ''];
+  let count = 0;
+  let chosen = '';
   for (const screen of screensOf(runForClaims(seed, profile))) {
     if (chance(++count) > 0) continue;
     const { deployment } = screen.run.simulation.config;

@@ -205,7 +205,8 @@ test.each([
   ['RPOPLPUSH {b}q {b}r', 'RPUSH {b}q ?'],
   ['SMOVE {b}q {b}r ?', 'SADD {b}q ?'],
 ])('[W5] each missing element is counted once after %s has emptied its key', (move, add) => {
-  const [added, moved] = [forEach(add), [...forEach(move), ...wait(2)]];
+  const added = forEach(add);
+  const moved = [...forEach(move), ...wait(2)];
   const cluster = { 'cluster-node-timeout': 1000 };
   const runs: [Partial<Config>, string[]][] = [
     [alone, [...added, ...moved, ...crash]],
@@ -227,7 +228,8 @@ const apart = [...wait(2), 'cut n1 | n2 n3'];
 const moved = ['node n2 REPLICAOF NO ONE', 'node n3 REPLICAOF 127.0.0.1 7001', 'repoint n2'];
 
 test.each([2, 3])('[W3] [W5] each job that runs twice is counted, after %i pops of 3', (count) => {
-  const [filled, popped] = [push(...elements), pops(count)];
+  const filled = push(...elements);
+  const popped = pops(count);
   const runs: [Partial<Config>, string[]][] = [
     [alone, [...filled, 'node n1 SAVE', ...popped, ...crash]],
     [alone, [...filled, 'node n1 SAVE', ...popped, ...wait(3), ...crash]],

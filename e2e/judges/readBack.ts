@@ -24,7 +24,8 @@ function keysOnSpares(fork: Simulation, notes: readonly Note[]): string[] {
 
 /** The keys that a master answers with a value, and those that read as nil or as at time 0. The others get no answer, or an error. */
 function readBack(fork: Simulation, notes: readonly Note[], keys: readonly string[]) {
-  const [there, gone] = [new Set<string>(), new Set<string>()];
+  const there = new Set<string>();
+  const gone = new Set<string>();
   for (const key of new Set(keys)) {
     const from = notes.length;
     const until = (fork.now + READING) as Instant;

@@ -22,7 +22,8 @@ export function worldOf(seed: number): Partial<Config> {
 
 function drawWrite(chance: Chance, value: number): string {
   const first = chance(KEYS.length);
-  const [key, other] = [KEYS[first], KEYS[(first + 1) % KEYS.length]];
+  const key = KEYS[first];
+  const other = KEYS[(first + 1) % KEYS.length];
   const deletions = [`DEL ${key}`, `DEL ${key} ${other}`, `GETDEL ${key}`, `PEXPIREAT ${key} 1`, 'FLUSHALL'];
   return oneOf(chance, [
     `SET ${key} v${value}`,

@@ -212,7 +212,9 @@ export function wrongValues(
   lines: (simulation: Simulation) => Iterable<string>,
   count: Count = 'exactly',
 ): { readonly wrong: string[]; readonly transcript: string } {
-  const [notes, timeline, keys]: [Note[], TimedAction[], Expectations] = [[], [], new Map()];
+  const notes: Note[] = [];
+  const timeline: TimedAction[] = [];
+  const keys: Expectations = new Map();
   const simulation = create(world, seed, { listener: { note: (note) => void notes.push(note) } });
   const elements: Elements = {
     lists: new Map(),

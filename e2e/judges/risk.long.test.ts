@@ -18,7 +18,8 @@ test.each(seeds)('[W11] no write is lost that was not at risk, seed %i', (seed) 
     return simulation.survey().totals;
   };
   simulation.act({ type: 'workload', rate: 0 });
-  const [before, after] = [totalsAfter(50_000), totalsAfter(40_000_000)];
+  const before = totalsAfter(50_000);
+  const after = totalsAfter(40_000_000);
   const late = after.writesAcknowledged - before.writesAcknowledged;
   expect(after.writesLost - before.writesLost, transcript).toBeLessThanOrEqual(before.writesAtRisk + late);
 });

@@ -24,7 +24,9 @@ const EVERY = 500_000;
 
 export function* screensOf(run: RandomRun, { withEnd = false } = {}): Generator<Screen> {
   const { simulation, notes } = run;
-  const [counts, strip, shown] = [new Map<string, number>(), createStrip(), [] as Note[]];
+  const counts = new Map<string, number>();
+  const strip = createStrip();
+  const shown = [] as Note[];
   const look = eyes(simulation, strip, shown);
   const wire = tapWire(run);
   for (let read = 0, next = EVERY; run.step(next);) {

@@ -24,7 +24,8 @@ const keepsKeys = (action: Action): boolean =>
 /** Null while the server loads a file. */
 function keysOf(simulation: Simulation, rows: readonly TileRow[], { name, isDisk }: TileRow) {
   const truth = truthOf(simulation);
-  const [server, { now }] = [truth.server(name), simulation];
+  const server = truth.server(name);
+  const { now } = simulation;
   const isDead = truth.process(name).status === 'dead';
   if (!isDead && server.persistence.loading) return null;
   const file = isDead
@@ -48,7 +49,8 @@ function wrongTiles(simulation: Simulation, { rows }: TilesView, written: readon
     for (const { state, keys, writes, place: column } of row.tiles) {
       if (column > 0 && writes !== keys.length) wrong.push(`a tile has ${writes} writes`);
       for (const key of keys.filter((each) => each.startsWith(PREFIX))) {
-        const [isHere, { length }] = [holders(key).includes(row), holders(key)];
+        const isHere = holders(key).includes(row);
+        const { length } = holders(key);
         const isTrue = {
           copied: isHere && length > 1,
           'only-here': isHere && length === 1,
@@ -90,10 +92,12 @@ function wrongSums(simulation: Simulation, { rows }: TilesView): string[] {
 export function checkTiles(seed: number, profile: ProfileName, reached: Map<string, number>): Finding[] {
   const run = randomRun(seed, { profile, config: { rate: seed % 3 === 0 ? 20 : 0 }, allows: keepsKeys });
   const { simulation } = run;
-  const [chance, read] = [chanceFrom(seed + 1), createTileReader()];
+  const chance = chanceFrom(seed + 1);
+  const read = createTileReader();
   const sent: (typeof run.timeline)[number][] = [];
   const findings: Finding[] = [];
-  const [wrongLengths, size] = [createLengthJudge(), { width: seed % 2 ? 390 : 1060, height: 670 }];
+  const wrongLengths = createLengthJudge();
+  const size = { width: seed % 2 ? 390 : 1060, height: 670 };
   function report(kind: string, wrong: string | undefined): void {
     if (!wrong || findings.some((each) => each.kind === kind)) return;
     const timeline = [...run.timeline, ...sent].toSorted((a, b) => a.at - b.at);

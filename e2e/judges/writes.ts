@@ -66,7 +66,8 @@ function wrongFigures(simulation: Simulation, page: LedgerPage): string[] {
   for (const [figure, said] of othersIn(page))
     if (said !== counted[figure]) wrong.push(`${figure} is ${said}, but the list has ${counted[figure]}`);
   const { verdict, writes } = verdictOf(page);
-  const [lost, atRisk] = [rows.length - kept.length, simulation.survey().totals.writesAtRisk];
+  const lost = rows.length - kept.length;
+  const atRisk = simulation.survey().totals.writesAtRisk;
   const isTrue = {
     none: rows.length === 0,
     safe: writes === rows.length && lost + atRisk === 0,
@@ -124,7 +125,8 @@ export function wrongWrites(seed: number): string[] {
       if (why) wrong.push(`write ${row.number} of ${row.key} (${row.since}): ${why}`);
     }
     if (wrong.length > 0) return wrong.map((why) => `seed ${seed} at ${simulation.now}: ${why}`);
-    const [key, value] = [`judged:${chance(8)}`, `value ${sent.length}.`];
+    const key = `judged:${chance(8)}`;
+    const value = `value ${sent.length}.`;
     const removals = [
       ['DEL', key],
       ['PEXPIRE', key, '600'],

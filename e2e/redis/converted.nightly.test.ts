@@ -19,7 +19,9 @@ import type { Server } from './server';
 
 async function machine(version: Version) {
   const place = await claimPlace();
-  const [{ ip }, root, servers] = [place, mkdtempSync(join(tmpdir(), 'hashslot-converted-')), [] as Server[]];
+  const { ip } = place;
+  const root = mkdtempSync(join(tmpdir(), 'hashslot-converted-'));
+  const servers = [] as Server[];
   onTestFinished(async () => {
     await Promise.all(servers.map(kill));
     rmSync(root, { recursive: true });
@@ -128,7 +130,8 @@ for (const version of Object.keys(needs) as Version[])
         await expect.poll(() => to(7000).ask(['EXISTS', 'key:500'], 5000)).toMatchObject({ value: 1 });
         await operate('makeCluster', { version, from: { master, others: [replica], sentinels: [sentinel] } });
 
-        const [keys, owners] = [await writing, [7000, 7002, 7004].map(to)];
+        const keys = await writing;
+        const owners = [7000, 7002, 7004].map(to);
         const ask = (name: string, key: string) =>
           owners[Number(keySlot(key) > 5460) + Number(keySlot(key) > 10_922)]?.ask([name, key], 5000);
         for (const key of keys) expect(await ask('GET', key)).toMatchObject({ value: 'v' });

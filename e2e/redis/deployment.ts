@@ -29,7 +29,8 @@ export async function withDeployment<T>(
   { world, hosts = [] }: { readonly world: string; readonly hosts?: readonly number[] },
   use: (deployment: Deployment) => Promise<T>,
 ): Promise<T> {
-  const [setting, program] = [readSetting(world), findRedis() ?? ''];
+  const setting = readSetting(world);
+  const program = findRedis() ?? '';
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-deployment-'));
   const places = await Promise.all(Array.from({ length: 1 + Math.max(0, ...hosts) }, () => claimPlace()));
   const ipOf = (index: number): string => places[hosts[index] ?? 0]?.ip ?? '';
@@ -58,7 +59,8 @@ function deploymentOf(processes: ReadonlyMap<string, Server>): Deployment {
     processes,
     named,
     async print(name, line) {
-      const [server, argv] = [named(name), line.split(' ')];
+      const server = named(name);
+      const argv = line.split(' ');
       return `${server.ip}:${server.port}> ${line}\n${formatReply(await replyOf(server, ...argv), argv)}\n`;
     },
     async takesWrites(slots) {
@@ -100,7 +102,8 @@ let writes = 0;
 /** Follows MOVED and ASK, to servers of this deployment only. */
 async function write(all: readonly Server[], first: Server | undefined, slot: number): Promise<boolean> {
   const set = ['SET', `{${tags.get(slot)}}${writes++}`, 'x'];
-  let [server, isAsking] = [first, false];
+  let server = first;
+  let isAsking = false;
   for (let hops = 0; server && hops <= MOST_REDIRECTS; hops++) {
     const text = textOf(await send(server, ...(isAsking ? [['ASKING']] : []), set));
     if (text.trim() === 'OK') return true;

@@ -108,7 +108,8 @@ async function tryGroup(program: string, ofServers: Login, ofSentinels: Login): 
   const script = plan(paste(), (port) => (port === 7002 || port === 26_381 ? 'b' : 'a'));
   expect(script).toMatch(/^step .*SENTINEL SET.*^step .*replica-priority 1.*^step .*SENTINEL FAILOVER/ms);
 
-  const [servers, sentinels] = [logins[ofServers], logins[ofSentinels]];
+  const servers = logins[ofServers];
+  const sentinels = logins[ofSentinels];
   const tlsPorts = [...script.matchAll(/(NODE_\d)='[\d.]+:(\d+)'/g)]
     .filter(([, , port]) => (SERVERS.includes(Number(port)) ? ofServers : ofSentinels) === 'tls')
     .map(([, name = '', port]) => [name, `${ip}:${Number(port) + 100}`] as const);

@@ -32,7 +32,8 @@ test('one worker at a time holds the lock', async () => {
 
 test('a lock expires, and its first holder cannot release the next one', async () => {
   const redis = await serveCluster();
-  const [ada, grace] = [await worker(redis), await worker(redis)];
+  const ada = await worker(redis);
+  const grace = await worker(redis);
   const first = await ada.lock(key, TTL_MS / 10);
   await expect(grace.lock(key, TTL_MS)).rejects.toThrow(taken);
   await redis.advance('61s');
@@ -43,7 +44,8 @@ test('a lock expires, and its first holder cannot release the next one', async (
 
 test('a lock survives a failover, although the new master knows no script', async () => {
   const redis = await serveCluster();
-  const [ada, grace] = [await worker(redis), await worker(redis)];
+  const ada = await worker(redis);
+  const grace = await worker(redis);
   const lock = await ada.lock(key, TTL_MS);
   await redis.advance('1s');
   await failOver(redis);
@@ -58,7 +60,8 @@ test('a lock survives a failover, although the new master knows no script', asyn
 
 test('two workers hold a lock that had not reached the replica', async () => {
   const redis = await serveCluster();
-  const [ada, grace] = [await worker(redis), await worker(redis)];
+  const ada = await worker(redis);
+  const grace = await worker(redis);
   redis.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: false });
   const first = await ada.lock(key, TTL_MS);
   await expect(grace.lock(key, TTL_MS)).rejects.toThrow(taken);

@@ -66,7 +66,8 @@ function shown(reply: Reply, command: string, now = 1_700_000_000_000): string |
 
 describe('what is hidden before comparing', () => {
   test('ids of nodes are their names, other ids are told apart', () => {
-    const [b, c] = ['b'.repeat(40), 'c'.repeat(40)];
+    const b = 'b'.repeat(40);
+    const c = 'c'.repeat(40);
     expect(shown(bulk(`${ID} ${b} ${c} ${b} ${'0'.repeat(40)}`), 'GET k')).toBe(
       `"<n1> <id 1> <id 2> <id 1> ${'0'.repeat(40)}"`,
     );

@@ -65,7 +65,8 @@ for (const version of versions) {
 
       test('a replica answers a client between two parts of the stream', async () => {
         const { connectTo, signal } = await open(side, `replication version=${version}`);
-        const [master, replica] = [await connectTo(0), await connectTo(1)];
+        const master = await connectTo(0);
+        const replica = await connectTo(1);
         await master('SET', 'ready', '1');
         await master('WAIT', '1', '5000');
         await signal('freeze', 'n2');
@@ -89,7 +90,9 @@ for (const version of versions) {
           side,
           `cluster version=${version} cluster-node-timeout=4000 enable-debug-command=local`,
         );
-        const [busy, other, replica] = [await connectTo(0), await connectTo(0), await connectTo(3)];
+        const busy = await connectTo(0);
+        const other = await connectTo(0);
+        const replica = await connectTo(3);
         const asked = pipeline(busy, 12_000, ['DEBUG', 'SLEEP', '0.001']);
         await sleep(1000);
         const before = performance.now();

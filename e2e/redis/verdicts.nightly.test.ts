@@ -46,7 +46,9 @@ function verdictOn(text: string, lost: readonly Server[], isHost: boolean) {
 
 /** `patienceMs` is how long writes must fail to count as down for good. */
 async function endingOf(real: Deployment, patienceMs: number): Promise<Ending> {
-  let [hasFailed, wasServed, since] = [false, true, Date.now()];
+  let hasFailed = false;
+  let wasServed = true;
+  let since = Date.now();
   for (; ; await sleep(200)) {
     const isServed = await real.takesWrites(SLOTS);
     if (isServed !== wasServed) [wasServed, since] = [isServed, Date.now()];

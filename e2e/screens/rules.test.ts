@@ -58,7 +58,8 @@ const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device:
     .map(({ kind, isInPicture }) => (isInPicture ? `${kind} inside` : kind))
     .join();
 
-const [inside, log] = [{ isInPicture: true }, { mayScroll: true }];
+const inside = { isInPicture: true };
+const log = { mayScroll: true };
 
 test.each<[string, Partial<TextItem>[], string]>([
   ['texts that touch', [{}, { boxes: [box(99, 100)] }], ''],

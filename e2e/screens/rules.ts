@@ -64,7 +64,9 @@ const coverOf = (item: Item) =>
   );
 
 function* judgeText(text: TextItem, { smallestFontPx }: Device): Generator<Finding> {
-  const [clip, cover, shown] = [cuttingClip(text), coverOf(text), withinClips(text)];
+  const clip = cuttingClip(text);
+  const cover = coverOf(text);
+  const shown = withinClips(text);
   const about = { what: quoted(text), box: union(text.boxes), isInPicture: text.isInPicture };
   if (clip) yield { ...about, kind: clip.isScreen ? 'off-screen' : 'cut', isInPicture: clip.isInPicture };
   if (text.isInPicture && shown.length > 0 && SHORTENED.test(text.name)) yield { ...about, kind: 'cut' };

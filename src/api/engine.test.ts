@@ -21,7 +21,9 @@ test('the surface is what the manual lists, and nothing else', () => {
 });
 
 test('the same world, seed and actions make the same run, step by step or at once', () => {
-  const [stepped, atOnce, other] = [create(world, 7), create(world, 7), create(world, 8)];
+  const stepped = create(world, 7);
+  const atOnce = create(world, 7);
+  const other = create(world, 8);
   for (const run of [stepped, atOnce, other]) {
     run.runUntil(SECOND);
     run.act(kill);

@@ -45,7 +45,8 @@ test('a server whose name begins like the operator’s is sent its commands', ()
 });
 
 test.each(['en', 'ko'] as const)('binary data have escapes in keys and errors, in %s', async (language) => {
-  const [bytes, escaped] = ['\x93N\x1c', '\\x93N\\x1c'];
+  const bytes = '\x93N\x1c';
+  const escaped = '\\x93N\\x1c';
   const words = await loadCatalogue(language);
   const error = `ERR no "${bytes}"`;
   for (const content of [

@@ -143,7 +143,9 @@ const runs = new Map<string, (fact: string) => boolean>();
 function after(text: string): (fact: string) => boolean {
   const known = runs.get(text);
   if (known) return known;
-  const [script, notes, made] = [parseTranscript(text), [] as Note[], [] as Simulation[]];
+  const script = parseTranscript(text);
+  const notes = [] as Note[];
+  const made = [] as Simulation[];
   const done = isMistake(script)
     ? script
     : runTranscript(script, {
@@ -186,7 +188,8 @@ test('the card ticks what each deployment does', () => {
   const { rows = [] } = tableIn(steps.at(-1)?.paragraphs[0] ?? '') ?? {};
   const seen = ['Standalone', 'Replication', 'Sentinel', 'Cluster'].map((name) => {
     const world = `${name.toLowerCase()}\nrun for=2s`;
-    const [calm, later] = [after(world), after(`${world}\nkill n1\n${WAIT}`)];
+    const calm = after(world);
+    const later = after(`${world}\nkill n1\n${WAIT}`);
     const has = [calm('synced > 0'), later('unserved = 0'), calm('masters > 1')];
     return [name, ...has.map((each) => (each ? '✓' : '–'))];
   });

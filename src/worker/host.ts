@@ -138,7 +138,8 @@ function answerTick({ runs, post }: Holding, clock: Clock, elapsed: number): voi
   const frames = tick(clock, elapsed);
   const numbers = new Map([...runs].map(([number, { side }]) => [side, number]));
   for (const [i, side] of [...clock.sides.entries()].toReversed()) {
-    const [frame, run] = [frames[i], numbers.get(side)];
+    const frame = frames[i];
+    const run = numbers.get(side);
     if (frame && run !== undefined)
       post({ type: 'frame', run, frame }, [frame.metrics.buffer, frame.flights.buffer] as Transferable[]);
   }

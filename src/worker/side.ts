@@ -109,7 +109,8 @@ export function createSide(
 
 /** For a checkpoint: returns how to come back to it. */
 function saveFraming(framing: Framing): () => void {
-  const [restoreTraffic, writes] = [saveTraffic(framing.traffic), new Map(framing.ownWrites)];
+  const restoreTraffic = saveTraffic(framing.traffic);
+  const writes = new Map(framing.ownWrites);
   return () => {
     restoreTraffic();
     framing.ownWrites = new Map(writes);

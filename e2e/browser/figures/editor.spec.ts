@@ -223,11 +223,9 @@ test('element, frame and link show the chosen figure on another page', async ({ 
   await page.keyboard.press('Escape');
   await button(page, 'Code block').click();
   await page.getByLabel('Starts by itself').uncheck();
-  const [element, frame, link] = [
-    await codeOf(page, 'Element'),
-    await codeOf(page, 'iframe'),
-    await codeOf(page, 'Link'),
-  ];
+  const element = await codeOf(page, 'Element');
+  const frame = await codeOf(page, 'iframe');
+  const link = await codeOf(page, 'Link');
 
   await page.setViewportSize({ width: 360, height: 740 });
   for (const code of [element, frame]) {

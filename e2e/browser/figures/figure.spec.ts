@@ -10,7 +10,8 @@ import { expect, moving, test } from '../fixtures';
 test.use(moving);
 
 async function drawn(...options: string[]): Promise<string> {
-  const [file, out] = [test.info().outputPath('kill.txt'), test.info().outputPath('kill.svg')];
+  const file = test.info().outputPath('kill.txt');
+  const out = test.info().outputPath('kill.svg');
   await writeFile(file, 'cluster seed=7\nrun until=1s\nkill n1\nrun until=1001ms\n');
   const program = join(root, 'dist/package/cli.mjs');
   await promisify(execFile)(process.execPath, [program, 'figure', file, '--out', out, ...options]);

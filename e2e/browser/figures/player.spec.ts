@@ -252,7 +252,8 @@ test('time stands still in a figure that nobody sees', async ({ article }) => {
   await player(article, 'partition').evaluate((element) => element.scrollIntoView({ block: 'start' }));
   const start = await timeOf('partition');
   await expect.poll(() => timeOf('partition')).toBeGreaterThan(start);
-  const [asleep, later] = [await timeOf('failover'), await timeOf('partition')];
+  const asleep = await timeOf('failover');
+  const later = await timeOf('partition');
   await expect.poll(() => timeOf('partition')).toBeGreaterThan(later + 0.05);
   expect(await timeOf('failover')).toBe(asleep);
   await see(article, 'failover');

@@ -51,7 +51,8 @@ async function slideTo(page: Page, rate: number, press: Press): Promise<void> {
 
 /** Asks for all hints and the solution, and does what that says. */
 async function solve(page: Page, press: Press): Promise<void> {
-  const [tabs, solution] = [page.locator('.brief-tabs button'), page.locator('.solution')];
+  const tabs = page.locator('.brief-tabs button');
+  const solution = page.locator('.solution');
   for (let count = 2; (await mainButton(page).getAttribute('data-press')) !== 'playSolution'; count++) {
     await press(mainButton(page));
     await expect(tabs).toHaveCount(count);

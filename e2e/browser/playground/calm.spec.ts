@@ -21,7 +21,9 @@ function watch(): void {
   const tagOf = (element: Element) => element.outerHTML.slice(0, 90);
   const lookAtRing = (ring: DOMRect) => {
     const { left, top, width, bottom, right } = ring;
-    const [x, y, r] = [left + width / 2, top + width / 2, width / 2 - 1];
+    const x = left + width / 2;
+    const y = top + width / 2;
+    const r = width / 2 - 1;
     if (left < 0 || top < 0 || right > innerWidth || bottom > innerHeight)
       return fault('the ring is cut off');
     for (let turn = 0; turn < 12; turn++) {

@@ -177,7 +177,8 @@ test.describe('on a phone', () => {
     page,
   }) => {
     await openPage(page, '?t=2s&autoplay=no');
-    const [[x, y], [left, top]] = [await middleOf(page.locator('.prompt')), await bodyOf(page, 'n1')];
+    const [x, y] = await middleOf(page.locator('.prompt'));
+    const [left, top] = await bodyOf(page, 'n1');
     expect(Math.hypot(x - left, y - top)).toBeLessThan(90);
     await page.getByRole('textbox').fill('SET name Ada');
     await page.keyboard.press('Enter');

@@ -6,7 +6,8 @@ test('my key is in the cluster that the server has become, also after a reload; 
 }) => {
   test.slow();
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-  const [headline, nodes] = [page.locator('.headline'), page.locator('.stage-frame .hs-node')];
+  const headline = page.locator('.headline');
+  const nodes = page.locator('.stage-frame .hs-node');
   await openPage(page, '?scenario=grow');
   await page.getByPlaceholder('Try a key').fill('SET name Ada');
   await page.keyboard.press('Enter');

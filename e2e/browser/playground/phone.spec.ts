@@ -8,7 +8,8 @@ test.use({ viewport: { width: 390, height: 720 } });
 const gapToLabel = (page: Page, name: string): Promise<number> =>
   node(page, name).evaluate((element) => {
     const own = (element.querySelector('text') ?? element).getBoundingClientRect();
-    const [x, y] = [own.x + own.width / 2, own.y + own.height / 2];
+    const x = own.x + own.width / 2;
+    const y = own.y + own.height / 2;
     const gaps = [...document.querySelectorAll('.hs-label')].map((label) => {
       const { left, right, top, bottom } = label.getBoundingClientRect();
       return Math.hypot(Math.max(left - x, x - right, 0), Math.max(top - y, y - bottom, 0));
@@ -176,7 +177,8 @@ const expectUncovered = (part: Locator): Promise<void> =>
 
 test('the low drawer has the latest title above its buttons, also with a followed key', async ({ page }) => {
   await openCopy(page, 'at 2s kill n1', 'at 8s restart n1');
-  const [title, button] = [page.locator('.chapter-title').last(), page.locator('.next-acts button').first()];
+  const title = page.locator('.chapter-title').last();
+  const button = page.locator('.next-acts button').first();
   for (const part of [button, title]) await expectUncovered(part);
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('SET name Ada');

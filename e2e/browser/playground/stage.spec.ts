@@ -49,7 +49,8 @@ for (const [scenario, nodes] of [
   test(`the preset ${scenario} lives, and a phone shows every node with its name${nightlyUnless(scenario === 'sentinel')}`, async ({
     page,
   }) => {
-    const [width, height] = [390, 844];
+    const width = 390;
+    const height = 844;
     await page.setViewportSize({ width, height });
     await openPage(page, `?scenario=${scenario}&speed=1`);
     const bodies = page.locator('.hs-node .hs-body');

@@ -7,7 +7,8 @@ const loadOf = async (page: Page, id: string) => Number(await node(page, id).get
 
 test('a drag overloads the server, and the slider follows the run back in time', async ({ page }) => {
   await openPage(page, '?scenario=too-busy&t=3s&autoplay=no&speed=1');
-  const [slider, rate] = [sliderOf(page), page.locator('.traffic-rate')];
+  const slider = sliderOf(page);
+  const rate = page.locator('.traffic-rate');
   await expect(rate).toHaveText('60 requests a second');
   await expect(slider).toHaveAccessibleDescription('This server is slowed to about 100 requests a second.');
   expect(await loadOf(page, 'n1')).toBeCloseTo(0.6, 1);

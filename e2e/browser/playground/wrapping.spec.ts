@@ -9,7 +9,8 @@ for (const lang of ['en', 'ko'])
     await expect(page.locator('.prose .term').first()).toBeVisible();
     const drops = await page.locator('.prose .term').evaluateAll((terms) =>
       terms.flatMap((term) => {
-        const [ending, paragraph] = [term.nextSibling, term.closest('p')];
+        const ending = term.nextSibling;
+        const paragraph = term.closest('p');
         if (!ending || !paragraph || !/^\S/.test(ending.textContent ?? '')) return [];
         const letter = new Range();
         letter.setStart(ending, 0);

@@ -89,7 +89,8 @@ test('a link opened in another browser is the same run to the bit, standing wher
 }) => {
   await failover(page);
   await openShare(page);
-  const [link, hash] = [await shownLink(page), await shownHash(page)];
+  const link = await shownLink(page);
+  const hash = await shownHash(page);
   expect(hash).toMatch(/^[0-9a-f]{16}$/);
   await expect(dialog(page)).toContainText(/\d+ characters/);
 
@@ -120,11 +121,13 @@ test('two worlds that are compared are handed on together, and stand where they 
   await node(page, 'n1').first().click();
   await button(page, 'Kill n1').click();
   await jumpTo(page, 'n4 becomes master');
-  const [n4, lost] = ['.main > .scene [data-node="n4"]', '.other-pane [data-node="n1"]'];
+  const n4 = '.main > .scene [data-node="n4"]';
+  const lost = '.other-pane [data-node="n1"]';
   await expect(page.locator(n4)).toHaveAttribute('data-role', 'master');
   await expect(page.locator(lost)).toHaveAttribute('data-state', 'failed');
   await openShare(page);
-  const [link, hash] = [await shownLink(page), await shownHash(page)];
+  const link = await shownLink(page);
+  const hash = await shownHash(page);
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);

@@ -129,7 +129,8 @@ test("the offer is one line in a phone's closed drawer", async ({ page }) => {
   await work(page, 5, 'n1');
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=split-brain&t=20s&autoplay=0');
-  const [button, offer] = [await back(page).boundingBox(), await page.locator('.kept').boundingBox()];
+  const button = await back(page).boundingBox();
+  const offer = await page.locator('.kept').boundingBox();
   expect(offer?.height).toBeLessThanOrEqual((button?.height ?? 0) + 1);
 });
 

@@ -95,7 +95,8 @@ for (const [address, width, height, headline, kill] of [
     );
     await expect(page.locator('.first-stage .hs-node')).toHaveCount(6);
     const button = page.getByRole('button', { name: kill });
-    const [drawn, place] = [await centres(page, '.hs-node'), await button.boundingBox()];
+    const drawn = await centres(page, '.hs-node');
+    const place = await button.boundingBox();
     const doors = await centres(page, '.tour-door');
     expect(doors).toHaveLength(address.startsWith('embed') ? 0 : 1);
     arrive();

@@ -138,7 +138,8 @@ test('after the end, all parts open, and the copy is the same run', async ({ pag
   await expect(notice).toBeVisible();
   await openTool(page, 'Writes');
   await expect(button(page, 'Save as CSV')).toBeVisible();
-  const [said, stage] = [await notice.boundingBox(), await page.locator('.stage-frame').boundingBox()];
+  const said = await notice.boundingBox();
+  const stage = await page.locator('.stage-frame').boundingBox();
   expect((said?.y ?? NaN) + (said?.height ?? NaN)).toBeLessThanOrEqual(stage?.y ?? NaN);
 
   const working = page.waitForEvent('worker');
@@ -245,7 +246,8 @@ test('a tab that is behind says so, and Share waits for the present', async ({ p
   await expect(page.getByText('Nothing was sent')).toHaveCount(0);
 
   await page.setViewportSize({ width: 390, height: 720 });
-  const [live, clock] = [await mark(page).boundingBox(), await page.locator('.time-end').boundingBox()];
+  const live = await mark(page).boundingBox();
+  const clock = await page.locator('.time-end').boundingBox();
   expect(live && live.x + live.width).toBeLessThan(clock?.x ?? 0);
 });
 

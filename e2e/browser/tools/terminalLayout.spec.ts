@@ -25,10 +25,8 @@ const room = (page: Page) =>
     probe.textContent = '0'.repeat(10);
     const letter = probe.getBoundingClientRect().width / 10;
     probe.remove();
-    const [own, panel] = [
-      box.getBoundingClientRect(),
-      (box.closest('.panel') ?? box).getBoundingClientRect(),
-    ];
+    const own = box.getBoundingClientRect();
+    const panel = (box.closest('.panel') ?? box).getBoundingClientRect();
     const height = Math.min(own.bottom, panel.bottom, innerHeight) - Math.max(own.top, panel.top, 0);
     return {
       columns: Math.floor((box.clientWidth - 2 * parseFloat(style.paddingLeft)) / letter),
@@ -98,7 +96,8 @@ for (const [name, address] of Object.entries({ 'a free run': FREE, 'a task': TAS
 }
 
 test('the terminal keeps a width that was dragged, until a double click on the edge', async ({ page }) => {
-  const [edge, panel] = [page.getByRole('separator'), page.locator('.panels')];
+  const edge = page.getByRole('separator');
+  const panel = page.locator('.panels');
   await openTerminal(page, FREE);
   await expect(edge).toHaveAttribute('aria-valuenow', '720');
   await edge.hover();

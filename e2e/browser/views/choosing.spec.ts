@@ -135,6 +135,7 @@ test('on a phone, the offer of a kept run does not cover the choice of A or B', 
   await killN1(page);
   await openPage(page, '?scenario=upgrade&compare=redis-8.8&autoplay=no&t=10s');
   await expect(page.locator('.whose')).toBeVisible();
-  const [offer, choice] = [await back(page).boundingBox(), await page.locator('.whose').boundingBox()];
+  const offer = await back(page).boundingBox();
+  const choice = await page.locator('.whose').boundingBox();
   expect(offer?.y).toBeGreaterThanOrEqual((choice?.y ?? NaN) + (choice?.height ?? 0));
 });

@@ -16,10 +16,8 @@ const ray = (page: Page, kind: string) => page.locator(`.hs-ray-${kind}`);
 async function expectRedirect(page: Page, kind: 'moved' | 'ask', text: RegExp): Promise<void> {
   await expect(ray(page, kind)).toBeAttached(told);
   await expect(pill(page)).toHaveText(text);
-  const [wrong, right] = [
-    await ray(page, kind).getAttribute('data-server'),
-    (await pill(page).textContent())?.slice(-2) ?? '',
-  ];
+  const wrong = await ray(page, kind).getAttribute('data-server');
+  const right = (await pill(page).textContent())?.slice(-2) ?? '';
   expect(wrong).not.toBe(right);
   await expect(ray(page, 'again')).toHaveAttribute('data-server', right, told);
   await expect(pill(page)).toHaveCount(1);

@@ -15,10 +15,8 @@ test('a failover unfolds as a sequence diagram, and an arrow opens its message',
   await expect(page).toHaveURL(/view=sequence/);
   const diagram = page.getByRole('list', { name: 'Sequence diagram' });
   await expect(diagram.getByRole('img', { name: /n1: killed/ })).toBeAttached();
-  const [votes, promotion] = [
-    diagram.getByRole('button', { name: /to n4: yes/ }),
-    diagram.getByText('becomes master'),
-  ];
+  const votes = diagram.getByRole('button', { name: /to n4: yes/ });
+  const promotion = diagram.getByText('becomes master');
   await expect(votes).toHaveCount(0);
   await jumpTo(page, 'n4 becomes master');
   await expect(votes).toHaveCount(2);
@@ -56,7 +54,8 @@ interface Mermaid {
 test('Mermaid reads the text of a sequence diagram, and draws any key as it is', async ({ page }) => {
   const keys = ['a;b#c', '<b>x</b>&amp;', '%%{init:{}}%%', '$$x$$', 'wrap:end', 'style:#f;', '이름'];
   const lines = keys.map((key) => `client c1 GET ${key}`);
-  const [file, out] = [test.info().outputPath('run.txt'), test.info().outputPath('run.mmd')];
+  const file = test.info().outputPath('run.txt');
+  const out = test.info().outputPath('run.mmd');
   await writeFile(
     file,
     ['cluster seed=7', 'cut n3 | n6', 'client c1 SET foo 1', ...lines, 'kill n1', 'run until=promoted'].join(

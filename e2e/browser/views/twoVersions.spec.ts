@@ -92,7 +92,8 @@ test('half a phone has no room for a number of keys beside the ring', async ({ p
 test('the terminal sends to both worlds, and shows the answers of the chosen one', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&compare=valkey-9.1&t=2s&autoplay=no');
   await openTool(page, 'Terminal');
-  const [line, log] = [page.locator('.terminal-entry input'), page.getByRole('log')];
+  const line = page.locator('.terminal-entry input');
+  const log = page.getByRole('log');
   const worlds = page.getByRole('group', { name: 'Sent to both. Answers from' }).getByRole('radio');
   await line.fill('INFO server');
   await line.press('Enter');

@@ -48,7 +48,8 @@ interface Pasted {
 /** As on the page, a text that is refused leaves the verdict before it. */
 function oneByOne(texts: readonly string[]): Pasted {
   let shown: Reading | Refused | null = null;
-  let [isReplaced, isRefused] = [false, false];
+  let isReplaced = false;
+  let isRefused = false;
   for (const text of texts) {
     const { effect, taken } = choiceForPaste(shown, text);
     isReplaced ||= effect === 'replaced' && modelIn(shown) !== null;
@@ -76,10 +77,12 @@ function verdictIn(model: Model): string {
 const serves = (model: Model): boolean => /^(?:fatal|survives)/.test(verdictIn(model));
 
 function ofOneInstant(texts: readonly string[]): string | null {
-  const [whole, { model, isReplaced }] = [together(texts), oneByOne(texts)];
+  const whole = together(texts);
+  const { model, isReplaced } = oneByOne(texts);
   if (!whole) return null;
   if (isReplaced) return 'taken for another deployment';
-  const [wanted, found] = [verdictIn(whole), model && verdictIn(model)];
+  const wanted = verdictIn(whole);
+  const found = model && verdictIn(model);
   return wanted === found ? null : `${found} one by one, ${wanted} together`;
 }
 
@@ -115,11 +118,9 @@ function ofTwoInstants(
   earlier: readonly string[],
   later: readonly string[],
 ): string | null {
-  const [{ model }, alone, all] = [
-    oneByOne([...earlier, ...later]),
-    together(later),
-    together(outputsOf(world)),
-  ];
+  const { model } = oneByOne([...earlier, ...later]);
+  const alone = together(later);
+  const all = together(outputsOf(world));
   if (!model || !alone || !together(earlier)) return null;
   const count = ({ config }: Model): number =>
     config.servers.filter(({ name }) => !/^s\d+$/.test(name)).length;

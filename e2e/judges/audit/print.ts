@@ -84,7 +84,8 @@ function ofSentinel(world: TrueWorld, sentinel: Process): Record<string, string>
 export function textsOf(world: TrueWorld): ReadonlyMap<string, string> {
   const { chance, simulation, survey } = world;
   const anyOf = <P>(all: readonly P[]): P | undefined => all[chance(Math.max(1, all.length))];
-  const [server, sentinel] = [anyOf(serversOf(world)), anyOf(runningIn(survey.sentinels))];
+  const server = anyOf(serversOf(world));
+  const sentinel = anyOf(runningIn(survey.sentinels));
   if (!server) return new Map();
   const texts =
     simulation.config.deployment === 'cluster'

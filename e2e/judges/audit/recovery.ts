@@ -118,10 +118,8 @@ function allAdvice(
   isTold = false,
 ) {
   const said = new Map<string, readonly Advice[]>();
-  const [healthy, damaged] = [
-    modelIn(before, WHOLE, isTold ? askAll(before, 'INFO server') : ''),
-    modelIn(after, format, more),
-  ];
+  const healthy = modelIn(before, WHOLE, isTold ? askAll(before, 'INFO server') : '');
+  const damaged = modelIn(after, format, more);
   if (healthy && lost.length > 0) {
     const audit = auditOf(healthy);
     const names = [...twinsOf(before, healthy)].flatMap(([name, twin]) =>
@@ -268,7 +266,8 @@ export function checkDeadShard(
   const damage = { simulation, lines: [...before.lines] };
   for (const command of ['CONFIG SET appendonly no', 'CONFIG REWRITE']) send(damage, master, command);
   const alive = frozen(damage, chance);
-  const [had, settings] = [keysIn(alive), askAll(alive, 'CONFIG GET *')];
+  const had = keysIn(alive);
+  const settings = askAll(alive, 'CONFIG GET *');
   simulation.restore(alive.present);
   for (const name of [...replicas, master]) act(damage, `kill ${name}`);
   wait(damage, 8);

@@ -27,7 +27,8 @@ function lossesIn(world: TrueWorld): readonly TrueLoss[] {
   const { servers } = simulation.config;
   const any = (): PlacedServer => oneOf(chance, servers);
   const masters = survey.nodes.filter(({ slots }) => slots.length > 0);
-  const [{ ip }, { zone }] = [any(), any()];
+  const { ip } = any();
+  const { zone } = any();
   const where = (holds: (server: PlacedServer) => boolean) => servers.filter(holds).map(({ name }) => name);
   const chosen = [[], masters.length > 0 ? [oneOf(chance, masters)] : [], [any()], [any(), any()]];
   return [
@@ -88,7 +89,8 @@ function compare(
   loss: TrueLoss,
 ): Result {
   const pasted = new Set<string>();
-  let [text, answers]: [string, Answers] = [first, {}];
+  let text = first;
+  let answers: Answers = {};
   for (let round = 0; ; round++) {
     const topology = read(text);
     if (!topology) return { kind: 'not read', why: '' };

@@ -90,7 +90,8 @@ test.each([
 test('the assumed client moves at the same instant after a rewind', () => {
   const { simulation, type } = replicated();
   type(SHUTDOWN, PROMOTE);
-  const [checkpoint, before] = [simulation.checkpoint(), type()];
+  const checkpoint = simulation.checkpoint();
+  const before = type();
   const play = () => [type(WRITE), simulation.service(), simulation.hash()];
   const first = play();
   simulation.restore(checkpoint);

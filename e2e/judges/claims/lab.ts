@@ -60,7 +60,8 @@ const claims: {
     'no outage is counted': screen.run.simulation.service().since === null,
   }),
   sharedId({ isStopped, ...names }, screen) {
-    const [one, other] = [processOf(screen, names.one), processOf(screen, names.other)];
+    const one = processOf(screen, names.one);
+    const other = processOf(screen, names.other);
     return {
       'they are two': one !== other,
       'their ids are the same': (one.state as NodeState).cluster.id === (other.state as NodeState).cluster.id,

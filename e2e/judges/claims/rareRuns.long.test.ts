@@ -37,7 +37,8 @@ test.for(readdirSync(folder))('%s', async (file) => {
   const [, judge, kind] = /^# judge: (\w+)\/(.+)$/m.exec(transcript) ?? [];
   expect(claimJudges.map(({ name }) => name)).toContain(judge);
   const run = runOf(transcript);
-  let [last, said]: [Screen | undefined, readonly Statement[]] = [undefined, []];
+  let last: Screen | undefined;
+  let said: readonly Statement[] = [];
   for (last of screensOf(run, { withEnd: true })) {
     said = statementsOn(last, judge);
     for (const statement of said) expect(statement.check(), statement.text(en)).toBeNull();

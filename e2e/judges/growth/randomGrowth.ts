@@ -73,7 +73,8 @@ export function failureOf(run: Growing): string | null {
 /** Up to the press that makes it a cluster. */
 export function grownWorld(seed: number): Growing {
   const chance = chanceFrom(seed);
-  const [config, notes] = [drawWorld(seed, chance), [] as Note[]];
+  const config = drawWorld(seed, chance);
+  const notes = [] as Note[];
   const listener = { note: (note: Note) => void notes.push(note) };
   const run = {
     config,

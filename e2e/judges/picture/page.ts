@@ -29,7 +29,8 @@ function watchStage({ frames, state }: RunStores, hasShards: boolean) {
   const beside = hasShards ? createStaging(size, roughly, shards) : null;
   const staging = createStaging(size, roughly, ring);
   const { motion } = staging;
-  let [generation, wall] = [0, 0];
+  let generation = 0;
+  let wall = 0;
   frames.subscribe((latest) => {
     if (latest.reset) generation++;
     const texts =

@@ -19,7 +19,8 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
   const run = runOf(lines.replaceAll('; ', '\n'));
   while (run.step(Infinity));
   const { config, seed, now: end } = run.simulation;
-  const [counts, { nodes, totals }] = [new Map<string, number>(), run.simulation.survey()];
+  const counts = new Map<string, number>();
+  const { nodes, totals } = run.simulation.survey();
   const notes = run.notes.filter((note) => isShown(note, counts));
   const chapters = storyOf(
     { notes, nodes, run: { preset: null } },
@@ -84,7 +85,8 @@ test('long names take turns in two rows before the diagram gets too wide', () =>
 
 test('on a phone, the clients share a lane so that the servers fit', () => {
   const lines = `${cluster}; client c1 SET b 1; socket 1 open n1; run until=1s; node n4 CLUSTER FAILOVER; run until=3s; socket 1 say SET b 2; run until=4s`;
-  const [wide, narrow] = [drawn(lines), drawn(lines, { room: { ...laptop, width: 390 } })];
+  const wide = drawn(lines);
+  const narrow = drawn(lines, { room: { ...laptop, width: 390 } });
   expect(wide.layout.lanes.filter(({ lane }) => lane.kind === 'client')).toHaveLength(3);
   expect(narrow.layout.width).toBe(390);
   expect(narrow.text).toBe(wide.text);
@@ -139,7 +141,8 @@ test('an old master that returns asks for the stream with its own replication id
 });
 
 test('an earlier instant looks the same after the run was traced further, or on another branch', () => {
-  const [tracer, early] = [createTracer(), `${busy}; run until=2s; kill n1; run until=6s`];
+  const tracer = createTracer();
+  const early = `${busy}; run until=2s; kill n1; run until=6s`;
   const { text } = drawn(early);
   drawn(`${early}; run until=12s; restart n1; run for=2s`, { tracer });
   expect(drawn(early, { tracer }).text).toBe(text);

@@ -59,13 +59,15 @@ function createEye(simulation: Simulation, chance: Chance, reached: Map<string, 
     // Fast play keeps a choice of keys over several looks.
     const elapsedMs = oneOf(chance, [100, 100, undefined]);
     const placement = read(simulation.state, { servers, followed: [FOLLOWED], elapsedMs });
-    const [memories, draw] = [memoriesOf(simulation), drawerOf(simulation, placement)];
+    const memories = memoriesOf(simulation);
+    const draw = drawerOf(simulation, placement);
     const scenes = (turn ? sizes : [oneOf(chance, sizes)]).map(draw);
     const cards = scenes.flatMap((scene) => scene.cards);
     for (const { state } of cards.flatMap(({ keys }) => keys)) reach(state);
     if (scenes.some(({ squares }) => squares.length > 0)) reach('squares');
     const places = sizes.flatMap((size, at) => {
-      const [before, scene] = [turn && last?.(size), scenes[at]];
+      const before = turn && last?.(size);
+      const scene = scenes[at];
       if (!turn || !before || !scene || !isComparable(before, scene)) return [];
       reach(turn.type);
       return wrongPlaces(before, scene, turn).map((why) => `${why}, ${size.width} px wide`);
@@ -89,7 +91,9 @@ export function checkShards(seed: number, profile: ProfileName, reached: Map<str
   const run = randomRun(seed, { profile, config });
   const { simulation, notes } = run;
   const look = createEye(simulation, chance, reached);
-  const [sent, lines, findings] = [[] as TimedAction[], [] as string[], new Map<string, Finding>()];
+  const sent = [] as TimedAction[];
+  const lines = [] as string[];
+  const findings = new Map<string, Finding>();
   function judge(turn?: Note): void {
     for (const [kind, [wrong]] of Object.entries(look(turn))) {
       if (!wrong || findings.has(kind)) continue;
@@ -100,7 +104,7 @@ export function checkShards(seed: number, profile: ProfileName, reached: Map<str
       });
     }
   }
-  for (let [next, heard] = [EVERY, 0]; run.step(next);) {
+  for (let next = EVERY, heard = 0; run.step(next);) {
     const news = notes.slice(heard);
     heard = notes.length;
     if (news.some(({ type }) => watched.has(type) || (type === 'keyMigrated' && chance(8) === 0)))

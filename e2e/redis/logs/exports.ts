@@ -14,7 +14,8 @@ interface Row {
 const STAMP = /^(\d+):[MSCX] (\d\d \w{3} \d{4} \S+) . ?/;
 
 function rowsOf([who, log]: Files[number]): Row[] {
-  let [at, pid] = [0, ''];
+  let at = 0;
+  let pid = '';
   return log
     .trimEnd()
     .split('\n')

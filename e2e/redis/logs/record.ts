@@ -42,7 +42,8 @@ async function record(incident: Incident, version: Version): Promise<void> {
   const ids = setting.deployment === 'cluster' ? setting.ids : [];
   const logs = new Map<string, string>();
   const processes: ProcessAccount[] = [];
-  let [beganAt, endedAt] = [0, 0];
+  let beganAt = 0;
+  let endedAt = 0;
   const { told } = await runOnServers(setting, lines, async (ip) => {
     const opened = await openReal(setting, programOf(version), ip);
     const all = [...opened.servers, ...opened.sentinels];

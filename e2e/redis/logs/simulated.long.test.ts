@@ -89,7 +89,8 @@ describe.each(versions)('%s', (version) => {
     };
     const real = new Map([...logs].map(([name, log]) => [name, kindsIn(log, since)]));
     const simulated = new Map([...logs.keys()].map((name) => [name, kindsIn(logOf(name))]));
-    const [told, recorded] = [storyOf(simulated), storyOf(real)];
+    const told = storyOf(simulated);
+    const recorded = storyOf(real);
     const known = differences[`${version} ${incident.name}`] ?? [];
     const isKnown = (line: string): boolean => known.some((thread) => line.startsWith(`${thread}:`));
     expect(told.filter((line) => !isKnown(line))).toEqual(recorded.filter((line) => !isKnown(line)));

@@ -29,7 +29,8 @@ export function truthOf({ world }: Incident, { processes, done }: Account) {
   const shardOf = (name: string): number => (isCluster ? Number(name.slice(1)) % 3 : 0);
 
   // In every incident, only n1 and its first replica change places.
-  let [master, heir] = ['n1', isCluster ? 'n4' : 'n2'];
+  let master = 'n1';
+  let heir = isCluster ? 'n4' : 'n2';
   const canFailOver =
     !world.startsWith('replication') && (endOf(master) === 'master' || endOf(heir) === 'master');
   const orders = stepsLike(/CLUSTER FAILOVER/).map(({ at }): Span => ({

@@ -62,7 +62,8 @@ async function failOnce(measured: Case, version: Version): Promise<Times> {
 }
 
 async function lose({ loss, lost, masters, timeoutMs }: Case, servers: readonly Server[]): Promise<Times> {
-  const [victims, survivors] = [servers.slice(0, lost), servers.slice(lost)];
+  const victims = servers.slice(0, lost);
+  const survivors = servers.slice(lost);
   const ends = survivors.map(endOfLog);
   const began = Date.now();
   if (loss === 'kill') await Promise.all(victims.map(kill));

@@ -65,7 +65,8 @@ describe('today’s engine', () => {
 });
 
 function agrees(real: Summaries, simulated: Summaries, what: string, bounds: Bounds): boolean {
-  const [a, b] = [real[what] as Summary, simulated[what] as Summary];
+  const a = real[what] as Summary;
+  const b = simulated[what] as Summary;
   return holds(doubting(a, b), b, bounds);
 }
 

@@ -184,7 +184,8 @@ function fieldText(element: HTMLInputElement | HTMLSelectElement): Piece {
   const pen = new OffscreenCanvas(1, 1).getContext('2d');
   if (pen) pen.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
   const { left, top, width, height } = element.getBoundingClientRect();
-  const [padding, fontPx] = [parseFloat(style.paddingLeft), parseFloat(style.fontSize)];
+  const padding = parseFloat(style.paddingLeft);
+  const fontPx = parseFloat(style.fontSize);
   const length = Math.min(pen?.measureText(name).width ?? 0, element.value ? width - padding : Infinity);
   return { element, name, lines: [new DOMRect(left + padding, top + (height - fontPx) / 2, length, fontPx)] };
 }
@@ -257,7 +258,8 @@ function subjectsIn(
 }
 
 export function collect(marks: Landmarks): Geometry {
-  const [surfaces, pieces] = [surfacesOf(marks), [...piecesOf(marks)]];
+  const surfaces = surfacesOf(marks);
+  const pieces = [...piecesOf(marks)];
   const blocks = pieces.map(({ element }) => blockOf(element));
   const itemOf = (element: Element, name: string, boxes: readonly Box[]): Item => {
     const clips = clipsOf(element, marks);

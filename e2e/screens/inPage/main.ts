@@ -19,7 +19,8 @@ let trail: Box[] = [];
 /** Returns whether the picture's box has changed. */
 function extendTrail(): boolean {
   finishAnimations();
-  const [box, last] = [pictureBox(landmarks), trail.at(-1)];
+  const box = pictureBox(landmarks);
+  const last = trail.at(-1);
   if (!box || (last && isSameBox(box, last))) return false;
   trail.push(box);
   return true;

@@ -47,7 +47,8 @@ export const unsyncedBefore = ({ model }: Audit, { type }: AuditVerdict): Names 
 export function abstainersOf({ model }: Audit): Readonly<Record<'sharedId' | 'unreached' | 'other', Names>> {
   const whyOf = (name: string) => model.topology.sentinels.find((_, i) => sentinelName(i) === name)?.abstains;
   const those = (why: string): Names => model.abstaining.filter((name) => whyOf(name) === why);
-  const [sharedId, unreached] = [those('sharedId'), those('unreached')];
+  const sharedId = those('sharedId');
+  const unreached = those('unreached');
   const other = model.abstaining.filter((name) => !sharedId.includes(name) && !unreached.includes(name));
   return { sharedId, unreached, other };
 }

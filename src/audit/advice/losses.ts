@@ -97,7 +97,8 @@ function beforeStart(audit: Audit, cases: Cases): Steps {
   const recovery = recoveryOfCases(audit.layout, cases);
   if (!recovery) return [];
   if (!promotesFirst(recovery)) return [['checkFiles']];
-  const [check, force] = ['checkDeadAndReplicas' as const, forceBySentinel(audit)];
+  const check = 'checkDeadAndReplicas' as const;
+  const force = forceBySentinel(audit);
   const promotions: Readonly<Record<Promotion, Steps>> = {
     automatic: ['startAfterFailover'],
     takeover: ['barStaleReplicas', check, 'takeOverEach', 'startWhenListed'],

@@ -18,7 +18,8 @@ import { yours as inKorean } from '../texts/ko/yours';
 import { audited } from '../testdata/audited';
 import { wrongIn } from '../../i18n/testdata/wrong';
 
-const [OLD, NEW] = ['Redis 7.0.15', 'Redis 8.8.0'];
+const OLD = 'Redis 7.0.15';
+const NEW = 'Redis 8.8.0';
 const SPREAD = 'a b, b c, c a';
 const NEEDS_FAILOVER = 'a b, a b, c a';
 

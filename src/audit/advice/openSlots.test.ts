@@ -12,7 +12,8 @@ import { wrongIn } from '../../i18n/testdata/wrong';
 import { incident } from '../testdata/incidents';
 
 const RANGES = ['0-5460', '5461-10922', '10923-16383'];
-const [LEAVING, COMING] = [`[3300->-${id(2)}]`, `[3300-<-${id(1)}]`];
+const LEAVING = `[3300->-${id(2)}]`;
+const COMING = `[3300-<-${id(1)}]`;
 const VALKEY = 'Valkey server v=9.1.0 sha=00000000:0';
 
 /** CLUSTER NODES at one of six nodes. 7004 to 7006 follow 7001 to 7003. */

@@ -11,7 +11,8 @@ export function obstaclesIn(
   replica: string,
   master: string,
 ): readonly Obstacle[] {
-  const [copy, source] = [reported.get(replica), reported.get(master)];
+  const copy = reported.get(replica);
+  const source = reported.get(master);
   return copy && source ? obstaclesOf(model, copy, source) : [];
 }
 

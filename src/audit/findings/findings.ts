@@ -125,7 +125,9 @@ function lastCopyFirst(found: readonly Finding[], facts: RuleFacts): readonly Fi
 
 function withVersionsAndAddresses(found: readonly Finding[], facts: RuleFacts): readonly Finding[] {
   const { model } = facts;
-  const [cli, differ, sentinelsTold] = [cliOf(model), isMixed(model), sentinelsToldIn(model.topology)];
+  const cli = cliOf(model);
+  const differ = isMixed(model);
+  const sentinelsTold = sentinelsToldIn(model.topology);
   return found.map((one) => ({
     ...one,
     ...(differ && isAttaching(one) && { isMixed: true as const }),

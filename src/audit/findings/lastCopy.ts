@@ -42,7 +42,8 @@ export function besideLastCopy(
     if ('symptom' in one && one.symptom === warning) return [];
     if (one.type === 'cannotCopy' && !one.servers.every(isElsewhere)) return [];
     if (one.type !== 'unsynced') return [isSafe(one) ? one : { ...one, commands: [], awaitsLastCopy: true }];
-    const [replicas, masters] = [one.replicas.filter(isElsewhere), one.masters.filter(isElsewhere)];
+    const replicas = one.replicas.filter(isElsewhere);
+    const masters = one.masters.filter(isElsewhere);
     return replicas.length > 0 ? [{ ...one, replicas, masters }] : [];
   });
 }

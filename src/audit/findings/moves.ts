@@ -100,7 +100,8 @@ export const openSlots: Rule = (facts) => {
 function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
   const { from, to, others, slots, stranded } = move;
   const { reported, now, runs } = facts;
-  const [source, target] = [sideOf(facts, from), targetOf(facts, from, to)];
+  const source = sideOf(facts, from);
+  const target = targetOf(facts, from, to);
   const gone = !source || !target;
   // The source still owns the slots. If there is no other side, it need not wait for it any more.
   const commands = source && !target && runs(from) ? slots.map((slot) => stable(source, slot)) : [];

@@ -31,7 +31,8 @@ const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys ===
 
 /** R27. A dead master may have been the first server to be upgraded. A replica whose link is up has read its last copy. */
 function mayHoldCopyOf(facts: RuleFacts, replica: string, master: string): boolean {
-  const [copy, source] = [facts.reported.get(replica), facts.reported.get(master)];
+  const copy = facts.reported.get(replica);
+  const source = facts.reported.get(master);
   if ((copy?.usage?.keys ?? 0) > 0 || (copy?.link === 'up' && copy.version !== null)) return false;
   return mayBeOlder(facts, replica, master) || (isEmpty(copy) && !(copy?.version && source?.version));
 }

@@ -104,7 +104,8 @@ function nextFailover(
 function nextMove(draft: FixDraft, moves: ReadonlySet<Move>, to: DraftShard | null): Move | undefined {
   const ready = [...moves].filter((one) => one.node !== one.from?.master);
   const refilled = new Set(ready.map((one) => one.to));
-  let [found, least]: [Move | undefined, number] = [undefined, WRITES_STOP / 2];
+  let found: Move | undefined;
+  let least = WRITES_STOP / 2;
   for (const one of to ? ready.filter((each) => each.to === to) : ready) {
     const isLeftAlone = one.from?.replicas.length === 1 && !refilled.has(one.from);
     const harm = harmOf(draft, one.from, one.node) + (isLeftAlone ? WRITES_STOP / 4 : 0);

@@ -35,7 +35,8 @@ export function failingCopies(model: Model, steps: readonly FixStep[]): readonly
   return copiesOf(model, steps)
     .flat()
     .flatMap(({ replica, master }) => {
-      const [copy, source] = [servers.get(replica), servers.get(master)];
+      const copy = servers.get(replica);
+      const source = servers.get(master);
       const obstacles = copy && source ? obstaclesOf(model, copy, source) : [];
       return obstacles.map((why): Missing => ({ type: 'copy', replica, master, why }));
     });

@@ -73,7 +73,8 @@ function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[
   const weakening = steps.flatMap((step): readonly Missing[] => {
     if (step.type !== 'failover' && step.type !== 'sentinelFailover') return [];
     const heir = step.type === 'failover' ? step.on : step.to;
-    const [from, to] = [needs.get(step.master) ?? 0, needs.get(heir) ?? 0];
+    const from = needs.get(step.master) ?? 0;
+    const to = needs.get(heir) ?? 0;
     return to < from ? [{ type: 'minReplicas', heir, master: step.master, from, to }] : [];
   });
   return [...failingCopies(model, steps), ...olderHeirs(model, steps), ...weakening];

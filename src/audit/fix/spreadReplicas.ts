@@ -78,7 +78,8 @@ function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): 
   const pairs = helpful.flatMap(({ offer, gain }) => {
     const { node, from } = offer;
     if (!from) return [];
-    const [rest, was] = [without(from.replicas, node), risk(from.master, from.replicas)];
+    const rest = without(from.replicas, node);
+    const was = risk(from.master, from.replicas);
     return refills
       .filter((refill) => refill.from !== from)
       .map((refill) => {
@@ -101,7 +102,8 @@ const oneOfEachKind = (offers: readonly Offer[]): readonly Offer[] =>
 
 /** The first with the highest score, if that is above 0. */
 function best<Item>(items: readonly Item[], scoreOf: (item: Item) => number): Item | undefined {
-  let [found, highest]: [Item | undefined, number] = [undefined, 0];
+  let found: Item | undefined;
+  let highest = 0;
   for (const item of items) {
     const score = scoreOf(item);
     if (score > highest) [found, highest] = [item, score];

@@ -50,10 +50,8 @@ export function diagramOf(story: Story, most: number): Diagram {
       roles.set(event.about, 'master');
     if (index < omitted) return [];
     const states = lanes.map(({ name }): LaneState => (dead.has(name) ? 'dead' : (roles.get(name) ?? 'up')));
-    const [by, about] = [
-      [...new Set(event.by.map(laneOf))],
-      event.about === null ? [] : [laneOf(event.about)],
-    ];
+    const by = [...new Set(event.by.map(laneOf))];
+    const about = event.about === null ? [] : [laneOf(event.about)];
     const [dots, ends] = about.length > 0 && kinds[event.kind][1] === 'from' ? [about, by] : [by, about];
     const tips = ends.flatMap((lane) =>
       [-1, 1]

@@ -87,7 +87,8 @@ function ofStamped(text: string, entry: Entry, timeIn: Calendar['timeIn']): LogL
     return { label, pid, letter: plain[2] ?? '', at, isWarning: plain[5] === '#', message };
   }
   const [, pid, role, time = '', level] = match;
-  const [at, isWarning] = [timeIn(time), level === 'warning'];
+  const at = timeIn(time);
+  const isWarning = level === 'warning';
   return {
     label,
     pid: Number(pid),

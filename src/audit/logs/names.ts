@@ -7,7 +7,8 @@ const USUAL_PORTS = new Set([6379, 26_379]);
 const LONGEST = 60;
 
 function candidatesOf({ runs, refs, port, role }: Someone, isOneHost: boolean): string[] {
-  const [label, pid] = [runs[0]?.label ?? '', runs[0]?.pid];
+  const label = runs[0]?.label ?? '';
+  const pid = runs[0]?.pid;
   const [path = ''] = label.split(' ');
   const stem = path.replace(/^.*[/\\]|\.(?:log|txt|json|out)$/g, '');
   const ownPort = port === null || USUAL_PORTS.has(port) ? '' : String(port);

@@ -82,7 +82,8 @@ function drawHeads(page: Page, lanes: Diagram['lanes']): void {
   const height = Math.max(1, ...labels.map(({ length }) => length)) * 15 + 10;
   for (const [lane, lines] of labels.entries()) {
     const head = add(page.sheet, 'g', { class: 'hs-lane-head hs-hue-none' });
-    const [x, width] = [xOf(page, lane), Math.min(page.pitch - 4, Math.max(...lines.map(measure)) + 20)];
+    const x = xOf(page, lane);
+    const width = Math.min(page.pitch - 4, Math.max(...lines.map(measure)) + 20);
     const dashes = lanes[lane]?.hasLog ? {} : { 'stroke-dasharray': '3 3' };
     add(head, 'rect', { x: x - width / 2, y: page.y, width, height, rx: 8, ...dashes });
     const top = page.y + (height - lines.length * 15) / 2 + 11.5;
@@ -97,7 +98,8 @@ function drawRow(page: Page, row: Row, above: Row | undefined, sentence: string)
   const { sheet, width } = page;
   const measure = (line: string): number => roughly(line, 'plain', SIZE);
   const lines = wrap(sentence, width - GUTTER - 12, measure);
-  const [top, y] = [page.y, page.y + lines.length * LINE + 16];
+  const top = page.y;
+  const y = page.y + lines.length * LINE + 16;
   const lanes = add(sheet, 'g', { class: 'hs-lane hs-hue-none' });
   for (const [lane, state] of (above ?? row).states.entries())
     add(lanes, 'line', { x1: xOf(page, lane), x2: xOf(page, lane), y1: top, y2: y, 'data-state': state });
@@ -149,7 +151,8 @@ export function pictureOf(story: Story, { language, theme, width = 760, headline
 
 /** Servers become n1, n2 and sentinels s1, s2, as in a shared run. Details and warnings go, since they can have a host name. */
 export function withoutNames(story: Story): Story {
-  const [server, sentinel] = [numbering((number) => `n${number}`), numbering((number) => `s${number}`)];
+  const server = numbering((number) => `n${number}`);
+  const sentinel = numbering((number) => `s${number}`);
   const aliases = new Map(
     story.processes.map(({ name, role }) => [name, (role === 'sentinel' ? sentinel : server)(name)]),
   );

@@ -84,7 +84,8 @@ export function* scan(inputs: readonly Text[], now: number): Generator<number, S
   const all: Scanned[] = [];
   let done = 0;
   for (const input of inputs) {
-    const [calendar, before] = [createCalendar(horizon), done];
+    const calendar = createCalendar(horizon);
+    const before = done;
     const parse = createLineParser(input.text, calendar);
     const share = (own: number): number => (before + own * input.text.length) / total;
     const state = (yield* scanInOrder(input, parse, share)) ?? (yield* scanSorted(input, parse, share));
@@ -98,7 +99,8 @@ type Share = (ofText: number) => number;
 
 /** Null as soon as a line is out of order. */
 function* scanInOrder(input: Text, parse: LineParser, share: Share): Generator<number, Scan | null> {
-  const [state, isInOrder] = [createScan(input), createOrderCheck()];
+  const state = createScan(input);
+  const isInOrder = createOrderCheck();
   let count = 0;
   for (const entry of entriesIn(input.name, input.text)) {
     const line = parse(entry);
@@ -110,7 +112,8 @@ function* scanInOrder(input: Text, parse: LineParser, share: Share): Generator<n
 }
 
 function* scanSorted(input: Text, parse: LineParser, share: Share): Generator<number, Scan> {
-  const [state, sorter] = [createScan(input), createSorter()];
+  const state = createScan(input);
+  const sorter = createSorter();
   let count = 0;
   for (const entry of entriesIn(input.name, input.text)) {
     sorter.add(entry, parse(entry));

@@ -82,7 +82,8 @@ const inOrder = (a: Process, b: Process): number =>
 
 /** Logs that could be those of processes which others only name. A lone log cannot, since it is the one that names them. */
 function doublesIn(processes: readonly Process[]) {
-  const [writers, named] = [new Set<string>(), new Set<string>()];
+  const writers = new Set<string>();
+  const named = new Set<string>();
   const logged = processes.filter(({ hasLog }) => hasLog);
   for (const other of logged.length > 1 ? processes.filter(({ hasLog }) => !hasLog) : [])
     for (const one of logged.filter((each) => mayBe(each, other))) {

@@ -259,7 +259,8 @@ export function toPort(word: string | undefined): number | null {
 
 /** Null if these are no slots from a lower one to a higher one. */
 export function toRange(first: string | undefined, last: string | undefined): Range | null {
-  const [from, to] = [toCount(first), toCount(last)];
+  const from = toCount(first);
+  const to = toCount(last);
   return from !== null && to !== null && from <= to && to <= LAST_SLOT ? [from, to] : null;
 }
 

@@ -177,7 +177,8 @@ function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evid
     (pod, i) => pod?.state === 'notReady' && !isDown[i] && servers[i]?.link !== 'down',
   );
   const matched = pods.filter((pod) => pod !== undefined);
-  const [names, sets] = [new Set(matched.map(({ name }) => name)), new Set(matched.map(setOf))];
+  const names = new Set(matched.map(({ name }) => name));
+  const sets = new Set(matched.map(setOf));
   const isOurs = (pod: Pod): boolean =>
     sets.size > 0 ? sets.has(setOf(pod)) : /redis|valkey|sentinel|-\d{1,3}$/.test(pod.name);
   const all = allOf(found, 'pod');

@@ -68,10 +68,8 @@ test('the verdict comes first, and the command repeats the answers', () => {
 
 test.each(samples)('without names, the report on $file has none, and the same results', (sample) => {
   const own = judged(sample.model);
-  const [named, hidden] = [
-    factsOf(own, auditTexts.en),
-    factsOf(withoutNames(own, usualQuestion), auditTexts.en),
-  ];
+  const named = factsOf(own, auditTexts.en);
+  const hidden = factsOf(withoutNames(own, usualQuestion), auditTexts.en);
   const results = ({ losses }: typeof named) =>
     losses.map(({ end, happens }) => `${end} ${happens.includes('7 s')}`).toSorted();
   expect(secretsIn(JSON.stringify(hidden), sample)).toEqual([]);

@@ -110,7 +110,8 @@ test('a client that cannot connect to a connected node is told of NAT', () => {
 });
 
 test('a failed node without address and slots is to be forgotten', () => {
-  const [ghost, master] = ['f'.repeat(40), '356a192b7913b04c54574d18c28d46e6395428ab'];
+  const ghost = 'f'.repeat(40);
+  const master = '356a192b7913b04c54574d18c28d46e6395428ab';
   const { advice } = audited(healthy, `${ghost} :0@0 slave,fail,noaddr ${master} 0 0 1 disconnected`);
   expect(advice).toContain(`CLUSTER FORGET ${ghost}`);
   expect(advice).not.toContain('Start');

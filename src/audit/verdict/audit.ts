@@ -88,7 +88,8 @@ export function verdictOf(
   if (now.rule === 'unreached') return { type: 'unreached', ruling: now };
   if (stops(now)) return { type: 'downNow', ruling: now };
   if (now.rule === 'open') return { type: 'failingOver', ruling: now };
-  const [down, doubt] = [symptomIn(topology, 'down'), symptomIn(topology, 'doubt')];
+  const down = symptomIn(topology, 'down');
+  const doubt = symptomIn(topology, 'doubt');
   // Without full coverage, such a master goes on serving its own slots.
   const mayServe = !config['cluster-require-full-coverage'] && topology.clusterState !== 'fail';
   if (down && isStaleView(down.kind) && mayServe) return { type: 'unexplained', symptom: down };

@@ -76,7 +76,8 @@ function canRead(reader: Release, writer: Release): boolean {
 
 /** R27. Whether it accepts the keys that MIGRATE sends, which has no format for older servers. */
 export function canRestore(known: Known, target: Server, source: Server): boolean {
-  const [reader, writer] = [releaseOf(known, target), releaseOf(known, source)];
+  const reader = releaseOf(known, target);
+  const writer = releaseOf(known, source);
   if (!reader || !writer) return true;
   return isSimulated(writer) && isSimulated(reader)
     ? canStartOn({ reader: nearestVersion(reader), writer: nearestVersion(writer) })
@@ -99,7 +100,8 @@ function readsOwnFormat(reader: Release, writer: Release): boolean {
 
 /** A server whose version is not known may have any of those that the others have. */
 function versionObstacle(known: Known, replica: Server, master: Server): Obstacle | null {
-  const [reader, writer] = [releaseOf(known, replica), releaseOf(known, master)];
+  const reader = releaseOf(known, replica);
+  const writer = releaseOf(known, master);
   if (reader && writer) return canRead(reader, writer) ? null : 'version';
   const all = releasesIn(known);
   const reads = (one: Release): boolean => (writer ? [writer] : all).every((other) => canRead(one, other));

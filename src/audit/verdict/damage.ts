@@ -105,10 +105,8 @@ function cutsOf(model: Model): Names {
   const all = model.config.servers.map(({ name }) => name);
   const sentinels = all.filter(isSentinelName);
   const cut = (side: Names, among: Names): Names => {
-    const [inside, outside] = [
-      among.filter((one) => side.includes(one)),
-      among.filter((one) => !side.includes(one)),
-    ];
+    const inside = among.filter((one) => side.includes(one));
+    const outside = among.filter((one) => !side.includes(one));
     return inside.length > 0 && outside.length > 0 ? [`cut ${inside.join(' ')} | ${outside.join(' ')}`] : [];
   };
   return [

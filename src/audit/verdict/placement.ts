@@ -60,7 +60,8 @@ export function placesOf(
   const placed = withZonesOfHosts(places, answers);
   const without = (what: 'host' | 'zone') =>
     processes.map(({ name }) => name).filter((name) => placed.get(name)?.[what] === null);
-  const [noHost, noZone] = [without('host'), without('zone')];
+  const noHost = without('host');
+  const noZone = without('zone');
   if (noHost.length > 0)
     gaps.assume({ key: 'hosts', value: '', names: noHost, ask: command('kubectl get pods -o wide') });
   const isOnNodes = noZone.length > 0 && topology.read.includes('kubectl get pods');

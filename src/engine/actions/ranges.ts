@@ -46,7 +46,8 @@ export function checkVolume(
   valueSize: number,
 ): ConfigError | null {
   for (const field of ['keys', 'rate'] as const) {
-    const [value, most] = [workload[field] ?? 0, Math.floor(MOST_BYTES[field] / valueSize)];
+    const value = workload[field] ?? 0;
+    const most = Math.floor(MOST_BYTES[field] / valueSize);
     if (value > most)
       return { field, value: String(value), allowed: `at most ${most} with value-size=${valueSize}` };
   }

@@ -24,7 +24,8 @@ const areEqual = (a: Ownership, b: Ownership): boolean =>
 function cut(maps: readonly Ownership[]): Pieces {
   const different: Ownership[] = [];
   for (const map of maps) if (!different.some((other) => areEqual(map, other))) different.push(map);
-  const [lasts, kinds] = [new Uint16Array(SLOTS).fill(SLOTS - 1), new Uint16Array(SLOTS)];
+  const lasts = new Uint16Array(SLOTS).fill(SLOTS - 1);
+  const kinds = new Uint16Array(SLOTS);
   for (const map of different)
     eachRun(map, (first, last) => {
       for (let slot = first; slot <= last; slot++) if (last < (lasts[slot] as number)) lasts[slot] = last;

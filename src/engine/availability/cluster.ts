@@ -116,9 +116,12 @@ function likelyOwner(run: RunState, slot: number): number {
 /** Any node that claims the slot will do. If none serves it, the cause is that of the claim with the highest config epoch. */
 function search(caller: Caller, slot: number): Stretch {
   const { run } = caller;
-  let [last, highest, worst] = [SLOTS - 1, -1, blocker(caller, 'noOwner', -1)];
+  let last = SLOTS - 1;
+  let highest = -1;
+  let worst = blocker(caller, 'noOwner', -1);
   // Most nodes share one slot map, which is read once.
-  let [map, owner] = [UNOWNED, NOBODY];
+  let map = UNOWNED;
+  let owner = NOBODY;
   for (let at = 0; at < run.processes.length; at++) {
     const node = nodeAt(run, at);
     if (node === null) continue;

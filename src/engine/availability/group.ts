@@ -62,7 +62,8 @@ function bySentinels(caller: Caller): Attempt {
   const known = client?.group?.sentinels.map((address) => listenerAt(run, address)) ?? sentinelsIn(run);
   const next = client?.group?.next ?? 0;
   const name = client?.group?.name ?? machineOf(run)?.followed.config.masterName ?? MASTER_NAME;
-  let [newest, failed]: [number, Attempt] = [-1, { at: -1, blocker: blocker(caller, 'noSentinel', -1) }];
+  let newest = -1;
+  let failed: Attempt = { at: -1, blocker: blocker(caller, 'noSentinel', -1) };
   for (const asked of [...known.slice(next), ...known.slice(0, next)]) {
     if (run.processes[asked]?.kind !== 'sentinel' || networkCause(caller, asked, null) !== null) continue;
     const master = (processAtIndex(run, asked).state as SentinelProcess).sentinel.masters.get(name);
@@ -116,7 +117,8 @@ function atReplicas(caller: Caller): Attempt | null {
   const tried = links.map((link) => attempt(caller, peerOf(run, link), link));
   const served = tried.find((each) => each.blocker === null);
   if (served || client.readFrom === 'any') return served ?? null;
-  const [[first], [link]] = [tried, links];
+  const [first] = tried;
+  const [link] = links;
   if (!first?.blocker || !link) return null;
   // After a refused connection it tries another replica, and the master only if there is none.
   return links.length > 1 ||

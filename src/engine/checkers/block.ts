@@ -71,7 +71,8 @@ export function unpackWrite(block: Block, i: number): Write {
   const key = block.keys[i] as string;
   const at = number(block.at);
   const waited = valueIn(block.waited, i);
-  const [sender, further] = [block.senders?.[i], block.furtherKeys?.[i]];
+  const sender = block.senders?.[i];
+  const further = block.furtherKeys?.[i];
   const write: Write = {
     immutable: true,
     number: block.first + i,

@@ -43,7 +43,8 @@ export function findEarlier(earlier: Earlier, row: Write): Write | undefined {
 
 /** How many of the writes have a lower number. */
 function positionOf(writes: readonly Write[], number: number): number {
-  let [low, high] = [0, writes.length];
+  let low = 0;
+  let high = writes.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((writes[middle] as Write).number < number) low = middle + 1;

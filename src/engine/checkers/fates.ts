@@ -106,7 +106,8 @@ function knowsOwners({ ownership }: ClusterState): boolean {
 
 /** It claims slots, and owns none of them. In a reshard, the target owns a slot before the source hears of that. */
 function hasLostAll({ ownership, id }: ClusterState, owns: (slot: number) => boolean): boolean {
-  let [claims, keeps] = [false, false];
+  let claims = false;
+  let keeps = false;
   eachRun(ownership, (first, last, owner) => {
     if (owner !== id) return;
     claims = true;

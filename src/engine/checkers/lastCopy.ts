@@ -19,7 +19,8 @@ export function compareWrites(
     [...pending, ...last.values(), ...allEarlier(earlier)].filter((write) =>
       extents.some((extent) => holds(histories, extent, write)),
     );
-  const [own, theirs] = [writesOf(extentsOf(server)), new Set(writesOf(extentsOf(other)))];
+  const own = writesOf(extentsOf(server));
+  const theirs = new Set(writesOf(extentsOf(other)));
   return { shared: own.filter((write) => theirs.has(write)).length, surplus: own.length - theirs.size };
 }
 

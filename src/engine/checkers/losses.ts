@@ -31,7 +31,8 @@ export function judgeDepartures(
 ): void {
   for (const each of gone) {
     rememberDeparture(ledger.past, each);
-    const [memory, server] = [memories[each.index], serverAt(world, each.index)?.server];
+    const memory = memories[each.index];
+    const server = serverAt(world, each.index)?.server;
     if (ledger.evicted.size === 0 || !memory || each.disk !== null || server?.master !== null) continue;
     const left = serversOf(world).flatMap((seen) => extentsOf(seen.server));
     forgetEvictionsIn(ledger, memory, [...each.had, ...left]);

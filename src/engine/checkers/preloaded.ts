@@ -170,9 +170,11 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
     (owner ? storesOf(owner.server) : []).slice(0, 1).some(({ dataset }) => has(dataset, key));
   const isComing = (place: Written): boolean =>
     [...coming.extents.values()].some((extent) => holds(histories, extent, place));
-  const [lost, adrift]: [string[], string[]] = [[], []];
+  const lost: string[] = [];
+  const adrift: string[] = [];
   for (const key of new Set(missing.keys)) {
-    const [place, copy] = [placeOf(preloaded, key), handed.get(key)];
+    const place = placeOf(preloaded, key);
+    const copy = handed.get(key);
     if (!place || wasEvicted(watching, place) || shows(owners.of(keySlot(key)), key)) continue;
     const places = [place, placeAt(missing.had, key), ...(copy ? [placeAt(copy, key)] : [])];
     if (!places.some(isHeld)) (coming.brings(key) || places.some(isComing) ? adrift : lost).push(key);

@@ -107,7 +107,8 @@ function apply(model: Model, line: string, number: number): void {
   const [name, key, other] = line.split(' ');
   const before = new Map(model);
   const carry = (from: string, to: string): void => void model.set(to, [...(before.get(from) ?? []), number]);
-  const [from, to] = [`0${key}`, name === 'MOVE' ? `1${key}` : `0${other}`];
+  const from = `0${key}`;
+  const to = name === 'MOVE' ? `1${key}` : `0${other}`;
   if (name === 'RPUSH') carry(from, from);
   else if (name === 'DEL') model.delete(from);
   else if (name === 'SWAPDB') {

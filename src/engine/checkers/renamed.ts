@@ -61,7 +61,8 @@ function movesIn(changes: readonly Change[]): { readonly from: string; readonly 
     } else if (swappedWith !== undefined) {
       if (swappedWith < db) continue; // each pair is listed from both sides
       const other = { db: swappedWith, key };
-      const [here, there] = [sourceOf(change), sourceOf(other)];
+      const here = sourceOf(change);
+      const there = sourceOf(other);
       put(change, there);
       put(other, here);
     } else if (!change.adds) {

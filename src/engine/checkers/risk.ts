@@ -134,7 +134,8 @@ const shownBy = (group: readonly SeenServer[]): readonly Store[] =>
 /** `keeping` are the servers whose data will last. */
 function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[]): (write: Write) => boolean {
   const servers = serversOf(world);
-  const [shown, kept] = [shownBy(servers), shownBy(keeping)];
+  const shown = shownBy(servers);
+  const kept = shownBy(keeping);
   const everywhere = servers.flatMap(({ server }) => storesOf(server));
   const onlyStop = [kept];
   const stopsOf = servers[0]?.cluster ? stopsIn(world, keeping, shownBy) : () => onlyStop;

@@ -138,7 +138,8 @@ export function unmarkLost(rows: Rows, writes: readonly Write[]): Set<number> {
 
 /** W8. Writes whose rows have been dropped are lost. Where they were counted is forgotten, so the least safe places give way. */
 export function loseFolded({ folded }: Rows, writes: number): void {
-  let [left, alive] = [writes, 0];
+  let left = writes;
+  let alive = 0;
   for (const place of ['elsewhere', 'masterOnly', 'someReplicas', 'everywhere', 'superseded'] as const) {
     const taken = Math.min(left, folded[place]);
     folded[place] -= taken;
@@ -297,7 +298,8 @@ export function olderLostRows(kept: Kept, world: Observed, count: number): Ledge
 /** W7. The remembered writes of real programs to a key of database 0, also those that have changed other keys first. */
 export function rowsOfKey(kept: Kept, world: Observed, key: string): LedgerRow[] {
   const { rows } = kept;
-  const [look, place] = [lookup(kept, world), placeOf({ db: 0, key })];
+  const look = lookup(kept, world);
+  const place = placeOf({ db: 0, key });
   const isWanted = (write: Write): boolean =>
     write.sender !== undefined && (placeOf(write) === place || write.further?.includes(place) === true);
   const older = rows.olderLosses.filter(({ write }) => isWanted(write)).sort(byNumber);
@@ -310,7 +312,8 @@ export function rowsOfKey(kept: Kept, world: Observed, key: string): LedgerRow[]
 
 /** Whether the write with that mark, acknowledged at that instant, is lost. */
 export function isRowLost(rows: Rows, { offset, unheard }: Mark, at: number): boolean {
-  let [low, high] = [0, rowCount(rows)];
+  let low = 0;
+  let high = rowCount(rows);
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((rowAt(rows, middle) as Write).at < at) low = middle + 1;

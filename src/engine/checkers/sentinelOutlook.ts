@@ -199,7 +199,8 @@ function attemptOf(
 ): Partial<SentinelOutlook> {
   const { group, name } = leader;
   const step = stepOf(leader) ?? 'election';
-  const [have, need] = [votesOf(leader), votesNeeded(group)];
+  const have = votesOf(leader);
+  const need = votesNeeded(group);
   const attempt = { step, forced: group.forced, leader: name, have, need, delay: null };
   if (step === 'election' && have < need) return attempt;
   const master = listenerAt(run, group.address);

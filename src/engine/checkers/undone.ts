@@ -118,7 +118,8 @@ interface OfKey {
 /** The first of these writes, if they end by emptying a collection that was there before them. */
 function drainingIn(missing: readonly Write[], pending: readonly Write[], nowMs: number): readonly Write[] {
   const run = missing.slice(0, missing.findIndex(isWhole) + 1);
-  const [first, last] = [run[0], run.at(-1)];
+  const first = run[0];
+  const last = run.at(-1);
   return last?.empties && pending.includes(last) && (first?.expiresAt ?? Infinity) > nowMs ? run : [];
 }
 

@@ -49,7 +49,8 @@ export function onBans(
     const { id } = ban;
     if (!knows(cluster.table, id) || id === cluster.id || id === sender) continue;
     if (!iAmMaster(cluster) && myMaster(cluster) === id) continue;
-    const [about, from] = [out.ownerName(id), out.ownerName(sender)];
+    const about = out.ownerName(id);
+    const from = out.ownerName(sender);
     const why = note(out, { type: 'forgotten', about, from, causes: [ban.why] });
     forgetNode(cluster, { ...ban, why }, out);
   }

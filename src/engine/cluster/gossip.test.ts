@@ -63,7 +63,8 @@ describe('links', () => {
 
   test('[G2] a refused link is tried again at every cron, and counts as a link until the refusal', () => {
     const world = rehearse();
-    const [n1, id] = [world.node('n1'), world.id('n2')];
+    const n1 = world.node('n1');
+    const id = world.id('n2');
     const { table } = n1.cluster;
     world.refresh(n1);
     clusterNode.handle(n1, busInput('closed', table.link[id] as ConnectionId, id), world.out);
@@ -81,7 +82,8 @@ describe('links', () => {
 
   test('[G2] a link that opens is used for a PING at once, and an older wait goes on', () => {
     const world = rehearse();
-    const [n1, id] = [world.node('n1'), world.id('n2')];
+    const n1 = world.node('n1');
+    const id = world.id('n2');
     const { table } = n1.cluster;
     const link = table.link[id] as ConnectionId;
     sendPing(n1, id, world.out);
@@ -103,7 +105,8 @@ describe('links', () => {
 
   test('[G3] a PONG proves something only on our own connection', () => {
     const world = rehearse();
-    const [n1, id] = [world.node('n1'), world.id('n2')];
+    const n1 = world.node('n1');
+    const id = world.id('n2');
     const { table } = n1.cluster;
     sendPing(n1, id, world.out);
     world.wait(5);
@@ -122,7 +125,8 @@ describe('links', () => {
 
   test('[G3] a PONG from another node at that address drops the link', () => {
     const world = rehearse();
-    const [n1, id] = [world.node('n1'), world.id('n2')];
+    const n1 = world.node('n1');
+    const id = world.id('n2');
     const link = n1.cluster.table.link[id] as ConnectionId;
     onPacket(n1, link, id, heartbeatOf(world.node('n3'), { kind: 'pong' }), world.out);
     expect(world.closed).toEqual([link]);
@@ -285,7 +289,8 @@ describe('what is believed', () => {
   test('[G10] a master that shows a master is a replica now, and owns nothing', () => {
     const world = rehearse();
     const { table } = world.node('n1').cluster;
-    const [n2, n5] = [world.id('n2'), world.id('n5')];
+    const n2 = world.id('n2');
+    const n5 = world.id('n5');
     hears(world, heartbeatOf(world.node('n2'), { header: { replicaOf: n5 } }));
     expect(isMaster(table, n2)).toBe(false);
     expect(table.slots[n2]).toBe(0);
@@ -308,7 +313,8 @@ describe('rhythm', () => {
 
   test('[G11] a link that has been silent for half the node timeout is made anew', () => {
     const world = rehearse();
-    const [n1, id] = [world.node('n1'), world.id('n2')];
+    const n1 = world.node('n1');
+    const id = world.id('n2');
     const link = n1.cluster.table.link[id];
     world.refresh(n1);
     sendPing(n1, id, world.out);

@@ -101,7 +101,8 @@ test('[N16] a real server cannot claim to be a node of the run', () => {
 
 test('[N16] a vote is given to a real replica whose master has failed', () => {
   const at = meetsReal(world());
-  const [master, replica] = [ID, 'b'.repeat(40)];
+  const master = ID;
+  const replica = 'b'.repeat(40);
   at.act({ type: 'bus', does: 'open', socket: 1, to: 'n1', from: IP });
   at.act({ type: 'command', id: 'n1', argv: ['CLUSTER', 'ADDSLOTSRANGE', '100', '199'] });
   const shown = { slots: slotRange(0, 99) };

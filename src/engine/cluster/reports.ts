@@ -76,7 +76,8 @@ export function confText({ cluster: { conf }, server }: NodeState, texts: Texts)
 /** S13. The newer servers write further fields behind the host name. */
 function savedAddress(table: Rows, id: number, texts: Texts): string {
   const address = texts.textOf(addressOf(table, id));
-  const [hostname, shardId] = [hostnameOf(table, id), shardIdOf(table, id)];
+  const hostname = hostnameOf(table, id);
+  const shardId = shardIdOf(table, id);
   if (shardId === '') return address + (hostname && `,${hostname}`);
   const { nodename, clientIp, clientPort, zone } = profileOf(table, id);
   const fields = [

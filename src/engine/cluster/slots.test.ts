@@ -45,7 +45,8 @@ describe('[S1] slot sets', () => {
   test('union, difference and intersection are those of plain sets, and counts are sizes', () => {
     fc.assert(
       fc.property(slots, slots, (a, b) => {
-        const [inA, inB] = [plain(a), plain(b)];
+        const inA = plain(a);
+        const inB = plain(b);
         const both = new Set([...inA, ...inB]);
         expect(plain(union(a, b))).toEqual(both);
         expect(plain(without(a, b))).toEqual(new Set([...inA].filter((slot) => !inB.has(slot))));

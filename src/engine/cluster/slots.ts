@@ -77,7 +77,8 @@ export function slotsIn(ranges: readonly (readonly [first: number, last: number]
 }
 
 export function contains({ bounds }: SlotSet, slot: number): boolean {
-  let [low, high] = [0, bounds.length / 2];
+  let low = 0;
+  let high = bounds.length / 2;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((bounds[2 * middle + 1] as number) < slot) low = middle + 1;

@@ -80,7 +80,8 @@ export const isWriteLost = (run: RunState, mark: Mark, at: number): boolean =>
 
 export function keyCopies(run: Observed, key: string): KeyCopy[] {
   const servers = serversOf(run);
-  const [masterOf, slot] = [mastersIn(servers), keySlot(key)];
+  const masterOf = mastersIn(servers);
+  const slot = keySlot(key);
   return servers
     .filter(({ status }) => status !== 'dead')
     .map((seen) => {

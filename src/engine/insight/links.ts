@@ -109,7 +109,8 @@ export function readLinks({ of }: LinksQuestion, { run }: Looked): Links | null 
 /** The process at the other end. null if the connection does not belong to this process, or is closed. */
 function peerOf({ connections, processes }: RunState, id: number, process: number): number | null {
   if (statusOf(connections, id) === FREE) return null;
-  const [client, server] = [processAt(connections, id, CLIENT), processAt(connections, id, SERVER)];
+  const client = processAt(connections, id, CLIENT);
+  const server = processAt(connections, id, SERVER);
   if ((client === process) === (server === process)) return null;
   const other = client === process ? server : client;
   return other < processes.length ? other : null;
@@ -168,7 +169,8 @@ function traffic(run: RunState): Counted {
 }
 
 const waysOf = (connections: RunState['connections'], id: number, end: number): [number, number] => {
-  const [client, server] = [processAt(connections, id, CLIENT), processAt(connections, id, SERVER)];
+  const client = processAt(connections, id, CLIENT);
+  const server = processAt(connections, id, SERVER);
   return end === CLIENT ? [client, server] : [server, client];
 };
 
@@ -182,7 +184,8 @@ function linkOf(
     const { latency, jitter, loss, duplicate } = pathBetween(run.paths, from, to);
     const { underWay, held } = counted(from, to);
     const cut = hasCut(run.paths, from, to);
-    const [sender, receiver] = [nameAt(run, from), nameAt(run, to)];
+    const sender = nameAt(run, from);
+    const receiver = nameAt(run, to);
     return { from: sender, to: receiver, latency, jitter, loss, duplicate, cut, underWay, held };
   };
   const ends = [nameAt(run, a), nameAt(run, b)] as const;
@@ -203,7 +206,8 @@ function knownBy(run: RunState, name: string, of: string): readonly SeenEnd[] {
 }
 
 function asPeer(run: RunState, name: string, of: string): readonly SeenEnd[] {
-  const [own, other] = [nodeNamed(run, name), nodeNamed(run, of)];
+  const own = nodeNamed(run, name);
+  const other = nodeNamed(run, of);
   if (!own || !other || own.status === 'dead') return [];
   const { table } = own.cluster;
   const { id } = other.cluster;
@@ -224,7 +228,8 @@ function asPeer(run: RunState, name: string, of: string): readonly SeenEnd[] {
 }
 
 function asServer(run: RunState, name: string, of: string): readonly SeenEnd[] {
-  const [own, other] = [serverNamed(run, name), serverNamed(run, of)];
+  const own = serverNamed(run, name);
+  const other = serverNamed(run, of);
   if (!own || !other || own.status === 'dead') return [];
   const isOther = ({ ip, port }: { readonly ip: string; readonly port: number }): boolean =>
     ip === other.server.address.ip && port === other.server.address.port;
@@ -269,7 +274,8 @@ function asSentinel(run: RunState, name: string, of: string): readonly SeenEnd[]
     for (const instance of [master, ...master.replicas.values(), ...master.sentinels.values()]) {
       const link = sentinel.links.get(instance.link);
       if (instance.address.ip !== ip || instance.address.port !== port || !link) continue;
-      const [pingSent, pong] = [ago(now, link.waitingSince), ago(now, link.pongAt)];
+      const pingSent = ago(now, link.waitingSince);
+      const pong = ago(now, link.pongAt);
       return [{ as: 'watched', name, of, sdown: instance.sdown, pingSent, pongReceived: pong }];
     }
   return [];

@@ -49,7 +49,8 @@ export function readReplaced({ run }: Looked): Replaced {
   for (const failure of failures) {
     const gone = ends.filter(({ end }) => end === failure);
     if (gone.length === 0) continue;
-    const [node, note] = [run.processes[failure.index]?.name ?? '', failure.note];
+    const node = run.processes[failure.index]?.name ?? '';
+    const note = failure.note;
     const known = dropped.get(`${node} ${note}`); // its memory and its file go one after the other
     const writes = rows.foldedRows > 0 ? null : gone.length + (known?.writes ?? 0);
     const hasLock = known?.hasLock === true || gone.some(({ write }) => isLikeLock(write));

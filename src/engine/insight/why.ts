@@ -37,7 +37,8 @@ type ByNumber = (n: number) => Note | null;
 /** The numbers grow, but there may be gaps after a jump back in time. */
 function notesByNumber(notes: readonly Note[]): ByNumber {
   return (n) => {
-    let [low, high] = [0, notes.length];
+    let low = 0;
+    let high = notes.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((notes[middle] as Note).n < n) low = middle + 1;

@@ -122,7 +122,8 @@ function attempt({ name, cluster, node }: SeenNode, looked: Looked): readonly Co
   };
   if (!election.asked) return [delay];
   const { epoch } = election;
-  const [votes, needed] = [election.votes.length, quorum(cluster)];
+  const votes = election.votes.length;
+  const needed = quorum(cluster);
   const voters = votersOf(name, epoch, looked);
   return [
     delay,

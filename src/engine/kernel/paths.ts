@@ -111,7 +111,8 @@ export function eachSpecial({ special }: Paths, visit: (from: number, to: number
 
 export function eachCut({ cuts }: Paths, visit: (from: number, to: number, isMutual: boolean) => void): void {
   for (const key of cuts.keys()) {
-    const [from, to] = [Math.floor(key / 0x1_0000), key % 0x1_0000];
+    const from = Math.floor(key / 0x1_0000);
+    const to = key % 0x1_0000;
     visit(from, to, cuts.has(pair(to, from)));
   }
 }

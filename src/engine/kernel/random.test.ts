@@ -13,8 +13,10 @@ test('a stream is its seed, owner and name: the same three give the same numbers
 });
 
 test('one more draw from one stream changes no other', () => {
-  const [a, b] = [createStream(7, 1, 'a'), createStream(7, 1, 'b')];
-  const [a2, b2] = [createStream(7, 1, 'a'), createStream(7, 1, 'b')];
+  const a = createStream(7, 1, 'a');
+  const b = createStream(7, 1, 'b');
+  const a2 = createStream(7, 1, 'a');
+  const b2 = createStream(7, 1, 'b');
   draw(a2);
   expect(draw(b2)).toBe(draw(b));
   expect(draw(a2)).not.toBe(draw(a));

@@ -118,7 +118,9 @@ function readInstance(text: string): Instance | null {
 }
 
 function readNamed(words: readonly string[], at: number): Named | null {
-  const [name, host, port] = [words[at], words[at + 1], readNumber(words[at + 2] ?? '')];
+  const name = words[at];
+  const host = words[at + 1];
+  const port = readNumber(words[at + 2] ?? '');
   return name && host && port !== null ? { name, host, port } : null;
 }
 

@@ -37,7 +37,8 @@ function watch(simulation: Simulation): string[] {
   simulation.listen({
     handling(index, input) {
       if (input !== null) return void (before = input.type === 'boot' ? null : factsOf(simulation, index));
-      const [name, ms] = [simulation.processes[index], Math.floor(simulation.now / 1000)];
+      const name = simulation.processes[index];
+      const ms = Math.floor(simulation.now / 1000);
       for (const fact of factsOf(simulation, index))
         if (before?.includes(fact) === false) happened.push(`${name} ${ms} ${fact.replace(/#.*/, '')}`);
     },

@@ -157,7 +157,8 @@ class Statements extends Expressions {
   }
 
   private loop(write: (exit: Label) => void): void {
-    const [exit, known] = [{ at: 0 }, this.locals.length];
+    const exit = { at: 0 };
+    const known = this.locals.length;
     this.exits.push(exit);
     write(exit);
     this.place(this.exits.pop());
@@ -193,7 +194,8 @@ class Statements extends Expressions {
   }
 
   private iterate(node: Ast.ForGenericStatement, exit: Label): void {
-    const [slot, wanted] = [this.locals.length, node.variables.length];
+    const slot = this.locals.length;
+    const wanted = node.variables.length;
     const origin = { kind: 'local', name: '(for generator)' } as const;
     this.adjusted(node.iterators, 3);
     this.bind([origin.name, '(for state)', '(for control)']);

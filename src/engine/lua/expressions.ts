@@ -80,7 +80,8 @@ export abstract class Expressions extends Unit {
     const origin = this.originOf(base);
     const self = base.type === 'MemberExpression' && base.indexer === ':' ? 1 : 0;
     if (self && base.type === 'MemberExpression') {
-      const [owner, name] = [this.originOf(base.base), base.identifier.name];
+      const owner = this.originOf(base.base);
+      const name = base.identifier.name;
       this.value(base.base);
       this.emit(({ stack }, machine) => {
         const object = stack.pop();
@@ -122,7 +123,8 @@ export abstract class Expressions extends Unit {
       case 'BinaryExpression':
         return this.operation(node);
       case 'LogicalExpression': {
-        const [end, stopsAt] = [{ at: 0 }, node.operator === 'or'];
+        const end = { at: 0 };
+        const stopsAt = node.operator === 'or';
         this.value(node.left);
         this.emit((frame) => {
           if (isTrue(frame.stack.at(-1)) === stopsAt) frame.next = end.at;

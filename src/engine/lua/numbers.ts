@@ -27,7 +27,8 @@ function digitsOf(value: number, places: number): string {
   const { mantissa, exponent } = split(value);
   const above = (mantissa << BigInt(Math.max(exponent, 0))) * 10n ** BigInt(Math.max(places, 0));
   const below = (1n << BigInt(Math.max(-exponent, 0))) * 10n ** BigInt(Math.max(-places, 0));
-  const [whole, twice] = [above / below, 2n * (above % below)];
+  const whole = above / below;
+  const twice = 2n * (above % below);
   return String(twice > below || (twice === below && whole % 2n === 1n) ? whole + 1n : whole);
 }
 
@@ -68,7 +69,8 @@ export function printNumber(value: number, digits = 14): string {
 }
 
 export function trimSpace(text: string): string {
-  let [from, to] = [0, text.length];
+  let from = 0;
+  let to = text.length;
   while (from < to && ' \t\n\v\f\r'.includes(text.charAt(from))) from++;
   while (from < to && ' \t\n\v\f\r'.includes(text.charAt(to - 1))) to--;
   return text.slice(from, to);

@@ -99,7 +99,8 @@ export function isLess(machine: Machine, a: Value, b: Value, orEqual = false): b
     machine.meter.scan(Math.min(a.length, b.length));
     return orEqual ? a <= b : a < b;
   }
-  const [first, second] = [typeOf(a), typeOf(b)];
+  const first = typeOf(a);
+  const second = typeOf(b);
   if (first !== second) machine.fail(`attempt to compare ${first} with ${second}`);
   const answer = ask(machine, a, b, orEqual ? '__le' : '__lt');
   if (answer !== undefined) return answer;

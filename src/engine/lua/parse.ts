@@ -51,7 +51,9 @@ function scan(source: string): Omit<Tree, 'body'> & { readonly blanked: string }
   const strings = new Map<number, string>();
   let blanked = '';
   const outer: number[] = [];
-  let [depth, lastEnd, afterValue] = [0, 0, false];
+  let depth = 0;
+  let lastEnd = 0;
+  let afterValue = false;
   for (let token = lexer.lex(); token.type !== endOfText; token = lexer.lex()) {
     const word = token.type === textToken ? 'text' : source.slice(token.range[0], token.range[1]);
     if (token.type === textToken) {

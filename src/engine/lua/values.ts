@@ -90,7 +90,8 @@ export class Table {
 
   /** A border: an index with a value, whose successor has none. */
   length(): number {
-    let [low, high] = [0, this.list.length];
+    let low = 0;
+    let high = this.list.length;
     if (high === 0 || this.list[high - 1] !== undefined) {
       while (this.get(high + 1) !== undefined) high++;
       this.meter.step(high - this.list.length);

@@ -60,7 +60,8 @@ function trySwap(nodes: FoundNode[], chance: (below: number) => number): boolean
   const others = [...nodes.keys()].filter((i) => i !== first && nodes[i]?.replicates !== null);
   if (others.length === 0) return false;
   const second = others[chance(others.length)] as number;
-  const [a, b] = [nodes[first] as FoundNode, nodes[second] as FoundNode];
+  const a = nodes[first] as FoundNode;
+  const b = nodes[second] as FoundNode;
   nodes[first] = { ...a, replicates: b.replicates };
   nodes[second] = { ...b, replicates: a.replicates };
   if (score(nodes).sum > before.sum) {

@@ -13,7 +13,8 @@ import { couldNotConnect } from './words';
 /** Every server that can be reached is a node of a cluster, and those are refused: no key is ever copied. */
 export function* importKeys(options: Options): Program<boolean> {
   const { args, from } = options;
-  const [at, source] = [readHost(args), readHost([from ?? ''])];
+  const at = readHost(args);
+  const source = readHost([from ?? '']);
   if (at === null || from === null || source === null) {
     yield* say(
       at === null

@@ -117,7 +117,8 @@ function* assignSlots(
 
 export function* joinNodes({ plan, version }: Programs['joinNodes']['input']): Program<null> {
   const shards = yield* load(plan);
-  const [loaded, masters] = [shards.flat(), yield* mastersOf(shards)];
+  const loaded = shards.flat();
+  const masters = yield* mastersOf(shards);
   const nodes = loaded.map(({ node }) => node);
   yield* assignSlots(masters, [...nodes, ...loaded.flatMap(({ friends }) => friends)], version);
   for (const [index, { node, friends }] of loaded.entries())

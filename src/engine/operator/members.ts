@@ -17,7 +17,8 @@ import { traitsOf } from '../versions';
 
 export function* addNode(options: Options): Program<boolean> {
   const [newHost = '', ...rest] = options.args;
-  const [at, known] = [readHost([newHost]), readHost(rest)];
+  const at = readHost([newHost]);
+  const known = readHost(rest);
   if (at === null || known === null) {
     yield* say(INVALID_HOST);
     return false;
@@ -78,7 +79,8 @@ function* copyFunctions(known: Address, at: Address, options: Options): Program<
 const why = (reply: Reply | null): string => (reply?.type === 'error' ? reply.text : 'NULL reply');
 
 function* masterFor({ nodes }: Found, options: Options): Program<FoundNode | null> {
-  const [id, { master }] = [options.masterId, rolesOf(options)];
+  const id = options.masterId;
+  const { master } = rolesOf(options);
   if (id !== null) {
     const named = nodeById(nodes, id);
     if (named === undefined) yield* say(`[ERR] No such ${master} ID ${id}\n`);

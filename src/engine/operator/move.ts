@@ -130,7 +130,8 @@ function* mayReplace({ source, target, options }: MoveSlot, keys: readonly strin
     const digest = (reply: typeof own, i: number): string => textOf(reply.items?.[i] ?? null);
     const absent = '0'.repeat(40);
     const different = keys.filter((_, i) => {
-      const [a, b] = [digest(own, i), digest(others, i)];
+      const a = digest(own, i);
+      const b = digest(others, i);
       return a !== absent && b !== absent && a !== b;
     });
     if (different.length > 0) {

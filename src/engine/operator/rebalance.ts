@@ -105,7 +105,8 @@ function* move(sorted: readonly Share[], masters: readonly FoundNode[], options:
   const gone = new Map<string, number>();
   let ending: Ending = true;
   while (taker < giver) {
-    const [to, from] = [sorted[taker] as Share, sorted[giver] as Share];
+    const to = sorted[taker] as Share;
+    const from = sorted[giver] as Share;
     const count = Math.min(Math.abs(to.balance), Math.abs(from.balance));
     if (count > 0) {
       yield* say(`Moving ${count} slots from ${nameOf(from.node)} to ${nameOf(to.node)}\n`);

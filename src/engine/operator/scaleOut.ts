@@ -17,7 +17,8 @@ export function* scaleOut({ argv, version }: CommandLine): Program<boolean> {
   const options = parseOptions({ argv: ['add-node', ...argv.slice(1)], version });
   if ('said' in options) return yield* fail(options.said.trimEnd());
   const [named = '', known = ''] = options.args;
-  const [at, entry] = [readHost([named]), readHost([known])];
+  const at = readHost([named]);
+  const entry = readHost([known]);
   if (entry === null) return yield* fail('*** No running master of a cluster has slots to give.');
   if (named === '') return yield* fail('*** There is no empty master. Add a node first.');
   if (at === null) return yield* fail(`*** There is no cluster node ${named}.`);
@@ -50,7 +51,8 @@ export function* moveShare(
   options: Options,
 ): Program<boolean> {
   const { source, ranges, starter } = move;
-  const [count, text] = [countOf(move), ranges.map((range) => range.join('-')).join(' ')];
+  const count = countOf(move);
+  const text = ranges.map((range) => range.join('-')).join(' ');
   const slots = ranges.length > MOST_RANGES ? `${count} slots` : `slots ${text}`;
   yield* say(`Moving ${slots} from ${nameOf(source)}, ${starter ? 'atomically' : 'key by key'}.\n`);
   if (starter === null) {

@@ -80,7 +80,8 @@ function siphash(text: string): number {
     v[to + 1] = at(to + 1) ^ at(from + 1);
   };
   const turn = (word: number, by: number): void => {
-    const [low, high] = [at(word), at(word + 1)];
+    const low = at(word);
+    const high = at(word + 1);
     v[word] = by === 32 ? high : (low << by) | (high >>> (32 - by));
     v[word + 1] = by === 32 ? low : (high << by) | (low >>> (32 - by));
   };

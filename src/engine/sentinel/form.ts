@@ -35,7 +35,8 @@ const settledParameters: Parameters = { ...defaultParameters, save: '' };
 export function formSentinels(options: SentinelOptions): SentinelProcess[] {
   const { addresses, startTime, random } = options;
   const processes = addresses.map((address, index): SentinelProcess => {
-    const [runId, replid] = [drawId(random), drawId(random)];
+    const runId = drawId(random);
+    const replid = drawId(random);
     const cronPhase = milliseconds(random(100));
     const parameters = settledParameters;
     const server = settledServer({

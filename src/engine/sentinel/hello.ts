@@ -163,6 +163,7 @@ export function switchTo(turn: Turn, master: Master, newer: Address, cause: Note
   const { out, sentinel } = turn;
   const before = announced(sentinel, master.address);
   const payload = `${master.name} ${addressText(before)} ${addressText(newer)}`;
-  const [from, to] = [nameOf(turn, master), out.peerName(newer)];
+  const from = nameOf(turn, master);
+  const to = out.peerName(newer);
   return tell(turn, { type: '+switch-master', from, to, causes: [cause] }, payload);
 }

@@ -17,7 +17,8 @@ const targetOf = (run: RunState, link: Address | undefined): string | null =>
   link ? (run.processes[listenerAt(run, link)]?.name ?? `${link.ip}:${link.port}`) : null;
 
 function programsIn({ sockets, ended }: SocketsState): ProgramView[] {
-  const [counts, open] = [new Map(ended), new Map<string, number>()];
+  const counts = new Map(ended);
+  const open = new Map<string, number>();
   for (const { caller } of sockets.values()) {
     const name = nameOf(caller);
     addCounts(counts, name, caller);

@@ -23,7 +23,8 @@ function groups(blocked: Blocked, oneWay: boolean): [from: number[], to: number[
 }
 
 export function cutsIn(run: RunState): Cut[] {
-  const [mutual, single]: [Blocked, Blocked] = [new Map(), new Map()];
+  const mutual: Blocked = new Map();
+  const single: Blocked = new Map();
   eachCut(run.paths, (from, to, isMutual) => {
     const blocked = isMutual ? mutual : single;
     blocked.set(from, (blocked.get(from) ?? new Set<number>()).add(to));

@@ -53,7 +53,8 @@ function answererOf(run: RunState, note: Note): number {
 
 /** Of a terminal's command on a key of database 0: who has answered, and in a cluster the slot. */
 export function routeOf(run: RunState, note: Extract<Note, { type: 'answered' }>): NoteContext {
-  const [key, server] = [firstKey(note.argv), run.processes[answererOf(run, note)]];
+  const key = firstKey(note.argv);
+  const server = run.processes[answererOf(run, note)];
   if (key === null || !server || sessionOf(run, note)?.db !== 0) return {};
   const slots = server.kind === 'node' && { slot: keySlot(key), keys: keysOf(note.argv) };
   return { answeredBy: server.name, ...slots };
@@ -107,7 +108,9 @@ export function unevenIn({ processes }: RunState): NoteContext['uneven'] {
       return slots > 0 ? [{ node: name, slots }] : [];
     })
     .toSorted((a, b) => b.slots - a.slots);
-  const [most, fewest, even] = [shares[0], shares.at(-1), SLOTS / shares.length];
+  const most = shares[0];
+  const fewest = shares.at(-1);
+  const even = SLOTS / shares.length;
   if (!most || !fewest || most.slots === fewest.slots) return undefined;
   return Math.max(most.slots - even, even - fewest.slots) > even * TOLERATED ? [most, fewest] : undefined;
 }

@@ -47,8 +47,10 @@ function resending({ connections, paths, processes }: RunState): Map<number, str
   const held = new Map<number, string[]>();
   for (const key of connections.held.keys()) {
     if (hasLetGo(connections, key >> 1, CLIENT)) continue; // nobody waits for it: a new one takes its place
-    const [from, to] = [processAt(connections, key >> 1, CLIENT), processAt(connections, key >> 1, SERVER)];
-    const [names, name] = [held.get(from) ?? [], processes[to]?.name];
+    const from = processAt(connections, key >> 1, CLIENT);
+    const to = processAt(connections, key >> 1, SERVER);
+    const names = held.get(from) ?? [];
+    const name = processes[to]?.name;
     if (name && names.length < MOST_NAMED && !isCut(paths, from, to) && !isCut(paths, to, from))
       held.set(from, [...names, name]);
   }
@@ -138,7 +140,8 @@ function outweighsEndpoint(run: RunState, view: NodeView, { nodes }: Survey): bo
   const used = nodes.find(({ isEndpoint, role }) => isEndpoint && role === 'master');
   const stateOf = ({ index }: NodeView) => serverOf(processAtIndex(run, index));
   if (!used) return false;
-  const [own, other] = [stateOf(view), stateOf(used)];
+  const own = stateOf(view);
+  const other = stateOf(used);
   const { shared, surplus } = compareWrites(ledgerOf(run), own, other);
   const { replaced } = pastOf(run);
   // A replaced master cannot stay if it came back without the data, or if the other could not log in to copy it.
@@ -228,7 +231,9 @@ function groupIn(run: RunState): (view: NodeView, movedFrom: Address | null) => 
 
 export function withRelations(run: RunState, survey: Survey): Survey {
   const { replaced, outlived, firstAddresses } = pastOf(run);
-  const [slow, held, stalled] = [slowLinks(run), resending(run), stalledIn(run)];
+  const slow = slowLinks(run);
+  const held = resending(run);
+  const stalled = stalledIn(run);
   const own = new Map(
     run.processes.flatMap(({ kind, alias, state }) =>
       kind === 'plain' ? [[alias, state as ClientState]] : [],
@@ -236,7 +241,8 @@ export function withRelations(run: RunState, survey: Survey): Survey {
   );
   const inDeployment = monitorOf(run).isCluster ? membershipIn(run, survey.nodes) : groupIn(run);
   const isAsking = run.processes.some(asksForMaster);
-  const [scripted, shutOut] = [willScriptIntervene(run), withoutAuthPass(run)];
+  const scripted = willScriptIntervene(run);
+  const shutOut = withoutAuthPass(run);
   const isMixed = new Set(survey.nodes.map(({ version }) => version)).size > 1;
   const keepsLastCopy = lastCopiesIn(run, survey);
   const stranded = strandedIn(run);

@@ -121,7 +121,8 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
   const onPeer = !isBefore(6, context.job) && hintOnPeer(argv.slice(0, 5).join(' '));
   if (onPeer && systemOf(context.out)) say(context, onPeer);
   if (reply.type !== 'error') return;
-  const [system, program] = [systemOf(context.out), programOf(context)];
+  const system = systemOf(context.out);
+  const program = programOf(context);
   const hint = system && program?.kind === 'session' && hintOnError(system, program.to, argv, reply.text);
   if (hint) say(context, hint);
 }

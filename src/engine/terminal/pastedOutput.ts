@@ -76,7 +76,9 @@ export function withoutOutput(pasted: readonly string[]): Pasted {
   const block = withoutPadding(pasted);
   const plain = block.map((line) => line.replaceAll('\u00A0', ' '));
   const lines: string[] = [];
-  let [skipped, hasPrompts, before] = [0, false, ''];
+  let skipped = 0;
+  let hasPrompts = false;
+  let before = '';
   for (let at = 0; at < block.length; at++) {
     const line = plain[at]?.trim() ?? '';
     const isCli = afterCliPrompt(line) !== null;

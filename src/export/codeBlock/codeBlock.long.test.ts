@@ -79,7 +79,8 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
       ['', 'standalone', '', 'the transcript has no action'],
     ])('leaves a figure with %s as it is, and says why if the block asks', (info, transcript, text, why) => {
       const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-      const [plain, asking] = [page(info, transcript) + text, page(`animate ${info}`, transcript) + text];
+      const plain = page(info, transcript) + text;
+      const asking = page(`animate ${info}`, transcript) + text;
       expect(render(plain, { animate: true })).toBe(render(plain));
       expect(warn).not.toHaveBeenCalled();
       expect(render(asking, {}, parser)).toBe(render(plain));

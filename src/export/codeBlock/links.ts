@@ -104,7 +104,8 @@ export function direct(
   const [, verb = '', value = ''] = /^(\w+):\s*(.*?)\s*$/s.exec(title) ?? [];
   if (verb === '' || !href.startsWith('#')) return null;
   const id = href.slice(1);
-  const [figure, check] = [figures.get(id), checks.get(verb)];
+  const figure = figures.get(id);
+  const check = checks.get(verb);
   if (!figure) return check ? `there is no figure with id=${id}` : null;
   if (!check) return `expected ${[...checks.keys()].join(', ')}, not ${verb}`;
   const checked = value === '' ? { wrong: 'expected a value' } : check(value, figure, text);
@@ -119,8 +120,10 @@ export function nearMissOf(
   figures: ReadonlyMap<string, Embedded>,
 ): string | null {
   const [, word = '', value = ''] = /^\s*(\w+)[\s:=：]*(.*?)\s*$/s.exec(title) ?? [];
-  const [id, verb] = [href.replace(/^#/, ''), word.toLowerCase()];
-  const [figure, check] = [figures.get(id), checks.get(verb)];
+  const id = href.replace(/^#/, '');
+  const verb = word.toLowerCase();
+  const figure = figures.get(id);
+  const check = checks.get(verb);
   if (!figure || !check || (word !== verb && (value === '' || check(value, figure, text).wrong))) return null;
   return `this is an ordinary link; to direct the figure, write (#${id} "${verb}: ${value || '…'}")`;
 }

@@ -108,7 +108,8 @@ const tokenOf = (state: State, type: string, content: string): Token =>
 /** Puts a box around a figure and all that follows it, up to its last step. */
 function boxSteps(state: State, figure: Token, lastStep: Token): void {
   const { tokens } = state;
-  const [from, step] = [tokens.indexOf(figure), tokens.indexOf(lastStep)];
+  const from = tokens.indexOf(figure);
+  const step = tokens.indexOf(lastStep);
   const to = tokens.findIndex(({ level, nesting }, at) => at >= step && level <= figure.level && nesting < 0);
   if (to < from || tokens.slice(from, to + 1).some(({ level }) => level < figure.level)) return;
   tokens.splice(to + 1, 0, tokenOf(state, 'html_block', '</div>\n'));
@@ -144,9 +145,11 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
   md.core.ruler.push(LANGUAGE, (state) => {
     const { src, env, tokens } = state;
     const { path, sfcBlocks, localeIndex: locale } = (env ?? {}) as Env;
-    const [source, isVue] = [whole ?? src, sfcBlocks !== undefined];
+    const source = whole ?? src;
+    const isVue = sfcBlocks !== undefined;
     const lineOf = (index: number): number => index + 1 + linesIn(source) - linesIn(src);
-    const [figures, blocks] = [new Map<string, Embedded>(), new Map<string | undefined, Token>()];
+    const figures = new Map<string, Embedded>();
+    const blocks = new Map<string | undefined, Token>();
     const found = tokens.flatMap((token) => {
       const [, language, info = ''] = /^\s*(\S+)\s*(.*)$/.exec(token.info) ?? [];
       if (token.type !== 'fence' || language !== LANGUAGE) return [];

@@ -79,7 +79,8 @@ export function frameOf(
   options: FigureOptions,
 ): string[] {
   const sheet = new SheetElement('g');
-  const [width, lines] = [widthOf(options), linesOf(said, options)];
+  const width = widthOf(options);
+  const lines = linesOf(said, options);
   let top = options.bare ? (headHeight(said, options) - lines.length * caption.line) / 2 : TOP;
   for (const { line, letters } of lines) {
     write(sheet, line, letters, { x: width / 2, y: top + letters.size, 'text-anchor': 'middle' });

@@ -13,7 +13,8 @@ function figuresOf(...lines: readonly string[]) {
   if (isMistake(script)) throw new Error(describeMistake(script));
   const done = runTranscript(script);
   if (isMistake(done)) throw new Error(describeMistake(done));
-  const [run, marks] = [{ ...done.triple, at: done.triple.end }, marksOf(script, done.instants)];
+  const run = { ...done.triple, at: done.triple.end };
+  const marks = marksOf(script, done.instants);
   return {
     at: (name: string) => marks.find((mark) => mark.name === name)?.at,
     still: (options: Options) => figureOf(run, { words: en, marks, ...options }),

@@ -27,7 +27,8 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
   const { words, theme = 'light', follow: key = null } = options;
   const moment = yield* watch(run, key).momentAt(options.at ?? run.at);
   const { at, known, nodes, hash, writesLost } = moment;
-  const [said, width] = [authored(saidAt(moment, words), at, options), widthOf(options)];
+  const said = authored(saidAt(moment, words), at, options);
+  const width = widthOf(options);
   const chapters = storyOf({ ...known, nodes }, writesLost);
   const triple = { config: run.config, seed: run.seed, timeline: run.timeline, end: at as Instant };
   const { trace } = yield {
@@ -41,7 +42,8 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     { width, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },
     words,
   );
-  const [sheet, head] = [new SheetElement('g'), headHeight(said, options) + 8];
+  const sheet = new SheetElement('g');
+  const head = headHeight(said, options) + 8;
   const shards = new Map(shardsOf(nodes));
   const whole = layerIn(sheet).attr('transform', `translate(0,${head}) scale(${width / layout.width})`);
   drawHeads(whole.append('g'), layout, shards);

@@ -20,7 +20,8 @@ function after(...lines: readonly string[]): StageInput {
   const script = parseTranscript(lines.join('\n'));
   const done = isMistake(script) ? script : runTranscript(script, {});
   if (isMistake(done)) throw new Error(describeMistake(done));
-  const [watcher, end] = [watch(done.triple, null), done.instants.at(-1) ?? 0];
+  const watcher = watch(done.triple, null);
+  const end = done.instants.at(-1) ?? 0;
   function* look() {
     const moment = yield* watcher.momentAt(end);
     const servers = moment.known.nodes.map(({ name }) => name);

@@ -40,7 +40,8 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
 /** `height` is that of the stage, px. */
 function createStudio(options: FigureOptions, watcher: Watcher, height: number, view: StageView) {
   const { words, theme = 'light', only } = options;
-  const [width, isBare] = [widthOf(options), options.bare === true];
+  const width = widthOf(options);
+  const isBare = options.bare === true;
   const printer = stagePrinter(theme);
   const draw = createDrawer({ width, height }, printer, view);
   /** `moment` is the watcher's last one. A view knows from its first drawing which data it has room for. */

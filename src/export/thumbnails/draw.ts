@@ -28,7 +28,8 @@ export function drawThumbnail(scenario: PresetName, { view: name, after, actions
     ...actions.map(([seconds, action]) => ({ at: instant(seconds), action })),
   ];
   const watcher = watch({ config: parseConfig(preset.config) as Config, seed: preset.seed, timeline }, null);
-  const [printer, view] = [stagePrinter('target'), stageViews[name]];
+  const printer = stagePrinter('target');
+  const view = stageViews[name];
   const draw = createDrawer(SIZE, printer, view);
   function* shoot() {
     const input = { ...inputFrom(yield* watcher.momentAt(instant(after)), catalogue), exchanges: [] };

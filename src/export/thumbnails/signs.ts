@@ -42,7 +42,8 @@ const leftOf =
 const towards =
   (name: string, radius: number, size: number): Find =>
   (scene) => {
-    const [ring, to] = [ringOf(scene), seat(scene, name)];
+    const ring = ringOf(scene);
+    const to = seat(scene, name);
     return (
       to && around(between(ring, to, (radius * ring.ring) / Math.hypot(to.x - ring.x, to.y - ring.y)), size)
     );
@@ -52,7 +53,8 @@ const arc =
   (turn: number): Find =>
   (scene) => {
     const { x, y, ring, ringInner } = ringOf(scene);
-    const [radius, angle] = [(ring + ringInner) / 2, turn * 2 * Math.PI];
+    const radius = (ring + ringInner) / 2;
+    const angle = turn * 2 * Math.PI;
     return around({ x: x + radius * Math.sin(angle), y: y - radius * Math.cos(angle) }, 36);
   };
 

@@ -16,7 +16,8 @@ export const data: DataTexts = {
     [number(writes), 'at risk'],
   ],
   lost(writes, keys) {
-    const [some, initial] = [count(writes, 'write', 'writes'), count(keys, 'initial key', 'initial keys')];
+    const some = count(writes, 'write', 'writes');
+    const initial = count(keys, 'initial key', 'initial keys');
     if (keys === 0) return [[`${some} lost`], [some, 'lost'], [`${number(writes)} lost`]];
     if (writes === 0) return [[`${initial} lost`], [initial, 'lost'], [count(keys, 'key', 'keys'), 'lost']];
     return [

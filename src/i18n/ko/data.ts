@@ -15,7 +15,8 @@ export const data: DataTexts = {
     [`${number(writes)}개 위험`],
   ],
   lost(writes, keys) {
-    const [some, initial] = [`쓰기 ${number(writes)}개`, `초기 키 ${number(keys)}개`];
+    const some = `쓰기 ${number(writes)}개`;
+    const initial = `초기 키 ${number(keys)}개`;
     if (keys === 0) return [[`${some} 유실`], [some, '유실'], [`${number(writes)}개 유실`]];
     if (writes === 0) return [[`${initial} 유실`], [initial, '유실']];
     return [

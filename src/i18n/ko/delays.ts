@@ -13,7 +13,8 @@ const ranks = ({ rank, shardRank }: { readonly rank: number; readonly shardRank?
 
 function parts(note: NoteOf<'electionScheduled'>): string {
   const { delay, rank, shardRank = 0 } = note;
-  const [step, random] = [note.step ?? 0, note.random ?? 0];
+  const step = note.step ?? 0;
+  const random = note.random ?? 0;
   const forRanks = (2 * rank + shardRank) * step;
   const rest = delay - step - random - forRanks;
   return [

@@ -66,7 +66,8 @@ export function costOf(cost: Cost, steady: string): string {
 }
 
 export function lineIsCut(cut: CutLine): Said {
-  const [here, there] = [names(cut.from) || '클라이언트', names(cut.to) || '클라이언트'];
+  const here = names(cut.from) || '클라이언트';
+  const there = names(cut.to) || '클라이언트';
   const service = cut.served ? '클라이언트는 모든 키를 읽고 쓸 수 있습니다.' : '일부 요청이 실패합니다.';
   const others = cut.more ? '끊긴 연결이 더 있습니다.' : '';
   const more = cut.unreplicated ? `${cut.unreplicated}의 새 쓰기는 복제되지 않습니다.` : others;

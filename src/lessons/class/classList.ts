@@ -73,7 +73,8 @@ function headingsIn(lines: readonly string[]): Headings | undefined {
   const candidates = separators.flatMap((separator) =>
     rowsOf(lines.slice(0, MOST_TITLE_ROWS), separator).flatMap((cells, row) => {
       const columns = cells.map(columnOf);
-      const [known, filled] = [columns.filter(Boolean).length, cells.filter(Boolean).length];
+      const known = columns.filter(Boolean).length;
+      const filled = cells.filter(Boolean).length;
       return hasNames(columns) ? { separator, row, columns, known, filled } : [];
     }),
   );
@@ -122,7 +123,8 @@ function studentsInTable(
 function nameIn(cell: (column: Column) => string | undefined): string {
   const [whole = '', given, family] = [cell('name'), cell('first'), cell('last')];
   if (given === undefined && family === undefined) return whole;
-  const [first, last] = [given ?? whole, family ?? whole];
+  const first = given ?? whole;
+  const last = family ?? whole;
   const isKorean = /^[가-힣]+$/.test(first + last);
   const half = given ?? family ?? '';
   const isWhole = isKorean ? whole.length > 2 && whole.includes(half) : whole.split(/[ ,]+/).includes(half);

@@ -102,7 +102,8 @@ function inStretch(lines: readonly SplitLine[]): Owner[] {
   const whole = paired(items);
   const lineOfLink = lines.flatMap((line) => line.pieces.slice(1).map(() => line));
   return lineOfLink.map((line, i) => {
-    const [inGroup, inWhole] = [grouped[i], whole[i]];
+    const inGroup = grouped[i];
+    const inWhole = whole[i];
     const isAgreed = named === 0 || inGroup?.beside === inWhole?.beside;
     const owner = named === linked.length ? inGroup : isAgreed ? inWhole : undefined;
     if (!owner || line.pieces.length > 2) return unclear(...around(items, links[i] ?? 0));

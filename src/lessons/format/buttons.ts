@@ -20,7 +20,8 @@ export function readButtons(
   for (const { 1: before = '', 2: code = '', index } of words.matchAll(/([^`]*)`([^`]+)`/g)) {
     const column = begin + index + before.length + 2;
     check?.(code, column);
-    const [label, last] = [before.replace(/^[\s,]+/, '').trim(), buttons.at(-1)];
+    const label = before.replace(/^[\s,]+/, '').trim();
+    const last = buttons.at(-1);
     if (label === '+' && last) last.lines.push(code.trim());
     else buttons.push({ label: label || null, lines: [code.trim()], line: positionOf(segment, column).line });
   }

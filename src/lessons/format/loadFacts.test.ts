@@ -10,7 +10,8 @@ const SLOWED = 'command-time=10ms connections=4 seed=7';
 
 /** The numbers at the end of a transcript, and its results. */
 function after(...lines: readonly string[]) {
-  const [script, made] = [parseTranscript(lines.join('\n')), [] as Simulation[]];
+  const script = parseTranscript(lines.join('\n'));
+  const made = [] as Simulation[];
   const done = isMistake(script)
     ? script
     : runTranscript(script, {

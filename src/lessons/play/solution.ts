@@ -142,8 +142,10 @@ export function movesOf(
   lengths: readonly number[],
   servers: readonly Server[],
 ): readonly Move[] {
-  const [moves, inputs] = [[] as Move[], inputsOf(part, task)];
-  let [seconds, isFailover] = [0, false];
+  const moves = [] as Move[];
+  const inputs = inputsOf(part, task);
+  let seconds = 0;
+  let isFailover = false;
   const type = (lines: readonly string[]): void => {
     const last = moves.at(-1);
     if (last?.type === 'type') moves.splice(-1, 1, { ...last, lines: [...last.lines, ...lines] });

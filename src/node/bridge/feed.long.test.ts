@@ -93,7 +93,8 @@ test.each(['cluster', 'sentinel', 'replication', 'standalone'])(
 test('the middle follows a redirect over two connections, and shows no greeting and no password', async () => {
   const bridge = await served({});
   const { frames, send, tick } = follow(bridge);
-  const [wrong, right] = [await programAt(bridge, 'n2'), await programAt(bridge, 'n1')];
+  const wrong = await programAt(bridge, 'n2');
+  const right = await programAt(bridge, 'n1');
   wrong.say('GET user:7\r\n');
   await wrong.until('MOVED');
   right.say('CLIENT SETNAME shop\r\nGET user:7\r\nPING\r\n');

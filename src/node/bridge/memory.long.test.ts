@@ -61,7 +61,8 @@ function growing(config: Partial<Config>, rounds: number, load: Load): string[] 
     run.runUntil((run.now + ROUND_US) as Instant);
     // Just before a full second, at which the ledger tidies up.
     if ((round + 1) % (rounds / 2 / SAMPLES) !== 0) continue;
-    const [census, peak] = [new Map<string, number>(), peaks[round < rounds / 2 ? 0 : 1]];
+    const census = new Map<string, number>();
+    const peak = peaks[round < rounds / 2 ? 0 : 1];
     count(run.state, 'run', census, new Set());
     for (const [path, items] of census) peak.set(path, Math.max(items, peak.get(path) ?? 0));
   }

@@ -100,7 +100,8 @@ function isOverLimit(ports: Ports, line: Line): boolean {
 /** Writes pieces as one, until they fill a portion. */
 function writePortion(line: Line): void {
   const { out } = line;
-  let [count, bytes] = [0, 0];
+  let count = 0;
+  let bytes = 0;
   while (count < out.length && bytes < PORTION) bytes += out[count++]?.length ?? 0;
   line.length -= bytes;
   if (!line.socket.write(out.splice(0, count).join(''), 'latin1')) line.blockedAt = steadyMs();

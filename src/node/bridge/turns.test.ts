@@ -29,7 +29,8 @@ test('the servers have their turns while old notes are read', async () => {
   await program.until('end\r\n');
   const from = vi.spyOn(bridge.notes, 'from');
   get(`http://${bridge.control}/notes?from=0`, (response) => response.resume().on('error', () => {}));
-  let [read, most] = [0, 0];
+  let read = 0;
+  let most = 0;
   while (from.mock.results.at(-1)?.value !== null) {
     await nextTurn();
     most = Math.max(most, from.mock.calls.length - read);

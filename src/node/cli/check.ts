@@ -97,7 +97,8 @@ const printQuestions = (
 /** The files come from different programs, so --encoding is only for those that need it. */
 async function readFiles(args: Arguments) {
   const { files, values, lists } = args;
-  const [encoding, names] = [values.get('encoding'), values.get('names')];
+  const encoding = values.get('encoding');
+  const names = values.get('names');
   let isUnicode = true;
   const read = (file: string, decode = readClassFile): Input =>
     textIn(file, encoding, (bytes) => {

@@ -168,7 +168,8 @@ function figureOfLogs(story: Story, out: string, { flags, values }: Arguments): 
     throw new UsageError(`--${other} does not apply to logs, which become one sequence diagram`);
   if (!/\.svg$/i.test(out)) throw new UsageError('the picture of logs needs an .svg');
   const language = choice(values, 'lang', languageCodes) ?? 'en';
-  const [theme, width] = [choice(values, 'theme', figureThemes), widthIn(values.get('width'))];
+  const theme = choice(values, 'theme', figureThemes);
+  const width = widthIn(values.get('width'));
   save(
     out,
     pictureOf(story, { language, theme, width, headline: values.get('headline')?.trim() || undefined }),

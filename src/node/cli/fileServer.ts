@@ -51,7 +51,8 @@ export async function serveFiles({
       response,
       buildMissing && ((path) => void buildMissing(path).finally(() => respond(request, response))),
     );
-  const [v4, v6] = [createServer(listener), createServer(listener)];
+  const v4 = createServer(listener);
+  const v6 = createServer(listener);
   const close = (): void => [v4, v6].forEach((server) => server.close().closeAllConnections());
   await once(v4.listen(port, '127.0.0.1'), 'listening');
   if (port !== 0)

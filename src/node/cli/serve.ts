@@ -107,7 +107,8 @@ async function open(
 
 /** 7000-7005. Ports that do not follow each other, as with --port 0, are listed in the order of their servers. */
 function printPorts(list: readonly number[]): string {
-  const [first, last] = [Math.min(...list), Math.max(...list)];
+  const first = Math.min(...list);
+  const last = Math.max(...list);
   return first < last && last - first + 1 === list.length ? `${first}-${last}` : list.join();
 }
 

@@ -135,7 +135,8 @@ test("a script's own error counts under its first word, as in INFO errorstats", 
 
 test('what libraries expect is no error, and connections are counted by their name', async () => {
   const { bridge, summary, program } = await watched();
-  const [named, bare] = [await programAt(bridge, 'n1'), await programAt(bridge, 'n1')];
+  const named = await programAt(bridge, 'n1');
+  const bare = await programAt(bridge, 'n1');
   program.say(`CLIENT SETINFO LIB-NAME ioredis\r\nEVALSHA ${'0'.repeat(40)} 0\r\nGET user:8\r\nPING\r\n`);
   named.say('CLIENT SETINFO LIB-NAME ioredis\r\nHELLO 2 SETNAME shop\r\nGET\r\nPING\r\n');
   bare.say('PING\r\n');

@@ -33,7 +33,8 @@ const read = (folder: string): Record<string, string> =>
 
 const first = { 'embed.html': '1\n', 'assets/a-1.js': '1', 'assets/b-1.js': '1' };
 const second = { 'embed.html': '2\n', 'assets/a-2.js': '2' };
-const [one, two] = [folderWith({ ...first, 'learn/index.html': '1' }), folderWith(second)];
+const one = folderWith({ ...first, 'learn/index.html': '1' });
+const two = folderWith(second);
 
 test('a new version replaces its own files, and leaves all others', () => {
   const to = join(folderWith(), 'public/hashslot');
@@ -60,7 +61,8 @@ test.each(['embed.html', 'assets', 'hashslot-files.json'])('with a foreign %s, n
 // On Windows, making a link needs special rights.
 if (process.platform !== 'win32')
   test('neither a link nor the list leads out of the folder', () => {
-    const [outside, to] = [folderWith({ 'x.js': '1' }), folderWith()];
+    const outside = folderWith({ 'x.js': '1' });
+    const to = folderWith();
     copySite(one, join(outside, 'site'));
     const list = join(outside, 'site/hashslot-files.json');
     writeFileSync(list, readFileSync(list, 'utf8').replace('assets/b-1.js', '../x.js'));

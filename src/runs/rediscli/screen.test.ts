@@ -22,7 +22,8 @@ function printed(world: Parameters<typeof create>[0], actions: readonly Action[]
     .join('\n');
 }
 
-const [first, second] = [type('redis-cli -p 7000 ping'), type('redis-cli -p 7001 ping')];
+const first = type('redis-cli -p 7000 ping');
+const second = type('redis-cli -p 7001 ping');
 const cluster = { masters: 3, replicas: 0 };
 
 test('[T15] the first answer of a server that is cut off is explained', () => {

@@ -94,7 +94,8 @@ export function onVersion<World extends Scripted>(world: World, version: Version
     world.timeline.slice(first).map((timed) => startingAs(timed, version));
   if (!preset || !present)
     return { ...world, config: withVersion(config, version), timeline: actionsFrom(0) };
-  const [before, after] = [versioned(preset, present), versioned(preset, version)];
+  const before = versioned(preset, present);
+  const after = versioned(preset, version);
   return {
     ...world,
     config: withVersion(config, after.config.version ?? DEFAULT_VERSION),

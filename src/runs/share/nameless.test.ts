@@ -74,7 +74,9 @@ test('only settings without free text stay, even if a password is a number', () 
   expect(nameless(run).config.parameters).toEqual({ hz: '20', save: '' });
 });
 
-const [OWN, REAL, STAND_IN] = ['a'.repeat(40), 'b'.repeat(40), '1'.padStart(40, '0')];
+const OWN = 'a'.repeat(40);
+const REAL = 'b'.repeat(40);
+const STAND_IN = '1'.padStart(40, '0');
 
 test.each([
   ['redis-cli -h 10.155.161.12 -p 7002 -a swordfish', 'redis-cli -h 10.0.0.3 -p 6380 -a hidden2'],

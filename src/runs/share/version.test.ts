@@ -20,7 +20,8 @@ test.each([
 });
 
 test('a release in between gets the nearest rules, anything else the default, and both are reported', () => {
-  const [between, other] = [parseQuery('version=valkey-8.1'), parseQuery('version=keydb')];
+  const between = parseQuery('version=valkey-8.1');
+  const other = parseQuery('version=keydb');
   expect(between).toMatchObject({ version: 'valkey-9.1', problems: [{ nearest: 'valkey-9.1' }] });
   expect([other.version, other.problems.map(({ nearest }) => nearest)]).toEqual([null, [undefined]]);
 });

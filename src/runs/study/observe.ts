@@ -167,7 +167,8 @@ export function observed(
   observer: Observer,
   isOver: (acted: number, since: number) => boolean,
 ): Simulation {
-  let [acted, actedAt] = [0, 0];
+  let acted = 0;
+  let actedAt = 0;
   const goesOn = (): boolean => !isOver(acted, simulation.now - actedAt);
   const step = (until?: Instant): boolean => {
     const isDone = simulation.step(until);

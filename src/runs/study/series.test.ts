@@ -41,7 +41,8 @@ test('response time and load rise when the traffic passes a server’s capacity'
   );
   const rush = { at: 4_000_000 as Instant, action: { type: 'workload', rate: 150 } } as const;
   const samples = sample({ config, seed: 1, timeline: [rush], end: 10_000_000 as Instant });
-  const [calm, last] = [samples.find(({ at }) => at === rush.at), samples.at(-1)];
+  const calm = samples.find(({ at }) => at === rush.at);
+  const last = samples.at(-1);
   expect(calm?.load).toBeCloseTo(0.5, 1);
   expect(calm?.responseTime).toBeLessThan(15_000);
   expect(last?.load).toBeCloseTo(1);

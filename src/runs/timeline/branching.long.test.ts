@@ -251,7 +251,8 @@ function wander(engine: CreateSimulation, numRuns: number): void {
         if (move.type === 'redo') redo(course);
         if (move.type === 'restart') restart(course);
         if (move.type === 'switch') {
-          const [from, before] = [branching.branches.current, hashOf(course)];
+          const from = branching.branches.current;
+          const before = hashOf(course);
           const { undone } = currentOf(branching.branches);
           switchTo(course, move.id);
           if (!undone) {

@@ -40,7 +40,9 @@ describe('checkpoints', () => {
 
   test('give the nearest one before an instant that the branch passes through', () => {
     const all = noCheckpoints();
-    const [first, second, other] = [kill(15), kill(25), kill(18)];
+    const first = kill(15);
+    const second = kill(25);
+    const other = kill(18);
     addPlace(all, place(10), []);
     addPlace(all, place(20, 0, [first]), [first]);
     addPlace(all, place(30, 0, [first, second]), [first, second]);
@@ -54,7 +56,8 @@ describe('checkpoints', () => {
 
   test('of other branches go first when there is no room', () => {
     const all = noCheckpoints();
-    const [first, other] = [kill(15), kill(16)];
+    const first = kill(15);
+    const other = kill(16);
     addPlace(all, place(10, 1000), []);
     addPlace(all, place(20, 1000, [first]), [first]);
     for (const at of [30, 40]) addPlace(all, place(at, 1000, [other]), [other], 3500);

@@ -20,7 +20,8 @@ function addedSyllables(decoder: TextDecoder): ReadonlyMap<number, string> {
 /** `decoder` is the platform's for EUC-KR. It throws when the bytes do not fit. */
 export function decodeCp949(bytes: Uint8Array, decoder: TextDecoder): string {
   const added = addedSyllables(decoder);
-  let [text, from] = ['', 0];
+  let text = '';
+  let from = 0;
   for (let at = 0; at < bytes.length; at += (bytes[at] ?? 0) < 0x80 ? 1 : 2) {
     const syllable = added.get((bytes[at] ?? 0) * 256 + (bytes[at + 1] ?? 0));
     if (syllable === undefined) continue;

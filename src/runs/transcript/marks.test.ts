@@ -80,7 +80,8 @@ describe('master-of:KEY', () => {
         `kill ${old}`,
         'run for=5s',
       );
-    const [asked, named] = [script('master-of:foo', 'master-of:{foo}x'), script('n3', 'n6')];
+    const asked = script('master-of:foo', 'master-of:{foo}x');
+    const named = script('n3', 'n6');
     expect([asked.triple, asked.hash]).toEqual([named.triple, named.hash]);
   });
 

@@ -64,7 +64,8 @@ function createWaiting({ config, seed, timeline }: Triple): (index: number, next
       },
     },
   });
-  let [acted, events] = [0, 0];
+  let acted = 0;
+  let events = 0;
   /** Whether it got there within the budget. */
   function runTo(until: number, isOver = () => false): boolean {
     for (; !isOver() && (simulation.nextAt() ?? Infinity) <= until; simulation.step())

@@ -20,7 +20,8 @@ test.each([
   ['run for=1s..2s; kill n1', 'seed=99', false],
   ['kill n6', 'replicas=0', false],
 ])('"%s" with %s has the same timeline: %s', (lines, setting, isSame) => {
-  const [usual, changed] = [carriedOut('', lines), carriedOut(setting, lines)];
+  const usual = carriedOut('', lines);
+  const changed = carriedOut(setting, lines);
   expect(isDeepStrictEqual(usual.result, changed.result)).toBe(isSame);
   expect(hasSameTimeline(changed.script, usual.script.world.config)).toBe(isSame);
 });

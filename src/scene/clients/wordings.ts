@@ -18,7 +18,8 @@ function withoutMiddle(key: string): string[] {
 /** The same with only the hash tag and the end of the key. */
 function fromTag(key: string, tag: string): string[] {
   const at = key.indexOf(tag);
-  const [head, rest] = [at > 0 ? `…${tag}` : tag, Array.from(key.slice(at + tag.length))];
+  const head = at > 0 ? `…${tag}` : tag;
+  const rest = Array.from(key.slice(at + tag.length));
   return [head + rest.join(''), ...rest.slice(2).map((_, cut) => `${head}…${rest.slice(cut + 2).join('')}`)];
 }
 

@@ -35,7 +35,8 @@ export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundar
     return owner === null ? null : { owner, shard, length };
   });
   return starts.flatMap(({ first }, index) => {
-    const [before, after] = [previous(sides, index), sides[index]];
+    const before = previous(sides, index);
+    const after = sides[index];
     return before && after ? { at: first, before, after } : [];
   });
 }
@@ -49,7 +50,8 @@ export const clamped = ({ before, after }: Boundary, by: number): number =>
 
 export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
   const [source, target] = by > 0 ? [after, before] : [before, after];
-  const [first, count] = [wrapped(at + Math.min(0, by)), Math.abs(by)];
+  const first = wrapped(at + Math.min(0, by));
+  const count = Math.abs(by);
   const last = first + count - 1;
   const ranges: Range[] = [[first, Math.min(last, SLOTS - 1)]];
   if (last >= SLOTS) ranges.unshift([0, last - SLOTS]);

@@ -131,7 +131,8 @@ export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Di
   const voters = nodes.flatMap((node) =>
     node.role === 'sentinel' || (node.knows > 0 && node.slots.length > 0) ? node.name : [],
   );
-  const [before, world] = [known.get(cuts), `${names.join()} ${voters.join()}`];
+  const before = known.get(cuts);
+  const world = `${names.join()} ${voters.join()}`;
   const division = before?.world === world ? before.division : divide(cuts, names, voters);
   known.set(cuts, { world, division });
   return division;

@@ -53,7 +53,8 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
   return nodes.flatMap((node) => {
     if (node.role !== 'replica' || node.master === null) return [];
     const { name, master, shard } = node;
-    const [from, to] = [seats.get(master), seats.get(name)];
+    const from = seats.get(master);
+    const to = seats.get(name);
     if (!from || !to) return [];
     if (!running.has(name) || !running.has(master)) return [];
     const path = layout.route(from, to, layout);
@@ -64,7 +65,8 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
     const state = stateOf(node, behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * end : 0;
-    const [middle, before] = [pointAt(path, 0.5), pointAt(path, 0.46)];
+    const middle = pointAt(path, 0.5);
+    const before = pointAt(path, 0.46);
     const picked = linkName(master, name);
     return [
       {

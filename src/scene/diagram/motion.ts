@@ -183,7 +183,8 @@ function footOf(to: string, path: Path, layout: Layout): number {
 
 /** The share at which a lost message stops: at the first cut on its way, or half way if no cut is known. */
 function endOf(from: string, to: string, path: Path, layout: Layout, walls: Crossings): number {
-  const [a, b] = [layout.seats.get(from), layout.seats.get(to)];
+  const a = layout.seats.get(from);
+  const b = layout.seats.get(to);
   return (a && b && layout.track?.cut([a, b], path, layout, walls)) ?? 0.5;
 }
 
@@ -192,7 +193,8 @@ function gather(fresh: readonly Mover[], { seats, track }: Layout): void {
   if (!track) return;
   const leads = new Map<string, Mover>();
   const wayOf = ({ kind, from, to }: Mover): string => {
-    const [a, b] = [seats.get(from), seats.get(to)];
+    const a = seats.get(from);
+    const b = seats.get(to);
     return `${kind} ${from} ${a && b && track.isForward(a, b)}`;
   };
   const heavy = fresh.filter((mover) => groupOf(mover.kind) === 'weight' && !isLost(mover));

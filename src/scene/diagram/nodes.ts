@@ -303,6 +303,7 @@ export function ballotBoxes({ votes, ballots, x, y, r }: NodeShape): Box[] {
         bottom: y + r * 0.4 * votes.need,
       },
     ];
-  const [half, middle] = [Math.min(4, votes.need) * r * 0.45, y + ballots * r * 1.67];
+  const half = Math.min(4, votes.need) * r * 0.45;
+  const middle = y + ballots * r * 1.67;
   return [{ left: x - half, right: x + half, top: middle - r * 0.35, bottom: middle + r * 0.35 }];
 }

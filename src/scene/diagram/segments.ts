@@ -106,7 +106,9 @@ export function migrationShapes({ nodes }: StageInput, isBand: boolean): Migrati
         const sent = Math.min(left, last - first + 1);
         left -= sent;
         const shard = isBand ? bandHue(target.shard) : target.shard;
-        const [from, to, copied] = [slotAngle(first), slotAngle(last + 1), slotAngle(first + sent)];
+        const from = slotAngle(first);
+        const to = slotAngle(last + 1);
+        const copied = slotAngle(first + sent);
         return { key: `${name} ${first}`, shard, from, to, copied };
       });
     }),

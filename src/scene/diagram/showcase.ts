@@ -77,7 +77,8 @@ const begin = (latest: Exchange | null, generation: number, whole: boolean): Sho
 /** Whether the worker has left a request, or some of its hops, behind at a change; or a sentinel now names another master. */
 function isOvertaken(old: Exchange, next: Exchange): boolean {
   const isSame = idOf(old) === idOf(next);
-  const [was, is] = [old.hops.at(-1)?.answer, next.hops.at(-1)?.answer];
+  const was = old.hops.at(-1)?.answer;
+  const is = next.hops.at(-1)?.answer;
   if (isSame && old.number === 0 && was && is && was !== is) return true;
   const isKept = (hop: Hop) =>
     isSame && next.hops.some(({ to, askedAt }) => to === hop.to && askedAt === hop.askedAt);

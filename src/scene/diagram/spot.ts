@@ -118,7 +118,8 @@ function isInWay(box: Box, seat: Circle, { geometry }: Places): boolean {
   const length = distance(seat, geometry);
   return shares.some((share) => {
     const along = (geometry.client + share * (length - seat.r - geometry.client)) / length;
-    const [x, y] = [geometry.x + along * (seat.x - geometry.x), geometry.y + along * (seat.y - geometry.y)];
+    const x = geometry.x + along * (seat.x - geometry.x);
+    const y = geometry.y + along * (seat.y - geometry.y);
     return overlaps(box, boxAround({ x, y, r: gap }));
   });
 }
@@ -180,7 +181,8 @@ function clearOf(at: Spot, size: Size, seat: Circle, places: Places): Spot {
 
 /** The top left corner for a box of this size beside a node, in px of the stage. */
 export function spot(places: Places, name: string, size: Size): Spot {
-  const [at, seat] = [cheapest(places, name, size), places.seats.get(name)];
+  const at = cheapest(places, name, size);
+  const seat = places.seats.get(name);
   const isButton = size.height <= buttonHeight && size.width <= places.width * broad;
   return seat && isButton ? clearOf(at, size, seat, places) : at;
 }

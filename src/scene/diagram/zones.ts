@@ -21,7 +21,8 @@ export function zonesOf(input: StageInput): Zone[] {
     }
     return [...groups].flatMap(([name, members]) => (name === null ? [] : { kind, name, members }));
   };
-  const [zones, hosts] = [groupedBy('zone'), groupedBy('host')];
+  const zones = groupedBy('zone');
+  const hosts = groupedBy('host');
   // One host for all tells nothing apart. One for each is drawn only for a few that an author has named.
   const areNamed = !input.whatIf && hosts.length <= 3 && hosts.every(({ name }) => !/[.:]/.test(name));
   const showsHosts = hosts.length > 1 && (areNamed || hosts.some(({ members }) => members.length > 1));

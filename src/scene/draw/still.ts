@@ -103,7 +103,10 @@ const palette = paletteOf((name) => `var(--hs-${name})`, 1);
 function drawOn(root: SheetElement, staging: Staging, input: StageInput, scene: Scene): void {
   const { layout } = scene;
   const { motion, view } = staging;
-  const [bands, picture, dots, words] = [group(), group(), group(), group()];
+  const bands = group();
+  const picture = group();
+  const dots = group();
+  const words = group();
   const layers = addLayers(selected(picture), selected(words));
   view.backdrop?.paint(penOn(bands), scene, palette);
   const brush = brushFor(input, layout);

@@ -30,7 +30,8 @@ export function placeSigns(
   const r = type.facts * 0.8;
   const overlap = (at: Point, circles: readonly Circle[]): number =>
     circles.reduce((most, circle) => Math.max(most, r + circle.r - distance(at, circle)), 0);
-  const [arrows, seats] = [clientArrows(request), [...layout.seats.values()]];
+  const arrows = clientArrows(request);
+  const seats = [...layout.seats.values()];
   const bars = links
     .filter(({ state }) => state === 'parted')
     .map(({ middle }) => ({ ...middle, r: r * 0.7 }));
@@ -42,7 +43,8 @@ export function placeSigns(
     path,
     points: SHARES.map((share) => ({ ...pointAt(path, share), r: 3 * r })),
   }));
-  const [signs, shares] = [[] as Circle[], new Map<Path, number>()];
+  const signs = [] as Circle[];
+  const shares = new Map<Path, number>();
   for (const { path, points } of lines.toSorted((a, b) => lengthOf(a.path) - lengthOf(b.path))) {
     const others = lines.flatMap((line) => (line.path === path ? [] : line.points));
     const all = points.map(

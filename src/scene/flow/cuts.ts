@@ -17,10 +17,8 @@ function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] 
     if (!border || !above) return [];
     const text = input.texts.flow.cut(border.letsIn || border.letsOut);
     const half = measure(text, 'strong', type.facts) / 2 + type.facts;
-    const [x, y] = [
-      Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half),
-      rounded((above.box.bottom + box.top) / 2),
-    ];
+    const x = Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half);
+    const y = rounded((above.box.bottom + box.top) / 2);
     const path = `M${rounded(left)},${y}H${rounded(x - half)}M${rounded(x + half)},${y}H${rounded(right)}`;
     const signs = [{ x: x - half, y, kind: 'cut', turn: 0 } as const];
     return { ...plainWall, kind: 'border', names: border.inside, path, signs, words: { x, y, text } };

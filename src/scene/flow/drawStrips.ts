@@ -33,7 +33,8 @@ function fill(
   size: number,
 ): void {
   const { width, height, state, writes, text, hasDot, isPicked } = tile;
-  const [w, h] = [rounded(width), rounded(height)];
+  const w = rounded(width);
+  const h = rounded(height);
   const isNamed = !['', '!', '…'].includes(text);
   group
     .attr('data-write-state', state)
@@ -114,8 +115,10 @@ function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Movi
 
 /** Among many writes no tile is new for long, so a small one travels to each strip that has grown, one at a time. */
 function sendParcel(group: Counted, strip: StripShape, strips: readonly StripShape[], still: boolean): void {
-  const [held, before] = [strip.tiles.filter(isHeld), group.hsHeld ?? Infinity];
-  const [last, source] = [held.at(-1), strips.find(({ key }) => key === strip.source)];
+  const held = strip.tiles.filter(isHeld);
+  const before = group.hsHeld ?? Infinity;
+  const last = held.at(-1);
+  const source = strips.find(({ key }) => key === strip.source);
   group.hsHeld = writesOf(held);
   if (still || !last || last.isSingle || group.hsHeld <= before || group.querySelector('.hs-parcel')) return;
   const side = (strip.box.bottom - strip.box.top) * SMALL;

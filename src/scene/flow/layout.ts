@@ -99,7 +99,8 @@ export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label]
   rows
     .filter(({ kind }) => kind === 'server')
     .map(({ names: [name = ''], label: box }) => {
-      const [x, y] = [box.left, (box.top + box.bottom) / 2];
+      const x = box.left;
+      const y = (box.top + box.bottom) / 2;
       return [name, { anchor: 'start', beside: false, x, y, extent: box.right - x, lines: 2, box }];
     });
 

@@ -47,7 +47,8 @@ const edgeOf = ({ name, x, y, r }: Seat, { labels, sizes }: FlowLayout): Point =
 /** The lines of all sentinels form a comb. That of a cut link runs beside it, so that its cross is on no other. */
 function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean): Path {
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
-  const [port, edge] = [portOf(server, layout), edgeOf(sentinel, layout)];
+  const port = portOf(server, layout);
+  const edge = edgeOf(sentinel, layout);
   const x = port.x + (layout.sizes.watch.left - port.x) * (isCut ? 0 : 0.35);
   const points = [
     ...toPort(server, port),
@@ -60,7 +61,8 @@ function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean):
 function amongSentinels(from: Seat, to: Seat, layout: FlowLayout): Point[] {
   const { isBeside, left } = layout.sizes.watch;
   const aside = Math.sign(to.y - from.y) * from.r * 0.45;
-  const [start, end] = [edgeOf(from, layout), edgeOf(to, layout)];
+  const start = edgeOf(from, layout);
+  const end = edgeOf(to, layout);
   return elbow({ ...start, y: from.y + aside }, left - (isBeside ? from.r * 0.9 : 1), {
     ...end,
     y: to.y - aside,
@@ -84,14 +86,16 @@ function amongServers(from: Seat, to: Seat): Path {
     ...seat,
     r: seat.r * (seat.front && other.y < seat.y ? 1.7 : 1) + Math.min(5, seat.r / 4), // a crown is in the way
   });
-  const [start, end] = [clear(from, to), clear(to, from)];
+  const start = clear(from, to);
+  const end = clear(to, from);
   if (from.y === to.y) {
     const top = { x: (from.x + to.x) / 2, y: from.y - from.r * 2.2 - Math.abs(to.x - from.x) / 8 };
     return pathBetween(start, curve(from, top, to), end);
   }
   const isNext = from.beside.includes(to.name) && Math.abs(to.y - from.y) - start.r - end.r >= SHORTEST;
   if (isNext) return pathBetween(start, [], end);
-  const [r, down] = [Math.max(from.r, to.r), Math.sign(to.y - from.y)];
+  const r = Math.max(from.r, to.r);
+  const down = Math.sign(to.y - from.y);
   const x = Math.min(from.x, to.x) - r * 1.35 - 6 - (from.shard % 3) * 4; // in zones, the arrows of shards pass each other
   const bend = Math.min(r * 1.6, Math.abs(to.y - from.y) / 2) * down;
   const points = [

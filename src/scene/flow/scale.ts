@@ -27,7 +27,8 @@ const YOUNG = 240;
 
 /** The share of a strip that so many writes fill, in every run. */
 function shareOf(writes: number): number {
-  const [even, rest] = [(writes / EVEN.writes) * EVEN.share, 1 - EVEN.share];
+  const even = (writes / EVEN.writes) * EVEN.share;
+  const rest = 1 - EVEN.share;
   const main = even <= EVEN.share ? even : 1 - rest ** 2 / (even - EVEN.share + rest);
   return (1 - FIRST.share) * main + (FIRST.share * writes) / (writes + FIRST.writes);
 }
@@ -52,7 +53,8 @@ export function scaleOf(ruler: Ruler, total: number, news: number): Scale {
   const shown = Math.max(1, news, Math.floor((room - fold) / named));
   if (total * named <= room || shown >= total)
     return { at: (writes) => writes * Math.min(named, room / total), bundled: 0 };
-  const [pitch, bundled] = [Math.min(named, (room - fold) / shown), total - shown];
+  const pitch = Math.min(named, (room - fold) / shown);
+  const bundled = total - shown;
   const at = (writes: number): number =>
     writes < bundled ? ((room - shown * pitch) * writes) / bundled : room - (total - writes) * pitch;
   return { at, bundled };

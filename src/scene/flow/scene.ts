@@ -26,7 +26,8 @@ function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, reques
   const { input, layout, type, measure } = request;
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
   if (!chip || !strip || valueTiles(request)?.places.has(node)) return [];
-  const [pad, height] = [type.mono * 1.1, type.mono * 1.6];
+  const pad = type.mono * 1.1;
+  const height = type.mono * 1.6;
   const { isWide } = layout.sizes;
   const [from, to, middle] = layout.hasChipColumn
     ? [strip.left + layout.stripLength, strip.right, y]

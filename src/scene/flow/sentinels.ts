@@ -23,7 +23,8 @@ interface Column extends WatchColumn, Box {
 }
 
 /** The height of a hexagon with some air, and of one with ballots below it, in radii. */
-const [PACKED, WITH_BALLOTS] = [2.35, 3.3];
+const PACKED = 2.35;
+const WITH_BALLOTS = 3.3;
 
 /** The least height of so many sentinels, of which `labelled` have labels. The others get one line. */
 export const columnHeight = (
@@ -70,7 +71,8 @@ export function placeSentinels(
 ): PlacedSentinels {
   const { left, right, top, bottom, isBeside } = column;
   const [r] = column.radii;
-  const [height, step] = [bottom - top + 0.5, r * PACKED];
+  const height = bottom - top + 0.5;
+  const step = r * PACKED;
   const cell = columnHeight(1, 1, r, isBeside, type);
   const across = Math.max(1, Math.floor((right - left) / (r * 2.2)));
   const linesFor = (labelled: number): number => Math.ceil((nodes.length - labelled) / across);

@@ -92,7 +92,8 @@ function clientColumn(width: number, em: number, { word, hasSentinels, hasRedire
 export function sizesOf(width: number, pitch: number, type: TypeScale, contents: Contents): Sizes {
   const { facts: em, line } = type;
   const { radius, hasSentinels } = contents;
-  const [wide, isRoomy] = [isWide(width, type, contents), width >= widths.roomy * em];
+  const wide = isWide(width, type, contents);
+  const isRoomy = width >= widths.roomy * em;
   const margin = marginOn(width, em);
   const left = margin + (isRoomy ? 1.3 * em : wide ? 12 : 3);
   const { client, arrow } = clientColumn(width, em, contents);

@@ -41,12 +41,16 @@ function stackAt({ islands, labelled, radius }: Plan, pitch: number, start: numb
   const { type, size } = request;
   const { line } = type;
   const { isBeside } = watchColumnOn(size.width, type);
-  const [isParted, air] = [islands.length > 1, Math.max(0, Math.min(1, pitch / line / 2 - 2))];
-  const [pad, gap] = [isParted ? 2 + line * 0.5 * air : 0, line * (1.1 + air)];
-  let [y, spare] = [start + line + 4, Infinity];
+  const isParted = islands.length > 1;
+  const air = Math.max(0, Math.min(1, pitch / line / 2 - 2));
+  const pad = isParted ? 2 + line * 0.5 * air : 0;
+  const gap = line * (1.1 + air);
+  let y = start + line + 4;
+  let spare = Infinity;
   const place = (band: Band) => {
     const { zone, rows, sentinels } = band;
-    const [top, weight] = [y + (zone ? line * 0.55 : 0), sum(rows.map(weightOf))];
+    const top = y + (zone ? line * 0.55 : 0);
+    const weight = sum(rows.map(weightOf));
     const from = top + (zone ? line * 0.45 : 0);
     const head = zone ? top + 3 : isParted || y > start + line + 4 ? from : from - line;
     const labels = Math.max(labelled, sentinels.filter((node) => isSubject(node, request.input)).length);
@@ -85,7 +89,8 @@ function* plansOf(request: Arranging, before: readonly string[], radius: number)
   const zones = zonesOf(input);
   for (let room = MOST_SERVERS; room >= 2; room--) {
     const shown = shownServers(input, room, before);
-    const [boxed, plain] = [islandsOf(input, shown, zones), islandsOf(input, shown, [])];
+    const boxed = islandsOf(input, shown, zones);
+    const plain = islandsOf(input, shown, []);
     for (const labelled of LABELS.slice(0, 2)) yield { shown, islands: boxed, labelled, radius };
     for (const labelled of LABELS) yield { shown, islands: plain, labelled, radius };
   }

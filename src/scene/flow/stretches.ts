@@ -81,9 +81,11 @@ export function stretchesOf(row: TileRow, ruler: Ruler) {
   const total = before(Infinity);
   const scale = scaleOf(ruler, total, total - before(row.news));
   const stretches: Stretch[] = [];
-  let [count, lastLook] = [0, ''];
+  let count = 0;
+  let lastLook = '';
   for (const { place, tiles, size } of columns) {
-    const [left, right] = [scale.at(count), scale.at((count += size))];
+    const left = scale.at(count);
+    const right = scale.at((count += size));
     const isOld = count <= scale.bundled;
     const kind =
       isOld && ruler.pace === 'few'

@@ -38,12 +38,15 @@ function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest
 
 /** The one thing that matters most about a strip. Lost writes are named for as long as the data has them. */
 function noteOf(strip: StripShape, request: FlowRequest): Note | null {
-  const [{ key, tiles }, { input }] = [strip, request];
+  const { key, tiles } = strip;
+  const { input } = request;
   const { data, texts } = input;
   const inState = (wanted: WriteState) => tiles.filter(({ state }) => state === wanted);
   const own = <T extends { readonly name: string }>(all: readonly T[] = []) =>
     all.find(({ name }) => name === key);
-  const [atRisk, lost, alone] = [own(data?.atRisk), own(data?.lost), own(data?.unreplicated)];
+  const atRisk = own(data?.atRisk);
+  const lost = own(data?.lost);
+  const alone = own(data?.unreplicated);
   if (atRisk) {
     const wordings = joined(texts.data.atRisk(atRisk.writes, atRisk.isOnDisk));
     return { pile: 'atRisk', tone: 'suspected', tiles: inState('at-risk'), wordings };
@@ -134,7 +137,9 @@ export function noteAt(
   const { input, layout, type, measure } = request;
   const note = noteOf(strip, request);
   const usual = placed(note, strip, row, nodes, request);
-  const [{ backlog }, word, [other]] = [strip, input.texts.flow.backlog, usual.texts];
+  const { backlog } = strip;
+  const word = input.texts.flow.backlog;
+  const [other] = usual.texts;
   if (!backlog || !word || (note && note.tone !== 'quiet')) return usual;
   if (input.isBare && !isDeciding(strip, request)) return usual;
   const { left, right, top, bottom } = backlog;

@@ -104,7 +104,8 @@ test('a loss stays as large as it was at risk, and no other strip has writes in 
     run.runUntil((seconds * 1e6) as Instant);
     const [own = [], other = []] = flowOf(run).strips.map(({ tiles }) => tiles);
     const tiles = own.filter(({ state }) => state === (seconds === 8 ? 'at-risk' : 'lost'));
-    const [first, last] = [tiles[0] ?? expect.fail(), tiles.at(-1) ?? expect.fail()];
+    const first = tiles[0] ?? expect.fail();
+    const last = tiles.at(-1) ?? expect.fail();
     const size = [Math.round(last.x + last.width - first.x), first.height];
     return { size, isAlone: other.every(({ x }) => x < first.x) };
   });

@@ -65,7 +65,8 @@ function sideBySide(tiles: readonly Tile[], box: Box): [Tile, Box][] {
 
 /** Lost writes lie beneath those that have taken their place. */
 function boxesIn(tiles: readonly Tile[], box: Box): [Tile, Box][] {
-  const [lost, others] = [tiles.filter(isLost), tiles.filter((tile) => !isLost(tile))];
+  const lost = tiles.filter(isLost);
+  const others = tiles.filter((tile) => !isLost(tile));
   if (lost.length === 0 || others.length === 0) return sideBySide(tiles, box);
   const middle = box.top + (box.bottom - box.top) * ABOVE_LOST;
   return [
@@ -116,14 +117,17 @@ function shapesOf(
   request: FlowRequest,
 ): TileShape[] {
   const { input, layout, type } = request;
-  const [{ gap }, { kind, left }, origin] = [layout.sizes, stretch, strip.left + ruler.head];
+  const { gap } = layout.sizes;
+  const { kind, left } = stretch;
+  const origin = strip.left + ruler.head;
   // Squeezed tiles lose their names together.
   const nameWidth = Math.min(widthOf(keyText(view.longestKey), request), ruler.named - gap - 1);
   const { state, writes, place, isPromoted } = tile;
   const isHeld = state === 'copied' || state === 'only-here';
   const bundle = `${row.name} ${place} ${isHeld && kind === 'single' ? 'held' : state}`;
   const edges = kind === 'bar' ? edgesOf(box, origin, ruler.cell, writes) : [box.left, box.right];
-  const [height, told] = [box.bottom - box.top, toldOf(tile, view.isPartial && left === 0, request)];
+  const height = box.bottom - box.top;
+  const told = toldOf(tile, view.isPartial && left === 0, request);
   const isSqueezed = kind === 'single' && box.right - box.left - gap < nameWidth;
   const wordings = height < type.mono * 1.15 ? [] : wordingsOf(tile, isSqueezed ? 'bar' : kind, request);
   const values = kind === 'single' && !isLost(tile) && state !== 'missing' ? valueTiles(request) : null;
@@ -173,7 +177,8 @@ function contentOf(row: TileRow, strip: Box, view: TilesView, request: FlowReque
     ),
   );
   const [from, to] = row.backlog ? spanOf(row.backlog) : [0, 0];
-  const [left, right] = [origin + from - gap / 2, origin + to - gap + FRAME];
+  const left = origin + from - gap / 2;
+  const right = origin + to - gap + FRAME;
   const backlog =
     to > from
       ? { left, right, top: strip.top - (isWide ? FRAME : FRAME / 2), bottom: strip.bottom + FRAME }
@@ -191,10 +196,8 @@ export function stripShape(
   const node = servers.find(({ name }) => name === server);
   const row = view?.rows.find((each) => each.name === server && !each.isDisk);
   if (!view || !row || !node || !strip || layout.disk) return null;
-  const [clients, seat] = [
-    layout.clients.find(({ masters }) => masters.includes(server)),
-    layout.seats.get(server),
-  ];
+  const clients = layout.clients.find(({ masters }) => masters.includes(server));
+  const seat = layout.seats.get(server);
   const picked = input.pickedTile?.strip === server ? input.pickedTile.told : [];
   return {
     key: server,

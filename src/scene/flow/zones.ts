@@ -7,12 +7,10 @@ import type { Words } from './words';
 
 /** With round corners, and a gap for the title in its upper edge. */
 function outline(box: Box, [from, to]: readonly [number, number], r: number): string {
-  const [left, right, top, bottom] = [
-    rounded(box.left),
-    rounded(box.right),
-    rounded(box.top),
-    rounded(box.bottom),
-  ];
+  const left = rounded(box.left);
+  const right = rounded(box.right);
+  const top = rounded(box.top);
+  const bottom = rounded(box.bottom);
   const corner = (x: number, y: number): string => `A${r},${r} 0 0 1 ${rounded(x)},${rounded(y)}`;
   return (
     `M${rounded(to)},${top}H${rounded(right - r)}${corner(right, top + r)}V${rounded(bottom - r)}${corner(right - r, bottom)}` +

@@ -48,7 +48,9 @@ export const isOfScript = (event: KeyEvent): event is ScriptEvent =>
   event.type === 'failed' || event.type === 'undone';
 
 export function fateText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
-  const [{ chapters }, key, show] = [words.key, keyText(name), showIn(words)];
+  const { chapters } = words.key;
+  const key = keyText(name);
+  const show = showIn(words);
   if (isOfScript(event)) return chapters[event.type]({ key, node: event.node });
   if (event.type === 'moved') return chapters.moved({ ...event, key });
   if (event.type === 'expired') return chapters.expired({ key, value: show(event.value) });

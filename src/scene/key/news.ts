@@ -60,7 +60,8 @@ function spreadOf({ copies }: KeyView, { name: master, value }: CopyView, show: 
 function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
   const { write, copies } = view;
   if (!write || acting.isOwn) return null;
-  const [key, master] = [keyText(view.key), acting.name];
+  const key = keyText(view.key);
+  const master = acting.name;
   const now = copyOf(acting, show, write.isValueKept ? null : write.value).value;
   const value = write.value && show(write.value);
   if (value === null && now === null) return null;
@@ -78,7 +79,8 @@ function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
 
 /** The replica that has answered the person's last command without their write, as long as it lacks that. */
 function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): CopyView | undefined {
-  const [fate, command] = [fates.at(-1), latestCommand(notes, key)];
+  const fate = fates.at(-1);
+  const command = latestCommand(notes, key);
   if (fate?.type !== 'stale' || !command || fate.n < command.n) return undefined;
   return copies.find(({ name, differs }) => name === fate.node && differs === 'value');
 }
@@ -88,7 +90,9 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
   const { write, copies, slot, missingWrites } = view;
   const acting = actingCopy(view);
   if (!acting) return null;
-  const [key, master, { value }] = [keyText(view.key), acting.name, copyOf(acting, show)];
+  const key = keyText(view.key);
+  const master = acting.name;
+  const { value } = copyOf(acting, show);
   const rival = copies.find(({ isMaster, differs }) => isMaster && differs === 'value');
   if (rival && acting.isMaster)
     return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };

@@ -161,7 +161,8 @@ const cutReplicas = [1, 2, 3].flatMap((i) =>
 test.for(cutReplicas)(
   'on a phone, chips and piles keep off the ring and the cut of $what',
   ({ i, words }) => {
-    const [master, key] = [`n${i}`, ['lock:job', 'c', 'a'][i - 1] ?? ''];
+    const master = `n${i}`;
+    const key = ['lock:job', 'c', 'a'][i - 1] ?? '';
     const simulation = create({ rate: 100, reads: 0, parameters: { 'cluster-node-timeout': '2000' } }, 7);
     const set = (value: string): Action => ({
       type: 'command',

@@ -24,7 +24,8 @@ export function routingOf(known: Known, followed: string | null): Routing | null
   const sent = latestDeed(notes);
   if (sent?.type !== 'command' || !isAllServed(known)) return null;
   const { keys = [], slot = -1 } = sent.context ?? {};
-  const [[key], owner] = [keys, nodes.find((node) => owns(node, slot))];
+  const [key] = keys;
+  const owner = nodes.find((node) => owns(node, slot));
   const { phase, isNoNews } = headlineKindOf(known);
   if (key === undefined || !owner || !phase) return null;
   const other = keys.find((each) => keySlot(each) !== slot);

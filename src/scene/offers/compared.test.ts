@@ -67,7 +67,8 @@ test('an upgrade is judged as the version that the other cluster would get', () 
     run.runUntil(15_000_000 as Instant);
     return offerContextOf({ ...run.survey(), run });
   };
-  const [own, context] = [withDeadReplica('valkey-9.1'), withDeadReplica('redis-8.8')];
+  const own = withDeadReplica('valkey-9.1');
+  const context = withDeadReplica('redis-8.8');
   const node = own.nodes.find(({ name }) => name === 'n4') ?? expect.fail();
   const upgrade = offersFor(node, own).find(({ kind }) => kind === 'restartAs') ?? expect.fail();
   const compared = { own: 'A', other: 'B', context };

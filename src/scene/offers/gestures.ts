@@ -146,7 +146,8 @@ export function whyNoDrop(
 /** Sentinels point each replica that they know at their master. They will if nothing hinders them, and otherwise they may. */
 export function undoingOf({ who, whom }: Offer, context: OfferContext): 'will' | 'may' | null {
   const { sentinels, servers, nodes, cuts } = context;
-  const [master, node] = [actingMaster(context), serverNamed(context, who)];
+  const master = actingMaster(context);
+  const node = serverNamed(context, who);
   if (!master || !node || master.name === whom || sentinels.length === 0) return null;
   const isCalm =
     cuts.length === 0 &&

@@ -110,7 +110,8 @@ function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd
 /** For a world that has no other trouble, the best first. With a pool, those that cannot help are among them, for people to try. */
 export function remedies(context: OfferContext): readonly Offer[] {
   const { servers, config, rate = 0 } = context;
-  const [busy, full] = [servers.filter(isOverloaded), servers.filter(isFull)];
+  const busy = servers.filter(isOverloaded);
+  const full = servers.filter(isFull);
   const nodes = busy.length > 0 ? busy : full;
   if (nodes.length === 0 || config?.lab) return [];
   // A server cannot join while the others answer too late, or while redis-cli is at work.
@@ -126,11 +127,10 @@ export function remedies(context: OfferContext): readonly Offer[] {
           relations.slowTo.length === 0 &&
           (knows <= 1 || relations.lacks.length === 0),
       ) && context.blockers.every(({ cause }) => cause === 'outOfMemory');
-  const [faster, larger] = [fasterOffers(nodes, context), largerOffers(nodes, context)];
-  const [replicas, shards] = [
-    rate > 0 ? replicaOffers(nodes, context, mayAdd) : [],
-    shardOffers(nodes, context, mayAdd),
-  ];
+  const faster = fasterOffers(nodes, context);
+  const larger = largerOffers(nodes, context);
+  const replicas = rate > 0 ? replicaOffers(nodes, context, mayAdd) : [];
+  const shards = shardOffers(nodes, context, mayAdd);
   const isHot = busy.some((node) => (strainOn(node, 'overload') ?? node).hotKey !== null);
   const [up, vain] = busy.length > 0 ? [[faster, replicas], [larger]] : [[larger], [replicas, faster]];
   const [best = [], ...others] = up;

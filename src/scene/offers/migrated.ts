@@ -85,7 +85,8 @@ export const migrationLines = (
   context: OfferContext,
 ): readonly string[] =>
   moves.flatMap(({ from, to, ranges }) => {
-    const [source, target] = [serverNamed(context, from), serverNamed(context, to)];
+    const source = serverNamed(context, from);
+    const target = serverNamed(context, to);
     return source && target
       ? typedLine({ type: 'command', ...migrationOrder(source, target, ranges) }, context)
       : [];

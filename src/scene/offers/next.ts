@@ -162,7 +162,9 @@ function conversionSteps(context: OfferContext): readonly Offer[] | null {
 
 /** The scenario `grow`, while nothing is broken: first the problem of each stage, then its remedy. */
 function growSteps(context: OfferContext): readonly Offer[] {
-  const [master, ofLoad, remedy] = [actingMaster(context), loadSteps(context, false), nextGrowth(context)];
+  const master = actingMaster(context);
+  const ofLoad = loadSteps(context, false);
+  const remedy = nextGrowth(context);
   if (!master || context.blockers.length > 0 || isScaling(context)) return ofLoad;
   const kill = lifeOffers(master).filter(({ kind }) => kind === 'kill');
   if (remedies(context).length > 0)

@@ -27,7 +27,8 @@ function warnsInOther(
   compared: ComparedWorld,
 ): boolean {
   if (offerKinds[offer.kind].isFault || isIdleIn(offer, own, compared.context)) return false;
-  const [same, other] = [counterpartOf(offer, compared), compared.context];
+  const same = counterpartOf(offer, compared);
+  const other = compared.context;
   // These actions mean the same in every world.
   if (
     !same &&

@@ -29,7 +29,8 @@ const pairs = [
 test.each([...pairs, ['redis-8.8', 'redis-7.0']] as const)(
   'slots that moved on %s also move on %s',
   (a, b) => {
-    const [own, other] = [world(a), world(b)];
+    const own = world(a);
+    const other = world(b);
     const before = translated(own.move, own.seen(), other.seen());
     own.run.act(own.move);
     own.run.runUntil(seconds(2));
@@ -41,7 +42,8 @@ test.each([...pairs, ['redis-8.8', 'redis-7.0']] as const)(
 );
 
 test.each(pairs)('a migration that is cancelled on %s is cancelled on %s', (a, b) => {
-  const [own, other] = [world(a, 50_000), world(b, 50_000)];
+  const own = world(a, 50_000);
+  const other = world(b, 50_000);
   for (const { run, move } of [own, other]) {
     run.act(move);
     run.runUntil(seconds(1));
@@ -52,12 +54,14 @@ test.each(pairs)('a migration that is cancelled on %s is cancelled on %s', (a, b
 });
 
 test('a command stays as it is in the world that it was meant for', () => {
-  const [own, other] = [world('redis-8.8'), world('valkey-9.1')];
+  const own = world('redis-8.8');
+  const other = world('valkey-9.1');
   expect(translated(own.move, other.seen(), own.seen())).toEqual(own.move);
 });
 
 test('a restart as a version that the other cluster cannot have takes that of the cluster', () => {
-  const [own, other] = [world('redis-8.8').seen(), world('valkey-9.1').seen()];
+  const own = world('redis-8.8').seen();
+  const other = world('valkey-9.1').seen();
   const restart = (version: Version): Action => ({ type: 'restart', id: 'n1', version });
   expect(translated(restart('redis-8.8'), own, other)).toEqual(restart('valkey-9.1'));
   expect(translated(restart('redis-7.0'), own, other)).toEqual(restart('redis-7.0'));

@@ -47,7 +47,8 @@ function translatedCommand(command: Command, own: Cluster, other: Cluster, at: n
   const migration = migrationOf(command, own, at);
   const endsIn = ({ servers }: Cluster) =>
     [migration?.from, migration?.to].map((name) => servers.find((node) => node.name === name));
-  const [[from, to], [source, target]] = [endsIn(own), endsIn(other)];
+  const [from, to] = endsIn(own);
+  const [source, target] = endsIn(other);
   if (!migration || !from || !to || !source || !target || !migratesAtomically(from, to)) return command;
   const { ranges } = migration;
   const orderOf = (a: typeof from, b: typeof to) =>

@@ -29,7 +29,8 @@ const TILE = { height: 30, gap: 4 };
 
 /** It has room for two servers and three sentinels, and cannot show a partition among them. */
 export function fitsPlain({ nodes, cuts }: StageInput): boolean {
-  const [servers, sentinels] = [nodes.filter(isServer).length, nodes.filter(isSentinel).length];
+  const servers = nodes.filter(isServer).length;
+  const sentinels = nodes.filter(isSentinel).length;
   return servers <= 2 && sentinels <= (cuts.length > 0 ? 0 : 3);
 }
 
@@ -67,9 +68,11 @@ const sizesIn = ({ left, right }: Box, hasSentinels: boolean): Sizes => ({
 
 export function plainLayout(request: Arranging): PlainLayout {
   const { input, size, type } = request;
-  const [left, top] = [(size.width - PLAIN_SIZE.width) / 2, (size.height - PLAIN_SIZE.height) / 2];
+  const left = (size.width - PLAIN_SIZE.width) / 2;
+  const top = (size.height - PLAIN_SIZE.height) / 2;
   const box = { left, right: left + PLAIN_SIZE.width, top, bottom: top + PLAIN_SIZE.height };
-  const [servers, sentinels] = [input.nodes.filter(isServer), input.nodes.filter(isSentinel)];
+  const servers = input.nodes.filter(isServer);
+  const sentinels = input.nodes.filter(isSentinel);
   const sizes = sizesIn(box, sentinels.length > 0);
   const { node: x, strip: from, right, watch } = sizes;
   const names = servers.map(({ name }) => name);
@@ -86,7 +89,8 @@ export function plainLayout(request: Arranging): PlainLayout {
     const label = { ...strip, top: strip.top - type.line - 4, bottom: strip.top - 4 };
     return { kind: 'server', names: [name], y, label, strip };
   });
-  const [appLeft, appTop] = [x - APP.width / 2, top + APP.top];
+  const appLeft = x - APP.width / 2;
+  const appTop = top + APP.top;
   return {
     ...size,
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },

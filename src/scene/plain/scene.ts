@@ -48,7 +48,8 @@ function arrowsOf({ input, layout }: Request): Arrow[] {
 function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Request): PillShape[] {
   const hop = exchange?.hops.at(-1);
   if (!exchange || !hop || exchange.key === null || isMuted(exchange, input)) return [];
-  const [left, pad] = [app.right + 10, type.mono * 1.6];
+  const left = app.right + 10;
+  const pad = type.mono * 1.6;
   const commands = [exchange.text, exchange.text.split(' ').slice(0, 2).join(' ')];
   const answers = hop.answer === '' ? [] : wordingsOf(hop, input).map((lines) => lines.join(' '));
   const text = [
@@ -58,7 +59,8 @@ function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Req
   if (text === undefined) return [];
   const width = measure(text, 'mono', type.mono) + pad;
   const tone = hop.how === 'ok' ? 'agreed' : hop.how === 'waiting' ? 'quiet' : 'failed';
-  const [x, y] = [left + width / 2, (app.top + app.bottom) / 2];
+  const x = left + width / 2;
+  const y = (app.top + app.bottom) / 2;
   return [{ key: 'answer', tone, lines: [text], x, y, width, height: type.mono * 2.2 }];
 }
 

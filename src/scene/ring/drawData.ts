@@ -51,7 +51,8 @@ function drawStores(layer: Layer, stores: readonly StoreShape[], { type }: Brush
     groups,
     (store) => `${type.facts} ${JSON.stringify(store)}`,
     (group, { box, filled, title, keys, pending }) => {
-      const [width, height] = [box.right - box.left, type.line + 8];
+      const width = box.right - box.left;
+      const height = type.line + 8;
       group
         .attr('transform', `translate(${rounded(box.left)},${rounded(box.top)})`)
         .attr('font-size', type.mono);

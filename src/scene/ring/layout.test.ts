@@ -192,7 +192,8 @@ describe('without slots', () => {
 
   test('an arrow runs past those who stand between', () => {
     const { seats, geometry } = laidOut(servers(6, { n3: 'n2' }), 'replication');
-    const [from, to] = [seats.get('n1'), seats.get('n3')];
+    const from = seats.get('n1');
+    const to = seats.get('n3');
     if (!from || !to) throw new Error('somebody has no seat');
     for (const seat of seats.values())
       for (const point of linkPath(from, to, geometry).points)
@@ -201,7 +202,8 @@ describe('without slots', () => {
 
   test.each([2, 3, 6])('of %i servers the line is the same in both directions', (count) => {
     const { seats, geometry } = laidOut(servers(count), 'replication');
-    const [from, to] = [seats.get('n1'), seats.get('n2')];
+    const from = seats.get('n1');
+    const to = seats.get('n2');
     if (!from || !to) throw new Error('somebody has no seat');
     const back = linkPath(to, from, geometry).points.toReversed();
     linkPath(from, to, geometry).points.forEach((point, index) =>

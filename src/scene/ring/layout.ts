@@ -88,7 +88,8 @@ function fit(request: LayoutRequest, master: number, pad: number) {
     [box.left, box.right] = [Math.min(box.left, x), Math.max(box.right, x)];
     [box.top, box.bottom] = [Math.min(box.top, y), Math.max(box.bottom, y)];
   }
-  const [across, down] = [width - 2 * pad, height - 2 * pad];
+  const across = width - 2 * pad;
+  const down = height - 2 * pad;
   const ring = Math.min(
     across / (box.right - box.left),
     down / (box.bottom - box.top),

@@ -54,7 +54,8 @@ function roundedThrough(corners: readonly Corner[]): Point[] {
     between(corner, other, Math.min(0.5, corner.r / Math.hypot(other.x - corner.x, other.y - corner.y)));
   return corners.flatMap((corner, index) => {
     const next = corners[(index + 1) % corners.length] ?? corner;
-    const [begin, end] = [near(corner, corners.at(index - 1) ?? corner), near(corner, next)];
+    const begin = near(corner, corners.at(index - 1) ?? corner);
+    const end = near(corner, next);
     const bends = Math.min(10, Math.ceil(Math.abs(begin.x - end.x) / 2) + 1);
     const steps = Math.ceil(distance(corner, next) / stepPx);
     return [
@@ -76,7 +77,8 @@ export function outlineOf(
   const { ring, nodes } = geometry;
   const width = (ring * 0.12) / lanes;
   const floor = ring * 1.04 + width * lane;
-  const [ceiling, margin] = [floor + width * 0.65, marginOf(geometry)];
+  const ceiling = floor + width * 0.65;
+  const margin = marginOf(geometry);
   const corners = rows.flatMap(({ from, to }, index): Corner[] => [
     { x: from * nodes, y: index === 0 ? floor : ceiling, r: margin / 3 },
     { x: from * nodes, y: nodes + margin, r: margin * 1.2 },

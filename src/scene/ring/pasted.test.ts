@@ -12,10 +12,8 @@ import { moment } from '../diagram/testdata/cluster';
 import { roughly } from '../diagram/type';
 import type { RingScene } from './shapes';
 
-const [laptop, phone] = [
-  { width: 1060, height: 690 },
-  { width: 390, height: 420 },
-];
+const laptop = { width: 1060, height: 690 };
+const phone = { width: 390, height: 420 };
 
 function pictureOf(
   servers: readonly GivenServer[],

@@ -99,14 +99,17 @@ export function pillOf(
 ): PillShape | null {
   const { layout, type, measure } = drawn;
   const { ringInner, client } = layout.geometry;
-  const [tone, padding, marks] = [toneOf[ray.kind], paddingOf(type), marksOf(rays, type)];
+  const tone = toneOf[ray.kind];
+  const padding = paddingOf(type);
+  const marks = marksOf(rays, type);
   const isRedirect = tone === 'redirected' || ray.kind === 'lookup';
   // In so small a ring one line covers the slots. Only a redirect is worth that.
   if (!isRedirect && ringInner - client < type.mono * 1.3 + padding + clearance) return null;
   for (const lines of wordings) {
     const letters = Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
     if (letters > ringInner * (isRedirect ? 2.2 : 1.6) || lines.some((line) => line.endsWith('…'))) continue;
-    const [width, height] = [letters + type.mono + padding, type.mono * 1.3 * lines.length + padding];
+    const width = letters + type.mono + padding;
+    const height = type.mono * 1.3 * lines.length + padding;
     const at = spotFor(ray, marks, width, height, drawn);
     if (at) return { key: ray.key, tone, lines, ...at, width, height };
   }

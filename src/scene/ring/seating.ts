@@ -69,7 +69,8 @@ function spread(wanted: readonly number[], needs: readonly number[]): number[] {
   for (let round = 0; round < 80 && angles.length > 1; round++) {
     let moved = 0;
     needs.forEach((_, at) => {
-      const [lack, next] = [lackAfter(at), (at + 1) % angles.length];
+      const lack = lackAfter(at);
+      const next = (at + 1) % angles.length;
       if (lack <= 1e-6) return;
       angles[at] = (angles[at] ?? 0) - lack / 2;
       angles[next] = (angles[next] ?? 0) + lack / 2;

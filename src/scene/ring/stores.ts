@@ -45,7 +45,8 @@ function inFirstCorner(
   isLogged: boolean,
   { layout: { geometry }, type }: Drawn,
 ): StoreShape[] {
-  const [left, first] = [MARGIN, isLogged ? height - type.line : height];
+  const left = MARGIN;
+  const first = isLogged ? height - type.line : height;
   const tops = [4, 4 + first + GAP / 2];
   const barEnd = (tops[1] ?? 0) + height - type.line;
   const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - Math.max(0, geometry.y - barEnd) ** 2));

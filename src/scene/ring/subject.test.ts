@@ -54,7 +54,8 @@ test.for([phone, halfPhone])(
 );
 
 test('only bystanders that are well recede, and no node moves', () => {
-  const [before, after] = [sceneOn(about(election), phone), sceneOn(about(election, 'n4'), phone)];
+  const before = sceneOn(about(election), phone);
+  const after = sceneOn(about(election, 'n4'), phone);
   expect(before.nodes.filter(({ recedes }) => recedes)).toEqual([]);
   expect(after.nodes.flatMap(({ name, recedes }) => (recedes ? name : []))).toEqual(['n2', 'n3', 'n5', 'n6']);
   expect(after.layout.seats).toEqual(before.layout.seats);

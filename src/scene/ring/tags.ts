@@ -64,7 +64,8 @@ const boxOf = ({ x, y, width, height }: Point & Sized): Box => ({
 /** In a crowd, tags are letters without a frame. */
 function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized & Pick<TagShape, 'framed'> {
   const framed = layout.detail === 'labels';
-  const [width, height] = [measure(text, 'plain', size), size * (framed ? 1.25 : 1.05)];
+  const width = measure(text, 'plain', size);
+  const height = size * (framed ? 1.25 : 1.05);
   return { framed, height, width: framed ? Math.max(height, width + size * 0.5) : width + size * 0.25 };
 }
 

@@ -49,7 +49,8 @@ function borderShapes(
   const { geometry } = layout;
   return borders.map((border, lane) => {
     const rows = rowsOf(border.inside, layout, marginOf(geometry) / geometry.nodes);
-    const [first, last] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0];
+    const first = rows[0]?.from ?? 0;
+    const last = rows.at(-1)?.to ?? 0;
     const arrow = (angle: number, isClockwise: boolean): WallSign => ({
       ...polar(geometry, angle, geometry.road),
       kind: 'passes',
@@ -124,7 +125,8 @@ function placeWords(
   { layout, type, measure }: Drawn,
 ): Point | null {
   const { geometry, width, height, seats } = layout;
-  const [across, down] = [measure(text, 'plain', type.facts) / 2 + 4, type.facts * 0.75];
+  const across = measure(text, 'plain', type.facts) / 2 + 4;
+  const down = type.facts * 0.75;
   const reach = (angle: number) => Math.abs(Math.sin(angle)) * across + Math.abs(Math.cos(angle)) * down;
   const around = (sign: Point): Point[] =>
     [0, 0.4, -0.4, 0.8, -0.8, 1.1, -1.1].map((turn) => {

@@ -8,10 +8,8 @@ import { moment } from '../diagram/testdata/cluster';
 import { inputAfter, sceneOn } from '../diagram/testdata/played';
 import { roughly } from '../diagram/type';
 
-const [laptop, phone] = [
-  { width: 1060, height: 690 },
-  { width: 390, height: 360 },
-];
+const laptop = { width: 1060, height: 690 };
+const phone = { width: 390, height: 360 };
 
 function pictureOf(world: object, size = laptop) {
   const { nodes, ring } = create({ masters: 3, replicas: 1, ...world }, 1).survey();

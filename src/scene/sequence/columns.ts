@@ -25,7 +25,8 @@ function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gu
   const isRoomy = fit === 'roomy';
   const names = lanes.map(({ label }) => measure(label, 'strong', fontSize));
   const heads = names.map((name) => (isRoomy ? Math.max(2.5 * fontSize, name + 14) : name + 8));
-  const [first, last] = [(heads[0] ?? 0) / 2, (heads.at(-1) ?? 0) / 2];
+  const first = (heads[0] ?? 0) / 2;
+  const last = (heads.at(-1) ?? 0) / 2;
   const margin = isRoomy && width >= 560 ? Math.min(0.14 * width, 9 * fontSize) : 0;
   const left = isRoomy ? gutter + first : Math.max(gutter + 6, first + 2);
   const right = Math.max(margin, last + (isRoomy ? 6 : 2));

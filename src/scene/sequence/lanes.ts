@@ -140,7 +140,8 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
 /** The same from or to many members of the group is one row, until something else happens at a lane of its own. */
 export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
   const laneOf = new Map(lanes.flatMap(({ id, members }) => members.map((name) => [name, id])));
-  const [merged, places] = [[] as Row[], new Map<string, number>()];
+  const merged = [] as Row[];
+  const places = new Map<string, number>();
   for (const given of rows) {
     const [first = '', second = ''] = lanesIn(given).map((name) => laneOf.get(name) ?? '');
     if (given.type === 'arrow' ? first === second : given.type === 'event' && first === '') continue;

@@ -209,10 +209,8 @@ export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue
     measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (given.width < 560 ? 10 : 32);
   const lanes = lanesIn(given, sequence, gutter, words);
   const { fit, xs, heads, width } = columnsOf(lanes, given, gutter);
-  const [tiers, tier] = [
-    fit === 'staggered' ? 2 : 1,
-    Math.round((fit === 'roomy' ? 2.5 : 1.7) * fontSize) + 4,
-  ];
+  const tiers = fit === 'staggered' ? 2 : 1;
+  const tier = Math.round((fit === 'roomy' ? 2.5 : 1.7) * fontSize) + 4;
   const headHeight = tiers * tier + 2;
   const xOf = (lane: string): number => xs[lanes.findIndex(({ id }) => id === lane)] ?? xs[0] ?? 0;
   const placing = { room: { ...given, width }, gutter, xOf, words };
@@ -243,7 +241,8 @@ export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue
       };
     }),
     rows: labelled.map(({ row, ...label }, i) => {
-      const [y, now] = [ys[i] ?? 0, row.type === 'wait' ? shownTime : timeOf(row.at, words)];
+      const y = ys[i] ?? 0;
+      const now = row.type === 'wait' ? shownTime : timeOf(row.at, words);
       const time = now === shownTime ? '' : now;
       shownTime = now;
       const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);

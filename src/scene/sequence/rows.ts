@@ -72,7 +72,8 @@ function labelOf(says: Says, { sequence }: Catalogue): string {
 function arrowOf(message: TracedMessage, until: number, words: Catalogue): Arrow {
   const { at, order, from, to, says, arrived, dueAt } = message;
   const fate = arrived ? 'arrived' : dueAt !== null && dueAt > until ? 'underWay' : 'lost';
-  const [text, tone] = [labelOf(says, words), tones[says.type] ?? 'quiet'];
+  const text = labelOf(says, words);
+  const tone = tones[says.type] ?? 'quiet';
   return { type: 'arrow', at, order, from, to, text, tone, fate, messages: [message] };
 }
 

@@ -47,7 +47,8 @@ const noteOf = (row: Row | undefined) => (row?.type === 'event' ? row.notes[0] :
 
 function reasonFor(earlier: readonly Row[], next: Row, trace: Trace, words: Catalogue): string | null {
   const before = earlier.at(-1);
-  const [gap, { waits }] = [lengthOf(before?.at ?? 0, next.at, words), words.sequence];
+  const gap = lengthOf(before?.at ?? 0, next.at, words);
+  const { waits } = words.sequence;
   const doubt = noteOf(next);
   if (doubt?.type === 'pfail' || doubt?.type === '+sdown') {
     const ends = earlier

@@ -50,7 +50,8 @@ export function piecesOf(bar: Box, request: ShardsRequest): PieceShape[] {
   return all
     .filter(({ from, to }) => snapped(from) < snapped(to))
     .map(({ from, to, ...segment }) => {
-      const [left, right] = [slotX(bar, snapped(from)), slotX(bar, snapped(to))];
+      const left = slotX(bar, snapped(from));
+      const right = slotX(bar, snapped(to));
       const inset = Math.min(LEAST_WIDTH, right - left - LEAST_WIDTH) / 2;
       const box = { ...bar, left: left + inset, right: right - inset };
       const piece = { ...segment, first: slotAt(from), last: slotAt(to) - 1, box };
@@ -100,7 +101,8 @@ export function funnelsOf(
 }
 
 export function copiesOf(bar: Box, { input, type }: ShardsRequest): AreaShape[] {
-  const [top, bottom] = [bar.bottom + 2, bar.bottom + type.facts * 0.8];
+  const top = bar.bottom + 2;
+  const bottom = bar.bottom + type.facts * 0.8;
   return migrationShapes(input, false).flatMap(({ shard, from, to, copied }) => {
     const left = slotX(bar, slotAt(from));
     const width = Math.max(2 * LEAST_WIDTH, slotX(bar, slotAt(to)) - left);

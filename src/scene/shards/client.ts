@@ -26,7 +26,8 @@ const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
 /** From the top of the grid to a card: straight down, or past the cards above it, on the side of the client. */
 export function wayTo(server: string, layout: ShardsLayout): Point[] {
-  const [card, { grid, gap }] = [cardOf(server, layout), layout];
+  const card = cardOf(server, layout);
+  const { grid, gap } = layout;
   if (!card) return [];
   const { box, row } = card;
   const y = grid.top - 4;
@@ -41,7 +42,8 @@ export function wayTo(server: string, layout: ShardsLayout): Point[] {
   }
   const [edge, side] = middleOf(box) > middleOf(grid) + 1 ? [box.left, -1] : [box.right, 1];
   const lane = Math.min(gap.x, layout.width - edge);
-  const [x, level] = [edge + (side * lane) / 2, box.top + Math.max(20, gap.x)];
+  const x = edge + (side * lane) / 2;
+  const level = box.top + Math.max(20, gap.x);
   return [
     { x, y },
     { x, y: level },
@@ -86,7 +88,8 @@ function behindBar(ray: RayShape, { bar }: ShardsLayout, hasPins: boolean): RayS
   const { from, to, stepAt = 0.5 } = ray;
   if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
   const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
-  const [enters, leaves] = [Math.max(0, Math.min(...shares)), Math.min(1, Math.max(...shares))];
+  const enters = Math.max(0, Math.min(...shares));
+  const leaves = Math.min(1, Math.max(...shares));
   if (enters >= leaves) return ray;
   return {
     ...ray,

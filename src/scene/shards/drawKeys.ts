@@ -12,7 +12,8 @@ const moveTo = ({ left, right, top, bottom }: Box): string =>
   `translate(${rounded((left + right) / 2)},${rounded((top + bottom) / 2)})`;
 
 function centredRect({ left, right, top, bottom }: Box, em: number) {
-  const [x, y] = [(right - left) / 2, (bottom - top) / 2];
+  const x = (right - left) / 2;
+  const y = (bottom - top) / 2;
   return rectOf({ left: -x, right: x, top: -y, bottom: y }, em * 0.35);
 }
 

@@ -20,7 +20,8 @@ export function evictedShapes(request: ShardsRequest): EvictedShape[] {
     if (!card || card.lines === 0) return [];
     const room = card.keys.right - card.keys.left;
     const [every, lasts] = room > 18 * em ? [2, 1.5 * SECOND] : [4, 0.98 * SECOND];
-    const [share, text] = [(now - at) / lasts, keyText(key)];
+    const share = (now - at) / lasts;
+    const text = keyText(key);
     if (share < 0 || share >= 1 || Math.floor((4 * at) / SECOND) % every !== 0) return [];
     const width = chipWidth(text, request);
     const left = card.keys.left + share * Math.max(em, room + em - Math.min(room, 6 * em));

@@ -40,7 +40,8 @@ export function gaugesOf(
   request: ShardsRequest,
 ): { gauge: GaugeShape; texts: TextShape[]; spoken: string }[] {
   const { input, type, measure } = request;
-  const [em, { name: server, shard }] = [type.facts, node];
+  const em = type.facts;
+  const { name: server, shard } = node;
   return card.gauges.flatMap(({ kind, box: whole, isThin }) => {
     const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
     if (!reading) return [];
@@ -53,7 +54,8 @@ export function gaugesOf(
     // The bar shows the share anyway, so of two gauges the name matters more.
     const onlyName = card.gauges.length > 1 && !fitting(room) ? fitting(box.right - box.left) : undefined;
     const title = onlyName ?? fitting(room) ?? '';
-    const [bottom, y] = [box.bottom - em * (isThin ? 0.2 : 0.3), box.top + em * 0.55];
+    const bottom = box.bottom - em * (isThin ? 0.2 : 0.3);
+    const y = box.top + em * 0.55;
     const words: TextShape[] = [
       note(`${kind} ${server}`, title, { x: box.left, y }, type),
       {

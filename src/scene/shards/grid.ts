@@ -22,7 +22,8 @@ export interface Grid {
 /** Under heavy traffic there are more, since the slider's end needs seven masters. */
 const MOST_SHARDS = { usual: 6, heavy: 8 } as const;
 /** These columns come after those of all shards. */
-const [SENTINELS, APART] = [1e6, 2e6];
+const SENTINELS = 1e6;
+const APART = 2e6;
 
 /** The nodes that must be in sight, the most important first. */
 function important({

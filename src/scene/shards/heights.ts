@@ -182,7 +182,8 @@ function usualHeights(room: Room, rows: number): Heights {
 
 /** Requests fly above the bar, and queue below it. The first row has a line for keys, also for those that are evicted. */
 function heavyHeights(room: Room, rows: number): Heights {
-  const [pins, evicts] = [aboveBar(room), room.gauges.includes('memory') ? 1 : 0];
+  const pins = aboveBar(room);
+  const evicts = room.gauges.includes('memory') ? 1 : 0;
   const wishes: Wish[] = [
     { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 2 },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },

@@ -29,7 +29,8 @@ interface Item {
 
 /** Line by line. Null if they have no room. */
 function flowed(widths: readonly number[], { keys: room, lines, isStacked }: Card, em: number): Box[] | null {
-  let [left, line] = [room.left, 0];
+  let left = room.left;
+  let line = 0;
   const boxes = widths.map((width) => {
     if (left + width > room.right + 0.01) [left, line] = [room.left, line + 1];
     const top = room.top + line * KEY_LINE * em;
@@ -207,7 +208,8 @@ export function contentsOf(
   };
   const { items, boxes, tail } = fitted(itemsOf(card, keys, pinned, request), tailsOf, card, request);
   const placed = items.map((item, at) => ({ ...item, box: boxes[at] ?? card.keys }));
-  const [chip, end] = [input.key?.chips.find((each) => each.node === server), boxes[items.length]];
+  const chip = input.key?.chips.find((each) => each.node === server);
+  const end = boxes[items.length];
   return {
     count,
     free: freeIn(card, boxes, type.facts),

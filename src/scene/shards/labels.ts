@@ -33,7 +33,8 @@ function loadStates(name: string, { input, layout }: ShardsRequest): readonly st
   const node = input.nodes.filter(isServer).find((each) => each.name === name);
   const gauge = cardOf(name, layout)?.gauges.find(({ kind }) => kind === 'load');
   if (!node || !gauge) return null;
-  const [{ share, responseTime }, { shards }] = [loadOf(node, input.metrics), input.texts];
+  const { share, responseTime } = loadOf(node, input.metrics);
+  const { shards } = input.texts;
   const memory = gauge.isThin ? memoryOf(node, input.metrics) : null;
   if (memory !== null && memory > share)
     return [

@@ -109,7 +109,8 @@ function plan(request: Arranging, stage: Box) {
     const x = across(stage, Math.max(1, columns.length), hasZones, request);
     const note = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE : 0;
     const height = (stage.bottom - stage.top) / em - note;
-    const [isSlotted, hasArrows] = [input.deployment === 'cluster', (input.key?.names?.length ?? 0) > 1];
+    const isSlotted = input.deployment === 'cluster';
+    const hasArrows = (input.key?.names?.length ?? 0) > 1;
     return {
       x,
       hasZones,
@@ -179,7 +180,8 @@ function insideOf(box: Box, head: Head, kinds: readonly GaugeKind[], height: num
 
 function layoutOf(request: Arranging): ShardsLayout {
   const { input, size, type } = request;
-  const [em, stage] = [type.facts, stageBox(request)];
+  const em = type.facts;
+  const stage = stageBox(request);
   const { columns, grid, x, gauges, heights, hidden } = plan(request, stage);
   const { head, keyLines } = heights;
   const y = down(stage, heights, gauges.length, em);
@@ -198,7 +200,8 @@ function layoutOf(request: Arranging): ShardsLayout {
   const seated = input.nodes.flatMap((node) =>
     cards.flatMap((card) => (card.name === node.name ? { card, seat: seatIn(card, node, head, em) } : [])),
   );
-  const [span, margin] = [{ left: x.left, right: x.right }, PAD * em];
+  const span = { left: x.left, right: x.right };
+  const margin = PAD * em;
   const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
   return {
     ...size,

@@ -35,7 +35,8 @@ export function zoneShapes({
   return layout.zones.map((zone) => {
     const { box, members, name } = zone;
     const isLost = members.every((member) => dead.has(member));
-    const [title, x] = [placeTitle(zone, texts), box.left + em * 0.7];
+    const title = placeTitle(zone, texts);
+    const x = box.left + em * 0.7;
     const room = layout.grid.left - x - em * 0.8;
     const isBeside = room > em;
     const lines = isBeside

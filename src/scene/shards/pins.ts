@@ -66,7 +66,8 @@ function spread(
   line: Span,
   gap: number,
 ): Span[] | null {
-  let [free, rest] = [line.left, things.reduce((sum, { width }) => sum + width + gap, -gap)];
+  let free = line.left;
+  let rest = things.reduce((sum, { width }) => sum + width + gap, -gap);
   if (rest > line.right - line.left) return null;
   return things.map(({ middle, width }) => {
     const left = Math.min(Math.max(middle - width / 2, free), line.right - rest);
@@ -82,7 +83,9 @@ function wordsBeside(
   line: Box,
   { type, measure }: ShardsRequest,
 ) {
-  const [near, far, y] = [type.facts * 0.4, type.facts * 1.6, (line.top + line.bottom) / 2];
+  const near = type.facts * 0.4;
+  const far = type.facts * 1.6;
+  const y = (line.top + line.bottom) / 2;
   let free = line.left;
   return spans.map(({ left, right }, at): TextShape | null => {
     const text = texts[at] ?? '';
@@ -152,7 +155,9 @@ export function pinShapes(
     box: null,
     x: slotX(bar, slot + 0.5),
   });
-  const [line, groups, gap] = [layout.pins, groupsOf(keys, request), type.facts * 0.4];
+  const line = layout.pins;
+  const groups = groupsOf(keys, request);
+  const gap = type.facts * 0.4;
   const widthOf = (parts: PinShape['parts']): number => chipWidth(parts.join(''), request);
   const sizes = groups.map(({ slot, names }) => ({
     middle: markAt(slot).x,

@@ -32,9 +32,13 @@ export function queueOf(
   request: ShardsRequest,
 ): { queue: QueueShape; texts: TextShape[] } {
   const { input, type, measure } = request;
-  const [em, room, { name: server, shard }] = [type.facts, roomAbove(card, request), node];
+  const em = type.facts;
+  const room = roomAbove(card, request);
+  const { name: server, shard } = node;
   const { waiting, failed } = loadOf(node, input.metrics);
-  const [pitch, width, height] = [PITCH * em, room.right - room.left, room.bottom - room.top];
+  const pitch = PITCH * em;
+  const width = room.right - room.left;
+  const height = room.bottom - room.top;
   const isWide = card.box.right - card.box.left >= WIDE * em;
   const wordsAbove = !isWide && height >= 2.4 * em ? 1.25 * em : 0;
   const lines = Math.max(1, Math.min(10, Math.floor((height - wordsAbove) / pitch)));

@@ -11,7 +11,8 @@ const CORNER = 7;
 /** With round corners. */
 export const smooth = (points: readonly Point[]): Point[] =>
   points.flatMap((corner, at) => {
-    const [before, after] = [points[at - 1], points[at + 1]];
+    const before = points[at - 1];
+    const after = points[at + 1];
     if (!before || !after) return corner;
     const near = (end: Point): Point => towards(corner, end, Math.min(CORNER, distance(corner, end) / 2));
     return [0, 0.33, 0.67, 1].map((share) =>
@@ -93,7 +94,8 @@ function sideways(from: End, to: End): Point[] {
 }
 
 export function route(from: Seat, to: Seat, layout: ShardsLayout): Path {
-  const [a, b] = [cardOf(from.name, layout), cardOf(to.name, layout)];
+  const a = cardOf(from.name, layout);
+  const b = cardOf(to.name, layout);
   if (!a || !b) return measured([from, to]);
   const isWatched = Math.min(from.shard, to.shard) < 0 && Math.abs(a.column - b.column) === 1;
   const way = a.column === b.column ? withinColumn : isWatched ? sideways : betweenColumns;

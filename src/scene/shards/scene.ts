@@ -83,7 +83,8 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       return { name, shard, box, look: process === 'dead' ? 'dead' : usual, count, keys };
     },
   );
-  const [gauges, piles] = [loads.flatMap((load) => load.gauges), loads.flatMap(({ queue }) => queue ?? [])];
+  const gauges = loads.flatMap((load) => load.gauges);
+  const piles = loads.flatMap(({ queue }) => queue ?? []);
   const queues = piles.map(({ queue }) => queue);
   const bar = layout.bar ? piecesOf(layout.bar, request) : [];
   const links = linkShapes(input, layout);

@@ -50,7 +50,8 @@ function failoverIn(side: Side) {
 }
 
 /** The least difference that the figures show, and the least part of it that is more than the phase of a cron; µs. */
-const [VISIBLE, NOTICEABLE] = [100_000, 300_000];
+const VISIBLE = 100_000;
+const NOTICEABLE = 300_000;
 
 /** The two runs are not drawn at quite the same instant, µs. */
 const SLACK = 1_000_000;
@@ -62,7 +63,8 @@ const isOutweighed = (a: Side, b: Side, by: number): boolean =>
 
 /** A rule must account for half of the difference in time. The rest is the phase of the heartbeats. */
 const timing: Rule = (has, lacks) => {
-  const [own, other] = [failoverIn(has), failoverIn(lacks)];
+  const own = failoverIn(has);
+  const other = failoverIn(lacks);
   if (!own || own.node !== other?.node || own.isStranger || other.isStranger) return null;
   if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
   const by = Math.abs(own.at - other.at);
@@ -77,7 +79,8 @@ const timing: Rule = (has, lacks) => {
       : null;
   // The same number of masters, since more may suspect it while the reports travel.
   const count = Math.min(own.suspicions.length, other.suspicions.length);
-  const [late, early] = [own.suspicions[count - 1], other.suspicions[count - 1]];
+  const late = own.suspicions[count - 1];
+  const early = other.suspicions[count - 1];
   return late?.context?.retryPause !== undefined && early && !lacks.traits.limitsReconnects
     ? told('limitsReconnects', late.at - early.at)
     : null;
@@ -91,7 +94,8 @@ function strangersIn(has: Side, lacks: Side): Difference[] {
     const node = failed.about;
     const end = has.notes.findLast((note) => note.n < failed.n && note.process === node && isLoss(note));
     const since = ({ notes }: Side) => notes.filter(({ at }) => at >= (end?.at ?? 0));
-    const [own, other] = [since(has), since(lacks)];
+    const own = since(has);
+    const other = since(lacks);
     const heir = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
     const isAbout = (note: Note): boolean => note.type === 'fail' && note.about === node;
     const promoted = own.find(({ type, process }) => type === 'promoted' && process === heir?.process);
@@ -178,7 +182,8 @@ const faultsIn = ({ notes }: Side): string =>
 
 /** Null unless they have two versions and the same faults. */
 function sidesOf(first: Compared, second: Compared): readonly [Side, Side] | null {
-  const [a, b] = [sideOf(first), sideOf(second)];
+  const a = sideOf(first);
+  const b = sideOf(second);
   return a && b && a.name !== b.name && faultsIn(a) === faultsIn(b) ? [a, b] : null;
 }
 

@@ -36,7 +36,8 @@ function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
 }
 
 export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
-  const [events, steps] = [[] as GrowthEvent[], [] as Step[]];
+  const events = [] as GrowthEvent[];
+  const steps = [] as Step[];
   for (const note of notes) {
     const { type, process } = note;
     if (type === 'clientsReconfigured' && note.sentinels > 0)

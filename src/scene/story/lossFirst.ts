@@ -16,7 +16,8 @@ export function withLossFirst(known: Known, say: (known: Known) => Told, { initi
   const loss = newLoss(known);
   if (!loss) return say(known);
   const isInHeadline = known.atRisk === 0 && known.keysLost === loss.keys && known.lost === loss.writes;
-  const [headline, said] = [initialKeys.headline(loss), say({ ...known, isInHeadline })];
+  const headline = initialKeys.headline(loss);
+  const said = say({ ...known, isInHeadline });
   // Some sentences have this headline already.
   if (headline === said.headline) return said;
   return { ...said, headline, line: `${said.headline}. ${said.line}`.trim() };

@@ -15,7 +15,8 @@ export function remedyIn(note: Note, notes: readonly Note[], config?: RunInfo['c
   const shortage = note.context?.shortage;
   if (!shortage) return null;
   const { isOverloaded, isFull, isWriteBound, hotKey, maxmemory } = shortage;
-  const [lacksOnlyRoom, lacksOnlySpeed] = [isFull && !isOverloaded, isOverloaded && !isFull];
+  const lacksOnlyRoom = isFull && !isOverloaded;
+  const lacksOnlySpeed = isOverloaded && !isFull;
   if (note.type === 'workloadChanged') {
     const futile = lacksOnlyRoom ? 'noRoom' : isOverloaded && isWriteBound ? 'noWrites' : null;
     return (note.readFrom ?? 'master') === 'master' ? null : { remedy: 'replicas', amount: 0, futile };

@@ -25,7 +25,8 @@ export function resyncedOf(known: Known): ResyncSituation | null {
   if (!last || latest(news, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun'))
     return null;
   const { type, process: node, master, context } = last;
-  const [replica, isPastBacklog] = [named(known, node), context?.isPastBacklog];
+  const replica = named(known, node);
+  const isPastBacklog = context?.isPastBacklog;
   if (!replica?.linkUp || replica.master !== master || !reachesMaster(known, replica)) return null;
   return type === 'partialResync' || isPastBacklog ? { type: 'resynced', node, master, isPastBacklog } : null;
 }

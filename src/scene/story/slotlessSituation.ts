@@ -141,7 +141,8 @@ function rivals(group: MasterGroup): SlotlessSituation | null {
     return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleTarget(group), atRisk };
   }
   const wasChosen = notes.some((note) => note.type === '+selected-slave' && note.about === rival.name);
-  const [returned, replaced] = [returnedAt(group, rival), when(group, master, 'becameMaster')];
+  const returned = returnedAt(group, rival);
+  const replaced = when(group, master, 'becameMaster');
   const isBack =
     when(group, rival, 'restarted', 'thawed') > replaced ||
     (returned > replaced && wasShutOff(rival.name, returned, group));
@@ -162,7 +163,8 @@ function failing(group: MasterGroup): SlotlessSituation | null {
 function aftermath(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
   const loss = notes.findLast(isLoss)?.n ?? 0;
-  const [promoted, restarted] = [promotedAt(group, master), when(group, master, 'restarted')];
+  const promoted = promotedAt(group, master);
+  const restarted = when(group, master, 'restarted');
   const rejoined = replicas.find((node) => {
     const returned = returnedAt(group, node);
     const isNews =

@@ -13,7 +13,8 @@ export function unsaidLoss(known: Known, writesLost: number, say: (known: Known)
   const isSilent = (): boolean =>
     known.atRisk + known.keysLost > 0 || JSON.stringify(say({ ...known, earlierLoss: false })) === said;
   const lost = known.lost === 0 && writesLost > 0 && isSilent() ? writesLost : unsaid('lost', writesLost);
-  const [keysLost, atRisk] = [unsaid('keysLost'), unsaid('atRisk')];
+  const keysLost = unsaid('keysLost');
+  const atRisk = unsaid('atRisk');
   if (lost + keysLost + atRisk === 0) return null;
   return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
 }

@@ -19,7 +19,8 @@ function isStepSilent(): boolean {
 
 /** The sentence about a good end, with its outage and its lost writes; or ''. */
 function useResult(): string {
-  const [known, words] = [useKnown(), useWords()];
+  const known = useKnown();
+  const words = useWords();
   if (!known || !isAllServed(known)) return '';
   const { phase, tone } = headlineKindOf(known);
   if (phase !== 'outcome' || tone !== 'agreed') return '';

@@ -72,7 +72,8 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
-  const [shown, scenario] = [useStore(shownView), useStore(({ run }) => run?.preset)];
+  const shown = useStore(shownView);
+  const scenario = useStore(({ run }) => run?.preset);
   const panel = useShownPanel();
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();

@@ -19,7 +19,8 @@ export async function reopen(
   arrive: Arrive,
 ): Promise<Opened> {
   const marks = useStore.getState().opened?.world.marks;
-  const [before, query] = [parseQuery(location.search, marks), parseQuery(search, marks)];
+  const before = parseQuery(location.search, marks);
+  const query = parseQuery(search, marks);
   const isSame = !refusal && runIn({ search, hash }) === runIn(location) && isSameWorld(before, query);
   history.replaceState(null, '', location.pathname + search + hash);
   dress(query);

@@ -144,7 +144,9 @@ function doBlockHtml({ label, lines }: DoBlock, words: ArticleTexts, links: Link
 }
 
 function challengeHtml({ goal, hints }: Challenge, step: number, article: Article): string {
-  const [words, links, address] = [article.texts, linksOf(article), lessonAddress(article, step)];
+  const words = article.texts;
+  const links = linksOf(article);
+  const address = lessonAddress(article, step);
   const moves = (article.solutions[step - 1] ?? []).map(
     (move) => `<li>${escapeHtml(move.text)}${move.lines.length > 0 ? transcript(move) : ''}</li>`,
   );

@@ -31,7 +31,8 @@ export function createPainter(words: Catalogue): (moment: Moment) => Picture {
       };
     };
   };
-  const [wide, narrow] = [painterOf(wideSize), painterOf(narrowSize)];
+  const wide = painterOf(wideSize);
+  const narrow = painterOf(narrowSize);
   return (moment) => {
     const { headline, line } = saidAt(moment, words, false);
     const { svg, seen } = wide(moment, headline);

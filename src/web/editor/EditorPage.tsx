@@ -29,7 +29,8 @@ interface HeadProps {
 }
 
 function Head({ draft, copying, onExamples }: HeadProps) {
-  const [texts, { language, labels, share }] = [useEditorTexts(), useWords()];
+  const texts = useEditorTexts();
+  const { language, labels, share } = useWords();
   const manual = metaContent(MANUAL_META);
   const options = language === 'en' ? draft.options : { lang: language, ...draft.options };
   async function copyLink(): Promise<void> {

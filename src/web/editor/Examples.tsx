@@ -43,7 +43,8 @@ function FileButton({ onFile }: Pick<Props, 'onFile'>) {
 }
 
 export function Examples({ onOpen, onFile, onClose }: Props) {
-  const [texts, { language }] = [useEditorTexts(), useWords()];
+  const texts = useEditorTexts();
+  const { language } = useWords();
   const [all] = useState(() => drafts.list());
   const unchanged = all.filter(({ isUnchanged }) => isUnchanged);
   const choose = (button: HTMLElement, draft: KeptDraft): void => {

@@ -27,7 +27,8 @@ interface Props {
 }
 
 function useProblems(good: Compiled | null, mistake: Mistake | null): readonly Problem[] {
-  const [texts, { hint: describe }] = [useEditorTexts(), useWords().share.transcript];
+  const texts = useEditorTexts();
+  const { hint: describe } = useWords().share.transcript;
   return useMemo(() => {
     if (mistake) return [{ ...mistake, severity: 'error', message: explain(mistake.message, texts) }];
     if (!good) return [];

@@ -189,7 +189,8 @@ export function createTextField(host: HTMLElement, options: FieldOptions): TextF
       const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
       view.dispatch({ selection: { anchor: Math.min(to, from + column - 1) } });
       // CodeMirror's own way would scroll the page, too.
-      const [{ top, bottom }, { scrollDOM }] = [view.lineBlockAt(from), view];
+      const { top, bottom } = view.lineBlockAt(from);
+      const { scrollDOM } = view;
       const lowest = bottom + 2 * view.documentPadding.top - scrollDOM.clientHeight;
       scrollDOM.scrollTop = Math.min(top, Math.max(lowest, scrollDOM.scrollTop));
     },

@@ -29,7 +29,8 @@ export function followRenames(options: Options, before: SharedRun, after: Shared
   function renamed(option: string, namesIn: (run: SharedRun) => readonly string[]): string | null {
     const names = options[option]?.match(/\S+/g);
     if (!names) return options[option] ?? null;
-    const [old, now] = [namesIn(before), namesIn(after)];
+    const old = namesIn(before);
+    const now = namesIn(after);
     // Who follows all keys wants a new one, too.
     const isAll = namesIn === keysIn && old.length > 0 && old.every((key) => names.includes(key));
     const added = isAll && new Set(now).size <= MOST_KEYS ? now : [];

@@ -18,10 +18,8 @@ function jumpTo(at: number): void {
 
 /** `stops` begin with the opening. A second press ends the way to a mark at once. */
 function betweenMarks(stops: readonly number[], now: number): Beats {
-  const [next, back] = [
-    stops.find((at) => at > now),
-    stops.findLast((at) => at < now && at + NEWS_US !== now),
-  ];
+  const next = stops.find((at) => at > now);
+  const back = stops.findLast((at) => at < now && at + NEWS_US !== now);
   const goTo = (at: number): void =>
     presentGlide() || isReduced(useStore.getState().settings.motion) ? jumpTo(at) : startGlide(now, at);
   return {

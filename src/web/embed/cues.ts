@@ -40,7 +40,9 @@ function seek(at: number): Promise<void> {
 
 /** Shows how the run gets to a moment from the mark before it. Marks are about the author's run, so a reader's actions are dropped. */
 async function go(moment: string, playsBackwards: boolean): Promise<void> {
-  const [to, opening, now] = [instantOf(moment), controls.opened(), frames.current()?.at ?? 0];
+  const to = instantOf(moment);
+  const opening = controls.opened();
+  const now = frames.current()?.at ?? 0;
   if (!opening) return;
   const { branches, strip, settings } = useStore.getState();
   const hasActed = ownActions(branches, strip.actions).length > 0;

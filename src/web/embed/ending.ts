@@ -91,7 +91,8 @@ function endOf(watch: Watch, latest: Latest): number {
 function followActions(watch: Watch): void {
   const { branches, strip } = useStore.getState();
   const own = ownActions(branches, strip.actions);
-  const [last, before] = [own.at(-1), watch.own.at(-1)];
+  const last = own.at(-1);
+  const before = watch.own.at(-1);
   if (own.length === watch.own.length && last?.at === before?.at) return;
   watch.own = own;
   if (!last || last.at < (watch.found ?? Infinity)) [watch.found, watch.after] = [null, last?.at ?? -1];

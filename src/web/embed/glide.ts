@@ -4,7 +4,8 @@ import { controls, useStore } from '../store';
 import type { Latest, State } from '../store';
 
 /** Wall seconds. */
-const [SHORTEST, LONGEST] = [1.2, 3];
+const SHORTEST = 1.2;
+const LONGEST = 3;
 
 interface Glide {
   /** µs. */

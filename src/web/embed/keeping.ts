@@ -17,14 +17,16 @@ interface Kept extends Pick<State, 'playing' | 'speed' | 'director' | 'selection
 
 /** Throws if the run cannot be opened again as it is. A glide is kept as if it had ended. */
 export function keep(): string {
-  const [state, glide] = [useStore.getState(), presentGlide()];
+  const state = useStore.getState();
+  const glide = presentGlide();
   const shown = keptRunOf(state, frames);
   if (!shown || (!glide && (state.isJumping || controls.isSeeking()))) throw new Error('the figure is busy');
   const at = glide?.until ?? shown.at;
   const run = printKept({ ...shown, at, hash: null });
   if (!readKept(run)) throw new Error('the run is too large');
   const { speed, director } = glide?.pace ?? state;
-  const [playing, isWaiting] = [state.playing && !glide, isWaitingToPlay()];
+  const playing = state.playing && !glide;
+  const isWaiting = isWaitingToPlay();
   const kept: Kept = {
     run,
     end: keepEnd(at),
@@ -40,7 +42,8 @@ export function keep(): string {
 /** Opens the run, and sets out for its instant. Returns the process that was selected. */
 export function restore(text: string): string | null {
   const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as Kept;
-  const [kept, opening] = [readKept(run), controls.opened()];
+  const kept = readKept(run);
+  const opening = controls.opened();
   if (!kept || !opening) throw new Error('the run was not kept');
   const { current, given, branches: all, at } = kept;
   stopWaiting();

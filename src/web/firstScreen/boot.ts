@@ -73,10 +73,8 @@ export function show(names: readonly (string | undefined)[], panelWidth: number,
       `template.${name}[lang=${document.documentElement.lang}]`,
     ),
   ];
-  const [root, [screen]] = [
-    document.getElementById('root'),
-    names.flatMap((name) => templates(`first-${name}`)),
-  ];
+  const root = document.getElementById('root');
+  const [screen] = names.flatMap((name) => templates(`first-${name}`));
   if (!root || !screen || root.firstChild) return;
   root.append(screen.content.cloneNode(true));
   const find = (selector: string) => root.querySelector<HTMLElement>(selector);
@@ -110,12 +108,11 @@ export function show(names: readonly (string | undefined)[], panelWidth: number,
 export function fit(stage: HTMLElement, pictures: readonly HTMLTemplateElement[]): void {
   const sizes = pictures.map((template) => {
     const [width = 1, height = 1, left = 0, top = 0] = template.dataset['box']?.split(' ').map(Number) ?? [];
-    const [across, down] = [stage.clientWidth / width, stage.clientHeight / height];
+    const across = stage.clientWidth / width;
+    const down = stage.clientHeight / height;
     const scale = Math.min(across, down);
-    const [x, y] = [
-      (across - scale) * width * 0.5 + left * scale,
-      (down - scale) * height * 0.5 + top * scale,
-    ];
+    const x = (across - scale) * width * 0.5 + left * scale;
+    const y = (down - scale) * height * 0.5 + top * scale;
     return {
       template,
       x,

@@ -1,7 +1,8 @@
 // What the page takes over from its first screen. This module runs before React empties the root.
 
 const find = (selector: string) => document.querySelector<HTMLElement>(selector);
-const [stage, step] = [find('.first-stage'), find('.course.first > .lesson')];
+const stage = find('.first-stage');
+const step = find('.course.first > .lesson');
 const button = document.querySelector<HTMLButtonElement>('.first button');
 const sentence = { headline: find('.first .headline'), line: find('.first .quiet') };
 

@@ -12,7 +12,9 @@ import { momentOf, stillOf } from './still';
 
 export function tourScreen(words: Catalogue): string {
   const { parts } = tourIn(words.language);
-  const [part, step, [size]] = [parts[0], parts[0]?.steps[0], rows.tour.sizes];
+  const part = parts[0];
+  const step = parts[0]?.steps[0];
+  const [size] = rows.tour.sizes;
   if (!part?.title || !step?.does?.label || !size)
     throw new Error('the tour must begin with a title and a button');
   const moment = momentOf(rows.tour);

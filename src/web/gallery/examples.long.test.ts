@@ -16,7 +16,8 @@ import { embedExample } from './write';
 function run(transcript: string) {
   const script = parseTranscript(transcript);
   if (isMistake(script)) throw new Error(script.message);
-  const [made, notes]: [Simulation[], Note[]] = [[], []];
+  const made: Simulation[] = [];
+  const notes: Note[] = [];
   const done = runTranscript(script, {
     create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
     onNote: (note) => void notes.push(note),
@@ -150,7 +151,8 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
 const withoutWords = (transcript: string): string => transcript.replaceAll(/^(#|mark \S+) .*/gm, '$1');
 
 describe.for(exampleNames)('%s', (name) => {
-  const [english, korean] = [exampleOf(name, 'en'), exampleOf(name, 'ko')];
+  const english = exampleOf(name, 'en');
+  const korean = exampleOf(name, 'ko');
   const lines = english.transcript.trimEnd().split('\n');
   const marks = lines.flatMap((line, index) => {
     const [, headline] = /^mark \S+ "(.*)"$/.exec(line) ?? [];
@@ -191,7 +193,8 @@ describe.for(exampleNames)('%s', (name) => {
   });
 
   test.for(marks)('$headline', ({ headline, index }) => {
-    const [facts, claim] = [factsOf(lines.slice(0, index).join('\n')), claims[name][headline] ?? {}];
+    const facts = factsOf(lines.slice(0, index).join('\n'));
+    const claim = claims[name][headline] ?? {};
     const asked = Object.keys(claim).map((fact) => [fact, facts[fact as keyof Facts]]);
     expect(Object.fromEntries(asked)).toEqual(claim);
   });

@@ -25,7 +25,8 @@ describe.each(exampleArticles)('$name', (article) => {
   const figures = figuresOf(article);
 
   test.each(languageCodes)('in %s has the numbers of its page, so it is also right on GitHub', (language) => {
-    const [source, folder] = [article.source(language), article.folder(language)];
+    const source = article.source(language);
+    const folder = article.folder(language);
     const files = writeExample((path) => (path === source ? read(path) : ''), { address: null, icon: '' });
     const page = files.get(`${folder}index.html`) ?? '';
     const written = all(read(source) ?? '', /(?<=\[)[\d.,]+(?=\]\(#\w+ "total:)/g);

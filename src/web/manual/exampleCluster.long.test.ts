@@ -46,7 +46,8 @@ describe('the article on clusters is right that', () => {
   });
 
   test('at 150 a second, an answer takes half a second instead of a hundredth, and a third fail', () => {
-    const [before, after] = [outcome(clicked('busy', 0)), outcome(clicked('busy', 1))];
+    const before = outcome(clicked('busy', 0));
+    const after = outcome(clicked('busy', 1));
     expect(before).toMatchObject(calm);
     expect(after).toMatchObject({ masters: ['n1'], overloaded: ['n1'] });
     expect([before.seconds.toFixed(2), after.seconds.toFixed(1)]).toEqual(['0.01', '0.5']);
@@ -64,7 +65,8 @@ describe('the article on clusters is right that', () => {
     expect([full.highestMemoryShare > 0.98, full.keysEvicted > 0, full.errors]).toEqual([true, true, {}]);
     const refusing = run(upTo('full', 'full').replace(' maxmemory-policy=allkeys-lru', ''));
     expect([refusing.keysEvicted, Object.keys(refusing.errors)]).toEqual([0, ['OOM']]);
-    const [larger, later] = [run(transcriptOf('full')), run(`${transcriptOf('full')}\nrun for=30s`)];
+    const larger = run(transcriptOf('full'));
+    const later = run(`${transcriptOf('full')}\nrun for=30s`);
     expect(later.keysEvicted).toBe(larger.keysEvicted);
     expect(later.nodes[0]?.keys).toBeGreaterThan(350);
   });
@@ -97,7 +99,8 @@ describe('the article on clusters is right that', () => {
   });
 
   test('a fourth master takes a quarter of the keys from all three, without a pause, and then they keep up', () => {
-    const [three, four] = [outcome(upTo('grow', 'three')), outcome(transcriptOf('grow'))];
+    const three = outcome(upTo('grow', 'three'));
+    const four = outcome(transcriptOf('grow'));
     expect(three.overloaded).toEqual(['n1', 'n2', 'n3']);
     expect(four).toMatchObject({ ...calm, longestPause: 0, writesLost: 0 });
     for (const [i, keys] of three.keys.entries()) expect((four.keys[i] ?? 0) / keys).toBeCloseTo(3 / 4, 1);
@@ -106,7 +109,8 @@ describe('the article on clusters is right that', () => {
 
   test('a hot key overloads n2 alone, also with a fourth master', () => {
     expect(outcome(upTo('hot', 'even'))).toMatchObject(calm);
-    const [hot, still] = [outcome(upTo('hot', 'hot')), outcome(transcriptOf('hot'))];
+    const hot = outcome(upTo('hot', 'hot'));
+    const still = outcome(transcriptOf('hot'));
     expect([hot.overloaded, still.overloaded, still.masters.length]).toEqual([['n2'], ['n2'], 4]);
     expect(hot.nodes.filter(({ load }) => load.share < 0.5)).toHaveLength(2);
   });

@@ -94,7 +94,8 @@ export const entryShowing = (id: TermId, words: Catalogue): Entry => entryOf(sho
 
 export function glossaryPage(words: Catalogue, site: Site): string {
   const { language, slotless } = words;
-  const [here, texts] = [sectionsIn(language).glossary, siteTexts[language]];
+  const here = sectionsIn(language).glossary;
+  const texts = siteTexts[language];
   const item = (id: TermId): string => {
     const entry = glossaries[language][id];
     const { href, kind, title } = entryShowing(id, words);
@@ -111,7 +112,8 @@ export function glossaryPage(words: Catalogue, site: Site): string {
   const sorted = termIds.toSorted((a, b) =>
     glossaries[language][a].word.localeCompare(glossaries[language][b].word, language),
   );
-  const [title, description] = [texts.sections.glossary, texts.aboutGlossary];
+  const title = texts.sections.glossary;
+  const description = texts.aboutGlossary;
   const translation = (other: Language): string => sectionsIn(other).glossary;
   return `<!doctype html>
 <html lang="${language}">

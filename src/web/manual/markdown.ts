@@ -60,7 +60,8 @@ export function textOf(token: Token | undefined): string {
 
 /** Figures take most of the time. A page's links and its passages for the search do not need them. */
 export function render(source: string, markdown: string, { hasFigures = true } = {}): Rendered {
-  const [here, language] = [manualPath(source), languageOf(source)];
+  const here = manualPath(source);
+  const language = languageOf(source);
   const env = { path: source, localeIndex: language, hasFigures };
   const tokens = md.parse(markdown, env);
   const linked: string[] = [];
@@ -100,7 +101,8 @@ export function render(source: string, markdown: string, { hasFigures = true } =
 }
 
 function addIds(tokens: readonly Token[], label: string): void {
-  const [headings, rows] = [new Slugger(), new Slugger()];
+  const headings = new Slugger();
+  const rows = new Slugger();
   for (const [index, token] of tokens.entries()) {
     if (token.type === 'tr_open' && tokens[index + 1]?.type === 'td_open')
       token.attrSet('id', `row:${rows.slug(textOf(tokens[index + 2]))}`); // no heading's anchor has a colon

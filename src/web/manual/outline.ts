@@ -54,7 +54,8 @@ export function groupsOf({ tokens }: Rendered): Group[] {
 /** A passage for the text under each heading, and one for each row of a table, so that a result leads to its row. */
 export function passagesOf(rendered: Rendered): Passage[] {
   const { tokens, source } = rendered;
-  const [page, path] = [titleOf(rendered), manualPath(source)];
+  const page = titleOf(rendered);
+  const path = manualPath(source);
   const passages: { id: string; heading: string; name: string; parts: string[] }[] = [];
   let section: (typeof passages)[number] | undefined;
   let current = section;

@@ -54,8 +54,10 @@ function neighbours(here: string, groups: readonly Group[], words: Texts): strin
 
 export function manualPage(page: Rendered, groups: readonly Group[], site: Site): string {
   const { source, html } = page;
-  const [here, language] = [manualPath(source), languageOf(source)];
-  const [words, root] = [texts[language], pathTo(here, '')];
+  const here = manualPath(source);
+  const language = languageOf(source);
+  const words = texts[language];
+  const root = pathTo(here, '');
   const described = {
     language,
     title: titleOf(page),

@@ -62,7 +62,8 @@ function step(parts: Parts): Node[] {
 }
 
 function point(parts: Parts): Node[] {
-  const [on, off] = [() => cue(parts, 'point'), () => cue(parts, 'point', '')];
+  const on = () => cue(parts, 'point');
+  const off = () => cue(parts, 'point', '');
   return [
     Object.assign(button(parts, on), { onpointerenter: on, onfocus: on, onpointerleave: off, onblur: off }),
   ];
@@ -90,7 +91,8 @@ function total({ link, value, slot, signal, complain }: Parts): Node[] {
 function slider(parts: Parts): Node[] {
   const { link, slot } = parts;
   const [name = '', ...values] = parts.value.trim().split(/\s+/);
-  const [input, shown] = [document.createElement('input'), document.createElement('b')];
+  const input = document.createElement('input');
+  const shown = document.createElement('b');
   Object.assign(input, { type: 'range', min: 0, max: values.length - 1 });
   input.setAttribute('aria-label', name);
   shown.setAttribute('aria-hidden', 'true');
@@ -135,7 +137,8 @@ export class HashslotLink extends HTMLElement {
     const { signal } = (this.#listening = new AbortController());
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
     styleLink(root);
-    const [slot, mistake] = [document.createElement('slot'), document.createElement('small')];
+    const slot = document.createElement('slot');
+    const mistake = document.createElement('small');
     const complain = (message: string): void => void (mistake.textContent = message && ` (${message})`);
     const [name, make] = Object.entries(kinds).find(([kind]) => this.hasAttribute(kind)) ?? [''];
     if (!make) complain(`expected one of the attributes ${Object.keys(kinds).join(', ')}`);

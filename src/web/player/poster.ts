@@ -80,7 +80,8 @@ export class Poster {
     this.#texts = texts;
     if (!texts) return;
     const { poster, loading, language } = texts;
-    const [isLoading, { title }] = [this.#phase === 'loading', this.#figure];
+    const isLoading = this.#phase === 'loading';
+    const { title } = this.#figure;
     const offer = allowsActions(this.#figure) ? poster.start : poster.watch;
     const label = (this.#label.textContent = isLoading ? loading : offer);
     this.#start.setAttribute('aria-label', title ? `${label}: ${title}` : label);

@@ -62,7 +62,8 @@ export function watchTranscript(element: Element, onChange: () => void): (texts:
 
   return (texts) => {
     const script = element.querySelector(':scope > script[type="text/plain" i]');
-    const [written, file] = [element.getAttribute('transcript'), element.getAttribute('file')];
+    const written = element.getAttribute('transcript');
+    const file = element.getAttribute('file');
     if (written === null && file !== null) return fromFile(file, texts);
     if (written === null && !isParsed(element)) return null;
     const text = written ?? script?.textContent ?? null;

@@ -34,7 +34,8 @@ export interface Result {
 }
 
 const MOST_RESULTS = 20;
-const [BEFORE_MATCH, EXCERPT] = [40, 160];
+const BEFORE_MATCH = 40;
+const EXCERPT = 160;
 
 /** What explains a subject comes before what only shows or lists it. */
 const kinds: readonly Passage['kind'][] = ['lesson', 'glossary', 'article', 'figure', 'scenario', 'manual'];
@@ -46,7 +47,11 @@ const phraseOf = (text: string): string => ` ${wordsIn(text).map(singular).join(
 /** Hyphens make no difference, nor do spaces in Korean. */
 const lettersOf = (phrase: string): string => phrase.replaceAll(/(?<=\w)-| /g, '');
 
-const [EXACT, SYNONYM, IN_TITLE, IN_TEXT, SCATTERED] = [0, 1, 2, 3, 4];
+const EXACT = 0;
+const SYNONYM = 1;
+const IN_TITLE = 2;
+const IN_TEXT = 3;
+const SCATTERED = 4;
 
 function closenessOf(passage: Passage, phrase: string): number {
   const { name, text, synonyms = [] } = passage;

@@ -58,7 +58,8 @@ afterEach(() => vi.unstubAllGlobals());
 
 test('each tab finds its own run, and a new one the latest', () => {
   const { openTab } = openBrowser();
-  const [a, b] = [openTab(), openTab()];
+  const a = openTab();
+  const b = openTab();
   keep(a, 'n1 killed');
   keep(b, 'n2 killed');
   expect([a, b, openTab()].map(offered)).toEqual(['n1 killed', 'n2 killed', 'n2 killed']);
@@ -81,7 +82,8 @@ test('a hundred closed tabs leave one run behind', () => {
 
 test('what is discarded is not offered again, and the run of another tab stays', () => {
   const { openTab } = openBrowser();
-  const [a, b] = [openTab(), openTab()];
+  const a = openTab();
+  const b = openTab();
   keep(a, 'n1 killed');
   keep(b, 'n2 killed');
   discard(a);

@@ -21,7 +21,8 @@ const MOST_AHEAD = 20_000;
 const WAIT_MS = 50;
 
 async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLine, undefined> {
-  const [reader, decoder] = [body.getReader(), new TextDecoder()];
+  const reader = body.getReader();
+  const decoder = new TextDecoder();
   let begun = '';
   try {
     for (let read = await reader.read(); !read.done; read = await reader.read()) {

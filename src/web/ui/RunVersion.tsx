@@ -9,7 +9,8 @@ export const versionsOfRun = ({ run, nodes }: Pick<State, 'run' | 'nodes'>): str
 
 /** Nothing while two worlds with different versions are compared: their names say which. */
 export function RunVersion() {
-  const [own, other] = [useStore(versionsOfRun), useStateOf(beside, versionsOfRun)];
+  const own = useStore(versionsOfRun);
+  const other = useStateOf(beside, versionsOfRun);
   const comparing = useStore((state) => state.comparing);
   return comparing && own !== other ? null : <span className="run-version">{own}</span>;
 }

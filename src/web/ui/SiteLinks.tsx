@@ -9,7 +9,8 @@ import { closePopover } from './popover';
 import { useWords } from './words';
 
 function useIsReachable(): boolean {
-  const [isOnline, isSaved] = [useIsOnline(), useOffline(({ status }) => status === 'ready')];
+  const isOnline = useIsOnline();
+  const isSaved = useOffline(({ status }) => status === 'ready');
   return isOnline || !isSaved;
 }
 
@@ -18,7 +19,8 @@ export const useHasArticles = (): boolean => useIsReachable() && metaContent(EDI
 /** With `isBrief`, only manual and search: the catalogue has the others. */
 export function SiteLinks({ isBrief = false }: { readonly isBrief?: boolean }) {
   const { labels, language } = useWords();
-  const [isReachable, manual] = [useIsReachable(), metaContent(MANUAL_META)];
+  const isReachable = useIsReachable();
+  const manual = metaContent(MANUAL_META);
   const { articles, figures, glossary, learn } = sectionsIn(language);
   const isWhole = metaContent(EDITOR_META) !== undefined;
   const links = [

@@ -28,7 +28,8 @@ export function markCutChildren(parent: HTMLElement | null): (() => void) | unde
     const covered = scrolls && getComputedStyle(counters).position === 'sticky' ? counters.clientHeight : 0;
     stops = [...children].map((child) => markCut(child, covered));
   };
-  const [added, resized] = [new MutationObserver(() => watch()), new ResizeObserver(() => watch())];
+  const added = new MutationObserver(() => watch());
+  const resized = new ResizeObserver(() => watch());
   added.observe(parent, { childList: true });
   resized.observe(counters);
   return () => {

@@ -53,7 +53,8 @@ export function usePopover(
 function placeBeside(popover: HTMLElement, opener: Element): void {
   const anchor = opener.getBoundingClientRect();
   const { clientWidth, clientHeight } = document.documentElement;
-  const [above, below] = [anchor.top - GAP - EDGE, clientHeight - anchor.bottom - GAP - EDGE];
+  const above = anchor.top - GAP - EDGE;
+  const below = clientHeight - anchor.bottom - GAP - EDGE;
   const isAbove = popover.offsetHeight > below && above > below;
   const space = Math.max(isAbove ? above : below, MOST_NEEDED);
   popover.style.maxHeight = `${Math.min(space, clientHeight - 2 * EDGE)}px`;

@@ -14,7 +14,8 @@ const TEMPO = { duration: 1400 };
 export function createBend(): (place: HTMLElement | null, layout: Layout, input: StageInput) => void {
   let latest: Layout | undefined;
   return (place, layout, input) => {
-    const [bar, { geometry }] = [latest?.bar, layout];
+    const bar = latest?.bar;
+    const { geometry } = layout;
     latest = layout;
     if (!bar || !geometry || input.settings.reducedMotion) return;
     const sheet = select(place).select('.hs-stage').insert('svg', ':first-child');

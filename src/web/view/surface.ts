@@ -22,7 +22,8 @@ export function createSurface(container: HTMLElement): Surface {
   const dots = canvas();
   const words = select(root).append('svg').attr('class', 'hs-words').attr('aria-hidden', 'true');
   const layers = addLayers(picture, words);
-  const [lower, upper] = [picture.node(), words.node()];
+  const lower = picture.node();
+  const upper = words.node();
   if (!bands || !dots || !lower || !upper) throw new Error('the stage could not be built');
   container.append(root);
   return { root, bands, picture: lower, dots, words: upper, layers };

@@ -5,7 +5,8 @@ import type { StripShape, TileShape } from '../../scene/flow/shapes';
 
 /** A click picks its tile, or lets it go. Enter on a strip picks its newest bundle, and then each older one. */
 export function tileAt(target: Element, before: PickedTile | null): PickedTile | null {
-  const [row, element] = [target.closest('.hs-strip'), target.closest('.hs-tile')];
+  const row = target.closest('.hs-strip');
+  const element = target.closest('.hs-tile');
   if (!row) return null;
   const { key: strip, tiles, box } = select<Element, StripShape>(row).datum();
   const at = tiles.findIndex(({ bundle }) => bundle === before?.key);

@@ -44,7 +44,8 @@ export function markNote(strip: StripLog, note: Note): boolean {
   strip.lastNote = note.n;
   const says = sayingOf(note);
   if (says === null) return false;
-  const [kind, who] = [shapes[says], whoIn(note)];
+  const kind = shapes[says];
+  const who = whoIn(note);
   if (kind === 'lost' && isLossMarked(strip.marks, note.at)) return false;
   if (says === 'released' && isRepeated(strip.marks.at(-1), note)) return false;
   if (!isNews(strip.marks, { kind, who, by: note.process })) return false;

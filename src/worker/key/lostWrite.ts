@@ -28,7 +28,8 @@ const AT_RISK_US = 1_000_000;
 const LONGEST_NAME = 24;
 
 function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrites | undefined {
-  const [first, last] = [rows[0], rows.at(-1)];
+  const first = rows[0];
+  const last = rows.at(-1);
   if (!first || !last) return undefined;
   return {
     by: [...new Set(rows.map(({ by }) => by))],
@@ -50,7 +51,8 @@ export function missingWritesTo(
   known: LostWrites,
 ): MissingWrites | undefined {
   if (!master || !simulation.processes.includes(CLIENTS)) return undefined;
-  const [{ now }, isAtRisk] = [simulation, totals.writesAtRisk > 0];
+  const { now } = simulation;
+  const isAtRisk = totals.writesAtRisk > 0;
   const asked = `${totals.writesLost} ${totals.writesRecovered} ${isAtRisk} ${master.name} ${master.history} ${key}`;
   const last = known.get(asked);
   if (last && last.at <= now && (!isAtRisk || now - last.at < AT_RISK_US)) return last.found;

@@ -56,7 +56,9 @@ export function isOutdated(hops: Hops, next: Hops): boolean {
 
 /** Whether a request weighs more than the one in the middle, or that one has had its time. */
 function replaces(request: Request, shown: Request, age: number): boolean {
-  const [rank, before, how] = [rankOf(request), rankOf(shown), request.hops.at(-1)?.how];
+  const rank = rankOf(request);
+  const before = rankOf(shown);
+  const how = request.hops.at(-1)?.how;
   if (rank === 3) return request.cause >= shown.cause;
   // An answer may never come, as after Ctrl-C. One that comes late brings its command back.
   const waits = withoutEarlyAnswer(shown, request.at).hops.at(-1)?.how === 'waiting';
@@ -98,7 +100,8 @@ export function playingRequest({ shown: whole, held }: Exchanges, now: number): 
   if (!shown || shown.cause > 0) return shown;
   const { hops } = shown;
   if (held !== null) return { ...shown, hops: hops.slice(held) };
-  const [failed, how] = [hops.find(isTrouble), hops.at(-1)?.how];
+  const failed = hops.find(isTrouble);
+  const how = hops.at(-1)?.how;
   return { ...shown, hops: failed && how !== 'ok' && how !== 'stale' ? [failed] : hops.slice(-LAST_HOPS) };
 }
 

@@ -46,7 +46,8 @@ function asOfNow(request: Request, requests: Requests, survey: Survey, now: numb
     return node?.process === 'up' && !isCut && (requests.stoppedAt.get(server) ?? -1) < askedAt;
   };
   const { hops: all, done } = withoutEarlyAnswer(request, now);
-  const [before, last] = [all.at(-2), all.at(-1)];
+  const before = all.at(-2);
+  const last = all.at(-1);
   if (!last) return request;
   const hops = before && isRedirect(before) && holds(before) ? [before, last] : [last];
   return { ...request, hops: holds(last) ? hops : [], done };
@@ -54,7 +55,8 @@ function asOfNow(request: Request, requests: Requests, survey: Survey, now: numb
 
 /** Whether a request that is over would end the same way now. */
 function isTypical(request: Request, { ring }: Survey, now: number): boolean {
-  const [key, last] = [firstKey(request.argv), request.hops.at(-1)];
+  const key = firstKey(request.argv);
+  const last = request.hops.at(-1);
   if (!last) return false;
   if (key === null || last.how === 'waiting' || endOf(request) >= now || isRedirect(last)) return true;
   const slot = keySlot(key);
@@ -69,7 +71,8 @@ export function pausedRequest(all: Requests, simulation: Run, survey: Survey): R
     request && now - endOf(request) <= within ? asOfNow(request, all, survey, now) : null;
   const own = recent(all.own, OWN_US);
   if (own) return own;
-  const [notable, latest] = [recent(all.notable, OTHER_US), recent(all.latest, OTHER_US)];
+  const notable = recent(all.notable, OTHER_US);
+  const latest = recent(all.latest, OTHER_US);
   // A redirect that led nowhere is no longer worth showing.
   const isTold = notable && (notable.done || now - endOf(notable) <= ARRIVING_US);
   const chosen =

@@ -144,7 +144,8 @@ function onRequest(
   if (program !== undefined && isGreeting(sent)) return null;
   const argv = program === undefined ? sent : redacted(sent);
   if (number === 0 && !(sentinels.has(to) && argv[0] === 'SENTINEL')) return null;
-  const [id, client] = [idOf(from, number), names[from] ?? ''];
+  const id = idOf(from, number);
+  const client = names[from] ?? '';
   const repeated = program === undefined ? undefined : repeatedBy(argv, all.notable);
   const before = repeated ?? (number > 0 ? find(all, id) : undefined);
   const hop: FollowedHop = {

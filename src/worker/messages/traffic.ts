@@ -66,7 +66,8 @@ export function onNote(traffic: Traffic, note: Note): void {
 
 /** For a checkpoint: returns how to come back to it. */
 export function saveTraffic(traffic: Traffic): () => void {
-  const [requests, lost] = [copyRequests(traffic.requests), [...traffic.flights.lost]];
+  const requests = copyRequests(traffic.requests);
+  const lost = [...traffic.flights.lost];
   const clients = new Map(traffic.clients);
   return () => {
     traffic.clients = new Map(clients);

@@ -294,7 +294,8 @@ function flow(clock: Clock, elapsedMs: number): boolean {
 /** Its steps are short, since it ends when nothing more is to come. */
 function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
   const { sides, moving, director } = clock;
-  const [now, situation] = [nowOf(clock), mostUrgent(sides.map(waitOf))];
+  const now = nowOf(clock);
+  const situation = mostUrgent(sides.map(waitOf));
   const wait = willEnd(director, situation, now) ? situation.waiting : 'nothing';
   const rest = withinReach(clock, restOf(beat, now, sides[0].player.actions, wait));
   const step = Math.min(PAINT_EVERY_US, Math.ceil(elapsedMs * 1000 * paceIn(beat)));

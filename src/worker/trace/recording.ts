@@ -215,7 +215,8 @@ function onTampered({ simulation, onTheWay }: Recorder): void {
 function lookAt(recorder: Recorder, index: number): void {
   const process = recorder.simulation()?.state.processes[index];
   if (!process) return;
-  const [changes, state] = [(recorder.changes[index] ??= []), processStateOf(process)];
+  const changes = (recorder.changes[index] ??= []);
+  const state = processStateOf(process);
   if (changes.at(-1)?.state !== state) changes.push({ ...stamp(recorder), state });
 }
 

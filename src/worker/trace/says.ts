@@ -138,7 +138,8 @@ export function saysOf(sent: Sent, about: string | null, reading: Reading): Says
     case 'authAck':
       return { type: 'vote' };
     default: {
-      const [fail, update] = [noteOf(sent, 'fail', reading), noteOf(sent, 'slotsUpdated', reading)];
+      const fail = noteOf(sent, 'fail', reading);
+      const update = noteOf(sent, 'slotsUpdated', reading);
       if (message.kind === 'fail' && fail) return { type: 'failed', node: fail.about };
       if (message.kind === 'update' && update) return { type: 'update', node: update.owner };
       return slotSync(message) ?? { type: 'packet', text: message.kind.toUpperCase() };

@@ -161,7 +161,9 @@ function statementsOf(said: Exchange | null, screen: Screen): Statement[] {
         () => client === null || ['client', 'workload'].includes(processOf(screen, client).kind),
       ),
     ];
-  const [{ kind }, answered, last] = [detailOf(said, en.stage), answeredHop(said), said.hops.at(-1)];
+  const { kind } = detailOf(said, en.stage);
+  const answered = answeredHop(said);
+  const last = said.hops.at(-1);
   return [
     statement(
       'command',

@@ -14,7 +14,8 @@ export function courseClauses(
   const commands = notes.filter((note) => note.type === 'command');
   const effectsOf = (of: number) => notes.filter(({ causes }) => causes.some((cause) => cause === of));
   const replyTo = (of: number) => effectsOf(of).find(({ type }) => type === 'reply');
-  const [sent, reply] = [commands.find((note) => note.n === n), replyTo(n)];
+  const sent = commands.find((note) => note.n === n);
+  const reply = replyTo(n);
   if (!sent) return { 'it was sent': false };
   const before = commands.findLast((note) => note.n < n && /^c\d+$/.test(note.process));
   const took = reply ? reply.at - sent.at : 0;

@@ -32,11 +32,9 @@ export function hasCondition(
   at: Screen,
   { node, condition }: Pick<SummaryOf<'condition'>, 'node' | 'condition'>,
 ): boolean {
-  const [{ busyUntil, attending, backlog }, server, { now }] = [
-    processOf(at, node),
-    serverOf(at, node),
-    stateOf(at),
-  ];
+  const { busyUntil, attending, backlog } = processOf(at, node);
+  const server = serverOf(at, node);
+  const { now } = stateOf(at);
   const { parameters, persistence, master } = server;
   const waiting = Math.max(backlog.length, waitingKeys(at, node).length);
   const getsWrites =

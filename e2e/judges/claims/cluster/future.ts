@@ -22,7 +22,8 @@ export function futureOf(screen: Screen): Fork {
 /** The first note to come that fits, within so many µs. */
 export function coming(screen: Screen, fits: (note: Note) => boolean, within: number): Note | null {
   const { simulation, notes } = screen.run;
-  const [last, end] = [notes.at(-1)?.n ?? 0, simulation.now + within];
+  const last = notes.at(-1)?.n ?? 0;
+  const end = simulation.now + within;
   const copy = futureOf(screen);
   return copy.waitFor(
     (note) => note.n > last && note.at <= end && fits(note),

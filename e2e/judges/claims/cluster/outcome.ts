@@ -183,10 +183,8 @@ export const outcomeClaims = {
   },
   handedOver: {
     now(said, screen) {
-      const [order, promoted] = [
-        lastNote(screen, said.node, 'manualFailoverStarted'),
-        lastNote(screen, said.node, 'promoted'),
-      ];
+      const order = lastNote(screen, said.node, 'manualFailoverStarted');
+      const promoted = lastNote(screen, said.node, 'promoted');
       const gaveUp = lastNote(screen, said.node, 'manualFailoverTimedOut')?.n ?? 0;
       return {
         ...newMasters([said.node], screen),

@@ -129,7 +129,8 @@ export function halfDrag(screen: Screen, context: OfferContext, slot: number, to
   const refusal = whyNoFill(half.from, to, context);
   if (refusal) return [refused(refusal, screen)];
   const meant: Meant = (owners) => {
-    let [first, end] = [slot, slot];
+    let first = slot;
+    let end = slot;
     while (owners[first - 1] === owners[slot]) first--;
     while (owners[end] === owners[slot]) end++;
     const piece = upTo(end - first).map((at) => first + at);
@@ -225,7 +226,8 @@ function drags(screen: Screen, context: OfferContext): readonly Statement[] {
   if (empty.length > 0)
     statements.push(...halfDrag(screen, context, chance(SLOTS), oneOf(chance, empty).name));
   if (movable.length === 0) return statements;
-  const [node, target] = [oneOf(chance, movable), oneOf(chance, context.nodes)];
+  const node = oneOf(chance, movable);
+  const target = oneOf(chance, context.nodes);
   if (target !== node) statements.push(...replicaDrag(screen, context, node, target));
   if (isBareNow(target.name, context)) statements.push(leavesBare(screen, '', target.name));
   return [...statements, replicaStatus(screen, node, target.name)];

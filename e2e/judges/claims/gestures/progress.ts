@@ -188,7 +188,8 @@ export function progress(screen: Screen, context: OfferContext): readonly Statem
     const end = copy.waitFor(isEnd, 30 * SECOND);
     if (end?.type !== 'operatorDone' || !end.ok || copy.notes.some(({ type }) => type === 'promoted'))
       return null;
-    const [before, after] = [ownersIn(truth), ownersIn(truthOf(copy.simulation))];
+    const before = ownersIn(truth);
+    const after = ownersIn(truthOf(copy.simulation));
     const moved = after.filter((owner, slot) => owner !== before[slot]).length;
     // For a moment, both ends of the move have the same slot.
     return Math.abs(slots + moved - (total ?? 0)) <= 1 ? null : `${moved} more slots move`;

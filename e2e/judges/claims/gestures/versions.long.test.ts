@@ -129,7 +129,8 @@ test.each([
   ['run for=1s; kill n1; run for=15s', 'done'],
 ] as const)('a migration that a server was told to begin has a result once it has ended: %s', (then, end) => {
   const begun = `${world} version=redis-8.8 rdb-key-save-delay=50000; node n2 CLUSTER MIGRATION IMPORT 0 999 2000 2000`;
-  const [before, after] = [screenAfter(`${begun}; run for=1us`), screenAfter(`${begun}; ${then}`)];
+  const before = screenAfter(`${begun}; run for=1us`);
+  const after = screenAfter(`${begun}; ${then}`);
   const keysIn = ({ run }: Screen): number => run.simulation.survey().nodes[1]?.keys ?? 0;
   const gained = keysIn(after) - keysIn(before);
   const results = {

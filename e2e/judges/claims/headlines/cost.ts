@@ -56,7 +56,8 @@ export function costClauses(cost: Cost, screen: Screen): Clauses {
 function otherTime({ unserved }: Cost, screen: Screen): number {
   const { simulation, notes } = screen.run;
   const promotedAt = notes.findLast(({ type }) => type === 'promoted' || type === 'becameMaster')?.at ?? 0;
-  let [counted, other] = [0, 0];
+  let counted = 0;
+  let other = 0;
   for (const outage of simulation.service().outages.toReversed()) {
     counted += outage[1] - outage[0];
     if (counted > unserved + 500) break;

@@ -83,7 +83,8 @@ const pair = [
   '$ redis-server --port 6380 --dir b --replicaof 127.0.0.1 6379 --daemonize yes',
   6,
 ];
-const [promote, demote] = ['$ redis-cli -p 6380 replicaof no one', '$ redis-cli replicaof 127.0.0.1 6380'];
+const promote = '$ redis-cli -p 6380 replicaof no one';
+const demote = '$ redis-cli replicaof 127.0.0.1 6380';
 
 test.each([
   ['FAILOVER', ['$ redis-cli failover']],

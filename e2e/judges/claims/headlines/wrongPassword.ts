@@ -5,7 +5,8 @@ import { serverOf } from './truth';
 import type { Clauses } from './truth';
 
 export function wrongPasswordClauses({ node, master }: WrongPassword, screen: Screen): Clauses {
-  const [replica, source] = [serverOf(screen, node), serverOf(screen, master)];
+  const replica = serverOf(screen, node);
+  const source = serverOf(screen, master);
   return {
     'it is a replica without a link': replica.master !== null && replica.master.state !== 'connected',
     'the passwords differ': replica.parameters.masterauth !== source.parameters.requirepass,

@@ -130,7 +130,8 @@ function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): 
 function scriptChecks({ type, node, at }: ScriptEvent, truth: Truth): Checks {
   if (type === 'failed')
     return { 'no script failed there': failedScripts(truth, node).some((reply) => reply.at === at) };
-  const [written, then] = [lastWritten(truth.run, at), foundAt(truth.run, node, at)];
+  const written = lastWritten(truth.run, at);
+  const then = foundAt(truth.run, node, at);
   return {
     'no script had failed': failedScripts(truth).some((reply) => reply.at <= at),
     'it had the write': !written || written.text !== then?.text || written.expiresAt !== then.expiresAt,

@@ -196,7 +196,8 @@ function chipChecks(view: KeyView, truth: Truth): Checks {
 function readStatements(view: KeyView, context: OfferContext, truth: Truth): Statement[] {
   const read = replicaRead(view, context);
   if (!read) return [];
-  const [replica, master] = [truth.now.get(read.node), truth.now.get(view.master ?? '')];
+  const replica = truth.now.get(read.node);
+  const master = truth.now.get(view.master ?? '');
   const checks = {
     'it is no running replica': replica?.isMaster === false,
     'it takes the cluster for down': !replica?.isDown,
@@ -252,7 +253,8 @@ function statements(screen: Screen): readonly Statement[] {
   const { look, run: given } = screen;
   if (!('view' in given)) return [];
   const run = given as KeyRun;
-  const [view, truth] = [run.view(), { run, now: keyIn(run.simulation, run.key) }];
+  const view = run.view();
+  const truth = { run, now: keyIn(run.simulation, run.key) };
   const said: Statement[] = [];
   const lost = lostValue(truth);
   const say = (kind: string, text: Statement['text'], checks: Checks) =>

@@ -28,7 +28,8 @@ function told(...lines: string[]): string {
   return last;
 }
 
-const [ada, grace] = ['client c1 SET owner Ada\nrun for=1s', 'client c1 SET owner Grace\nrun for=1s'];
+const ada = 'client c1 SET owner Ada\nrun for=1s';
+const grace = 'client c1 SET owner Grace\nrun for=1s';
 const failover = 'kill n1\nrun until=promoted within=60s\nrun for=1s';
 const alone = 'standalone seed=7\nrun until=1s';
 const pair = 'replication replicas=1 seed=7\nrun until=1s';
@@ -193,7 +194,8 @@ test.each([
 });
 
 const sent = (command: string): string => `client c1 ${command}\nrun for=0.2s`;
-const [mortal, back] = [sent('SET owner Ada EX 900'), 'owner is back: n1 acknowledged its deletion'];
+const mortal = sent('SET owner Ada EX 900');
+const back = 'owner is back: n1 acknowledged its deletion';
 
 test.each([
   ['EXPIRE owner 500', ada, 'owner no longer expires'],

@@ -98,7 +98,8 @@ export const createHistory = (): History => ({
 });
 
 export function watchKey(history: History, simulation: Simulation, key: string): void {
-  const [at, now] = [simulation.now, keyIn(simulation, key)];
+  const at = simulation.now;
+  const now = keyIn(simulation, key);
   for (const [name, found] of now) {
     const before = history.last.get(name);
     if (

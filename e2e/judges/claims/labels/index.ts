@@ -50,10 +50,8 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
   const stage = (words: Catalogue) => (world.slotted ? words.stage : words.slotless.stage);
   const usual = standingOf(node, world);
   const standing = usual === 'master' && isPromoted(node, [...world.nodes.values()]) ? 'promoted' : usual;
-  const [status, plain] = [
-    statusOf(node, node, doubtOf(node, world), world),
-    statusOf(node, noMetrics, null, world),
-  ];
+  const status = statusOf(node, node, doubtOf(node, world), world);
+  const plain = statusOf(node, noMetrics, null, world);
   const said = { name, node, status, screen };
   const check = () => firstFalse(states[status.kind](said, truth));
   const wordings = [en, ko].map((words) => stage(words).state(node, status));

@@ -67,7 +67,8 @@ export function lagClauses(said: Said, truth: Truth): Clauses {
   const { name, node, status, screen } = said;
   if (node.role !== 'replica' || node.process === 'dead') return {};
   const { lag, behind, kind } = status;
-  const [spoken, details] = [lagOf(status), detailsOf(said)];
+  const spoken = lagOf(status);
+  const details = detailsOf(said);
   const hasFigure = /\d/.test(spoken + details);
   const head = headAbove(name, truth);
   const owner = ownerFor(said, truth) ?? head;

@@ -9,7 +9,8 @@ import type { Screen } from '../../screens';
 /** `; ` separates lines. */
 export function screenAfter(lines: string): Screen {
   const script = parseTranscript(lines.replaceAll('; ', '\n'));
-  const [made, notes]: [Simulation[], Note[]] = [[], []];
+  const made: Simulation[] = [];
+  const notes: Note[] = [];
   const done = isMistake(script)
     ? script
     : runTranscript(script, {

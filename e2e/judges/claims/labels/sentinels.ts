@@ -34,7 +34,8 @@ export const watchKinds: { readonly [Kind in WatchKind]: Claim<SentinelView, Wat
   },
   voted({ name, node }, truth) {
     const leader = node.vote?.for ?? '';
-    const [own, other] = [truth.group(name), truth.group(leader)];
+    const own = truth.group(name);
+    const other = truth.group(leader);
     return {
       'its vote is for that sentinel': leader !== name && own?.leader === truth.sentinel(leader).myId,
       'that failover goes on': other?.failover !== 'none' && other?.failoverEpoch === own?.leaderEpoch,

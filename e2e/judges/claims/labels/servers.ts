@@ -91,7 +91,8 @@ function isSoughtElsewhere(name: string, truth: Truth): boolean {
     .filter((by) => by !== name && truth.isUp(by))
     .some((by) => {
       if (truth.slotted) {
-        const [{ table }, { id }] = [truth.cluster(by), truth.cluster(name)];
+        const { table } = truth.cluster(by);
+        const { id } = truth.cluster(name);
         return knows(table, id) && !truth.state.texts[addressOf(table, id)]?.startsWith(`${ip}:${port}@`);
       }
       const group = truth.process(by).kind === 'sentinel' ? truth.group(by) : null;

@@ -29,7 +29,8 @@ export function truthOf({ state, config }: Simulation) {
   eachCut(state.paths, (from, to) => cut.add(`${processes[from]?.name} ${processes[to]?.name}`));
   /** The slots of `owner` in the table of `name`. */
   function slots(name: string, owner = name): [number, number][] {
-    const [ranges, wanted] = [[] as [number, number][], cluster(owner).id];
+    const ranges = [] as [number, number][];
+    const wanted = cluster(owner).id;
     eachRun(cluster(name).ownership, (first, last, id) => void (id === wanted && ranges.push([first, last])));
     return ranges;
   }

@@ -30,7 +30,8 @@ function visit(name: string, settings: Partial<Config> = {}) {
   const opening = { ...preset, type: 'open', run: 1, config, scriptEnd: scriptEndOf(name) } as const;
   const clock = createClock(opening, { create, wall: { now: () => 0, sliceMs: 10, share: 0 } });
   const [side] = clock.sides;
-  const [notes, headlines] = [[] as Note[], [] as string[]];
+  const notes = [] as Note[];
+  const headlines = [] as string[];
   const look = () => {
     const seen = eyes(side.player.simulation, createStrip(), notes)();
     return { ...seen, run: { ...seen.run, preset: name } };

@@ -12,7 +12,8 @@ import { contextOf, textOf } from './press';
 /** Presses the next act of the wanted kind, else the first that is no fault and starts no further server, until none is left. Each is also in the menu of its server. */
 export function journey(lines: string, second = '') {
   const { simulation } = screenAfter(lines).run;
-  const [pressed, masters]: [string[], number[]] = [[], []];
+  const pressed: string[] = [];
+  const masters: number[] = [];
   for (let idle = 0, look = 0; idle < 6 && look < 200; look++) {
     const context = contextOf(simulation);
     const next = nextOffers(context, 'three-masters');

@@ -13,7 +13,8 @@ import { allOffers, contextOf, textOf } from './press';
 import { whyUnsafe } from './safety';
 
 /** The time between two presses, and the time in which a replica is overwritten, even on a sentinel's order; µs. */
-const [READING, CONSEQUENCES] = [3_000_000, 15_000_000];
+const READING = 3_000_000;
+const CONSEQUENCES = 15_000_000;
 
 const wait = (simulation: Simulation, us: number): void =>
   simulation.runUntil((simulation.now + us) as Instant);

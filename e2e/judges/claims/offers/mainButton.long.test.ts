@@ -67,7 +67,8 @@ test('the buttons finish a rebalance that was stopped', () => {
     simulation.read((read) => answer({ kind: 'reshard', withFixes: true }, { ...read, notes }));
   expect(ask()).toMatchObject({ state: 'stopped' });
   for (let press = 0; press < 2; press++) {
-    const [context, seen] = [contextOf(simulation), ask()];
+    const context = contextOf(simulation);
+    const seen = ask();
     const rest = seen?.kind === 'reshard' && restOfRebalance(seen, context);
     const repair = nextOffers(context, null).find(({ kind }) => kind === 'repair');
     for (const action of rest ? [rest] : (repair?.actions ?? [])) simulation.act(action);

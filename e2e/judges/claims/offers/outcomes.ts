@@ -47,7 +47,8 @@ const isKnownTo = (by: string, name: string, truth: Truth): boolean =>
   knows(truth.cluster(by).table, truth.cluster(name).id);
 /** It may have lost others meanwhile. */
 function hasGainedSlot(name: string, after: Truth, before: Truth): boolean {
-  const [now, then] = [after.cluster(name), before.cluster(name)];
+  const now = after.cluster(name);
+  const then = before.cluster(name);
   const slots = Array.from({ length: SLOTS }, (_, slot) => slot);
   return slots.some(
     (slot) => ownerOf(now.ownership, slot) === now.id && ownerOf(then.ownership, slot) !== then.id,

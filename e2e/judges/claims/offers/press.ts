@@ -69,7 +69,8 @@ export function press(screen: Parameters<typeof fork>[0], offer: Offer, toTheEnd
 }
 
 /** A person reads for so long between two presses, and gives up after so many looks. */
-const [READING, LOOKS] = [3 * SECOND, 25];
+const READING = 3 * SECOND;
+const LOOKS = 25;
 /** No act shortens a load, so a person waits for it this long. */
 const LONGEST_LOAD = 120 * SECOND;
 

@@ -11,7 +11,8 @@ import type { Screen } from '../../screens';
 import { allOffers, contextOf, textOf } from './press';
 
 /** The time between two presses, and the time in which things come to rest; µs. */
-const [READING, REST] = [3_000_000, 12_000_000];
+const READING = 3_000_000;
+const REST = 12_000_000;
 /** So many further suggestions are followed. */
 const FOLLOWED = 3;
 

@@ -84,7 +84,8 @@ export const opening: ClaimJudge = {
       return [{ kind: preset, text, check: () => null, checkInFork }];
     }
     if (!kind) return [];
-    const [claim, truth] = [claims[kind], truthOf(screen.run.simulation)];
+    const claim = claims[kind];
+    const truth = truthOf(screen.run.simulation);
     const type = claim.leadsTo;
     return [
       {

@@ -76,7 +76,8 @@ const patterns = new Map(
 function cellsAt(text: string, start: number, separator: string) {
   const row = text.slice(start, start + LONGEST_ROW);
   const pattern = patterns.get(separator) as RegExp;
-  const [cells, raw]: [string[], string[]] = [[], []];
+  const cells: string[] = [];
+  const raw: string[] = [];
   let end = -1;
   do {
     pattern.lastIndex = end + 1;

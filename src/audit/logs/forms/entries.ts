@@ -37,9 +37,11 @@ export function* entriesIn(name: string, given: string): Generator<Entry> {
   const table = tableIn(text);
   const lines = createLines(text);
   const usual: Usual = { name: null, place: -1 };
-  let [heading, plainUntil] = [labelOfFile(name), 0];
+  let heading = labelOfFile(name);
+  let plainUntil = 0;
   const entry = (line: string, writer: string, start: number): Entry => {
-    const [number, progress] = [lines.numberAt(start), start / text.length];
+    const number = lines.numberAt(start);
+    const progress = start / text.length;
     return { text: line.slice(0, LONGEST_LINE).trimEnd(), number, writer, heading, progress };
   };
   for (let start = 0, end = 0; start < text.length; start = end + 1) {
@@ -75,7 +77,8 @@ export function* entriesIn(name: string, given: string): Generator<Entry> {
 
 /** Counts lines. It only moves forward. */
 function createLines(text: string) {
-  let [number, end] = [0, -1];
+  let number = 0;
+  let end = -1;
   function endAt(place: number): number {
     while (end < place && end < text.length) {
       const found = text.indexOf('\n', end + 1);

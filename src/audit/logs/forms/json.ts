@@ -28,7 +28,8 @@ export function* recordsInJson(text: string, from: number): Generator<JsonRecord
   const levels: Level[] = [];
   let at = from;
   do {
-    const [letter, level] = [text.charAt(at), levels.at(-1)];
+    const letter = text.charAt(at);
+    const level = levels.at(-1);
     if (letter === '{' || letter === '[') {
       if (levels.length > DEEPEST || (level?.isList === false && level.key === null)) break;
       levels.push(levelIn(level, letter === '['));

@@ -127,10 +127,8 @@ function walk(
 
 /** 1 is downwards, -1 upwards and 0 neither. A sort by time may leave lines of the same time either way. */
 function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
-  const [time, ties] = [
-    { sum: 0, count: 0 },
-    { sum: 0, count: 0 },
-  ];
+  const time = { sum: 0, count: 0 };
+  const ties = { sum: 0, count: 0 };
   walk(columns, (i, before = i, step) => {
     const distance = (columns.ranks[i] ?? 0) - (columns.ranks[before] ?? 0);
     if (step === 0 && Math.abs(distance) !== 1) return;

@@ -42,7 +42,8 @@ export function createSyslogReader(whole: string): (text: string) => SyslogLine 
  * their other lines are copies of it, or parts of a bug report.
  */
 function writersIn(text: string) {
-  const [programs, stamping] = [new Set<string>(), new Set<string>()];
+  const programs = new Set<string>();
+  const stamping = new Set<string>();
   const telling = new RegExp(` ([\\w.@/-]{1,48})(?:\\[\\d+\\]:| \\d+ - -) (?:${REDIS_WORDS})`, 'g');
   for (const [, program = ''] of text.matchAll(telling)) programs.add(program);
   for (const [, outer = '', own = ''] of text.matchAll(/(?:\[(\d+)\]: |"|- )(\d+):[MSCX] \d/g))

@@ -40,7 +40,8 @@ function ofCount({ facts, all }: Ending): Outcome[] {
   const [most = []] = [all('promoted'), ...grouped(facts, ({ writer }) => writer).values()]
     .map((some) => failoversIn(some).failovers)
     .toSorted((a, b) => b.length - a.length);
-  const [from, to] = [most[0]?.first.at ?? 0, most.at(-1)?.first.at ?? 0];
+  const from = most[0]?.first.at ?? 0;
+  const to = most.at(-1)?.first.at ?? 0;
   const more = { count: most.length, findings: [{ kind: 'firstAndLast', from, to } as const] };
   return most.length > 1
     ? [

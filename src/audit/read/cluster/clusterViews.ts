@@ -81,7 +81,8 @@ function silencedIn(views: readonly ClusterView[]): ReadonlyMap<ClusterView, Clu
       if (state !== 'ok' && sinceMs > (flags.get(id)?.sinceMs ?? 0)) flags.set(id, { by, sinceMs });
   return new Map(
     views.flatMap((view) => {
-      const [flag, atMs] = [flags.get(view.own.id), highest(view, (seen) => seen.heardAtMs ?? 0)];
+      const flag = flags.get(view.own.id);
+      const atMs = highest(view, (seen) => seen.heardAtMs ?? 0);
       const isCalm = view.nodes.length > 1 && view.nodes.every(({ state }) => state === 'ok');
       return flag && isCalm && atMs > 0 && atMs < flag.sinceMs ? [[view, flag.by] as const] : [];
     }),

@@ -99,7 +99,8 @@ export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
     const owners = tables[i] ?? ownersIn([]);
     const listed = new Map(view.nodes.map((seen) => [seen.id, seen]));
     const slots = running.flatMap((latest, slot): readonly StaleSlot[] => {
-      const [owner, heir] = [view.nodes[owners[slot] ?? NOBODY], latest && listed.get(latest.id)];
+      const owner = view.nodes[owners[slot] ?? NOBODY];
+      const heir = latest && listed.get(latest.id);
       if (latest && !heir && !owner) return kindWithoutLine(view, isDown).map((kind) => ({ kind, slot }));
       // A line that is damaged shows nothing.
       if (!heir?.slots || heir === owner || epochOf(owner) > epochOf(latest)) return [];

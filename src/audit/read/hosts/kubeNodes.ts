@@ -11,7 +11,8 @@ const zoneLabel = /[ ,](?:topology|failure-domain\.beta)\.kubernetes\.io\/zone=(
 
 /** A node without a label has an empty cell, and a cell of -o wide may have blanks. Then only its place in the line tells. */
 function zoneCell(text: string, head: string): string | null {
-  const [columns, cells] = [head.split(/ +/), text.split(/ +/)];
+  const columns = head.split(/ +/);
+  const cells = text.split(/ +/);
   if (!columns.includes('ZONE')) return null;
   if (cells.length === columns.length && !columns.includes('OS-IMAGE'))
     return cells[columns.indexOf('ZONE')] ?? null;

@@ -17,7 +17,8 @@ const settingNames: readonly (readonly [field: string, setting: string])[] = [
 
 /** Valkey also prints redis_version:7.2.4, for old clients. Only it prints server_mode and server_name. */
 export function versionIn({ fields }: Info): string | null {
-  const [valkey, redis] = [fields.get('valkey_version'), fields.get('redis_version')];
+  const valkey = fields.get('valkey_version');
+  const redis = fields.get('redis_version');
   if (valkey) return `Valkey ${valkey}`;
   if (fields.has('server_mode') || fields.has('server_name')) return 'Valkey';
   return redis ? `Redis ${redis}` : null;
@@ -42,8 +43,10 @@ export function factsIn(info: Info): OwnFacts {
 
 export function usageIn({ fields }: Info): Usage {
   const count = (name: string): number | null => toCount(fields.get(name));
-  const [used, clients] = [count('used_memory'), count('connected_clients')];
-  const [replicas, goodReplicas] = [count('connected_slaves'), count('min_slaves_good_slaves')];
+  const used = count('used_memory');
+  const clients = count('connected_clients');
+  const replicas = count('connected_slaves');
+  const goodReplicas = count('min_slaves_good_slaves');
   return {
     ...(used !== null && { memory: used - (count('mem_not_counted_for_evict') ?? 0) }),
     ...(clients !== null && { clients }),

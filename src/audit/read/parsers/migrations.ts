@@ -133,7 +133,8 @@ export function migrationsIn(
     tasks.flatMap(({ state, slots }) => (state === 'running' || state === 'done' ? slots.join() : [])),
   );
   const listed = tasks.flatMap(({ slots, starter, state, isOfStarter, ...ends }): readonly Migration[] => {
-    const [from, to] = [byId.get(ends.from), byId.get(ends.to)];
+    const from = byId.get(ends.from);
+    const to = byId.get(ends.to);
     const hasArrived = slots.every(([first, last]) => to?.slots.some(([a, b]) => a <= first && last <= b));
     if (state === 'done' || state === 'cancelled' || (hasArrived && slots.length > 0)) return [];
     const isRetried = state === 'failed' && starter === 'target' && isOfStarter;

@@ -47,7 +47,8 @@ function withMarksAtMaster(found: readonly Scanned[]): readonly Scanned[] {
   if (!replica) return found;
   const { master } = replica;
   const atReplica = (open: SeenOpenSlot): SeenOpenSlot => ({ ...open, isAtReplica: true });
-  const [migrating, importing] = [replica.migrating.map(atReplica), replica.importing.map(atReplica)];
+  const migrating = replica.migrating.map(atReplica);
+  const importing = replica.importing.map(atReplica);
   const masterId = master && 'id' in master ? master.id : undefined;
   return found.map((one) => {
     if (one.type !== 'server') return one;

@@ -38,7 +38,8 @@ export function changesIn(items: readonly Scanned[], firstLine: number): Changes
     if (successors.has(index) && master !== undefined) replaced.add(master);
   }
   const otherRoles = old.filter(({ seen, index }) => {
-    const [later, master] = [now.get(index), masterOf(seen)];
+    const later = now.get(index);
+    const master = masterOf(seen);
     if (replaced.has(master ?? index)) return true;
     if (!later) return now.get(master ?? -1)?.role === 'replica';
     return later.role !== seen.role || (masterOf(later) ?? master) !== (master ?? masterOf(later));

@@ -17,7 +17,9 @@ export function outdatedRows({ found, lines }: LineBlock, later: readonly Scanne
         all.filter((one) => (one.type === 'pod' ? one.pod.node : one.type === 'kubeNode' && one.node.zone)),
       ),
     );
-  const [names, placed, wasPlaced] = [new Set(rowsIn(later)), placedIn(later), placedIn(found)];
+  const names = new Set(rowsIn(later));
+  const placed = placedIn(later);
+  const wasPlaced = placedIn(found);
   const rows = rowsIn(found);
   const isOutdatedRow = (name: string): boolean => (wasPlaced.has(name) ? placed : names).has(name);
   const numbers = lines.map(({ number }) => number);

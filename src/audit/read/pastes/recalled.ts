@@ -29,9 +29,11 @@ export function recalledLines(
 ): readonly string[] {
   const byAddress = (servers: readonly Server[]) =>
     new Map(servers.map((one) => [addressOf(one), one.settings]));
-  const [kept, renewed] = [byAddress(left), byAddress(later)];
+  const kept = byAddress(left);
+  const renewed = byAddress(later);
   return before.flatMap((server) => {
-    const [address, { settings }] = [addressOf(server), server];
+    const address = addressOf(server);
+    const { settings } = server;
     // Without an address it may be the new master, unless it cannot be promoted.
     if (address === '?' && settings['replica-priority'] !== '0') return [];
     const lost = lasting.filter(

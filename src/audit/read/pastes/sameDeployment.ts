@@ -45,10 +45,12 @@ export function isSameDeployment(earlier: Topology, later: Topology): boolean {
   const kinds = new Set([earlier.deployment, later.deployment]);
   if (kinds.has('cluster') && kinds.has('sentinel'))
     return watchesNodeOf(earlier, later) || watchesNodeOf(later, earlier);
-  const [known, ids] = [new Set(idsOf(earlier)), idsOf(later)];
+  const known = new Set(idsOf(earlier));
+  const ids = idsOf(later);
   if (ids.some((id) => known.has(id))) return true;
   if (later.deployment === 'cluster' && known.size > 0 && ids.length > 0) return false;
-  const [old, all] = [membersOf(earlier), membersOf(later)];
+  const old = membersOf(earlier);
+  const all = membersOf(later);
   // Every server is 127.0.0.1 to itself, so such an address counts only where there is no other.
   const remote = all.filter((one) => hasIp(one) || hasName(one));
   const addresses = new Set(old.flatMap(addressesOf));

@@ -82,7 +82,8 @@ const clockOf = (views: readonly ClusterView[]): number =>
 
 /** The view of another node at the same instant. Or one suspects the other, and both are needed to tell a partition from a death. */
 function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[]): boolean {
-  const [before, after] = [viewsIn(earlier), viewsIn(later)];
+  const before = viewsIn(earlier);
+  const after = viewsIn(later);
   if (before.some(({ own }) => after.some((view) => view.own.id === own.id))) return false;
   if (clockOf(before) > 0 && Math.abs(clockOf(after) - clockOf(before)) < SAME_INSTANT_MS) return true;
   if (hasStaleImport([...earlier, ...later])) return true;
@@ -237,7 +238,8 @@ export function withLaterText(
   const all = earlier.split(earlier.includes('\n') ? '\n' : '\r');
   const both = blocksIn(cleanLines([...all, '', LATER, later].join('\n')) ?? []);
   const { hasChanged, otherRoles } = changesIn(foundIn(both), all.length + 1);
-  const [old, added] = [outputsIn(earlier), foundIn(outputsIn(later))];
+  const old = outputsIn(earlier);
+  const added = foundIn(outputsIn(later));
   const gone = goneOf(old, later, new Set(otherRoles));
   const numbers = new Set([
     ...[...gone].flatMap(({ lines }) => lines.map(({ number }) => number)),

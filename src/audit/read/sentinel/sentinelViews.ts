@@ -107,7 +107,8 @@ function valuesOf<Value>(
   const own = new Map<number, Value>();
   const all = new Set<Value>();
   for (const watch of watches) {
-    const [index, value] = [whose(watch), valueIn(watch)];
+    const index = whose(watch);
+    const value = valueIn(watch);
     if (value === null || own.has(index)) continue;
     if (index >= 0) own.set(index, value);
     all.add(value);

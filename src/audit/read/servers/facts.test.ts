@@ -26,7 +26,9 @@ describe('settings', () => {
 
   test('CONFIG GET is of the server of its prompt, in any order', () => {
     const lines = file('pasted/two-configs.txt').trim().split('\n');
-    const [nodes, one, other] = [lines.slice(0, 6), lines.slice(6, 9), lines.slice(9)];
+    const nodes = lines.slice(0, 6);
+    const one = lines.slice(6, 9);
+    const other = lines.slice(9);
     for (const text of [lines, [...other, ...one, ...nodes]])
       expect(setting('cluster-replica-no-failover', ...text)).toEqual({
         '10.7.0.13': 'yes',

@@ -141,7 +141,8 @@ function portIn({ fields }: Info): Owner | null {
 }
 
 function hasOtherMaster(info: Info, server: Sighting | undefined, merged: Merged): boolean {
-  const [named, listed] = [namedMaster(info, merged), listedMaster(server, merged)];
+  const named = namedMaster(info, merged);
+  const listed = listedMaster(server, merged);
   return named !== undefined && listed !== undefined && named !== listed;
 }
 

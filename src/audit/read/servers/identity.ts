@@ -144,7 +144,8 @@ function areDifferent(one: Master, other: Master): boolean {
   if (differ(one.server.port || undefined, other.server.port || undefined)) return true;
   if (one.own && other.own) return !shareReplica(one, other);
   // Pods of one set. Other names may be a service or an alias.
-  const [label, otherLabel] = [labelOf(one), labelOf(other)];
+  const label = labelOf(one);
+  const otherLabel = labelOf(other);
   return differ(label, otherLabel) && label?.replace(/\d+$/, '') === otherLabel?.replace(/\d+$/, '');
 }
 

@@ -40,7 +40,8 @@ export function lastCopiesIn(
     role === 'master' && (state === 'ok' || state === 'unreachable' || watched?.isUnreached === true);
   const masters = new Map(servers.filter(runs).map(({ name }) => [name, own.get(name)]));
   const holders = servers.filter((server) => {
-    const [copy, source] = [own.get(server.name), masters.get(server.master ?? '')];
+    const copy = own.get(server.name);
+    const source = masters.get(server.master ?? '');
     return server.link === 'down' && copy && source && hasLostData(source, copy, server);
   });
   if (holders.length === 0) return [];
@@ -90,7 +91,8 @@ function hasLostData(master: Data, replica: Data, { linkDownSeconds }: Server): 
     [master, replica].every(({ keys, isWhole }) => isWhole || keys.has(database));
   const sumOf = ({ keys }: Data): number =>
     [...keys].reduce((sum, [database, count]) => sum + (isCounted(database) ? count : 0), 0);
-  const [left, held] = [sumOf(master), sumOf(replica)];
+  const left = sumOf(master);
+  const held = sumOf(replica);
   if (held === 0 || master.fields.get('loading') === '1') return false;
   if (left === 0) return true;
   // INFO replication has no uptime. There, another history alone shows the restart.

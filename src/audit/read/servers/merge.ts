@@ -126,7 +126,8 @@ function isContrary(known: Sighting, seen: Sighting): boolean {
   if (known.isOwnerGuessed ?? seen.isOwnerGuessed) return isOtherRole;
   const isOtherRange =
     known.slots !== null && seen.slots !== null && known.slots.join() !== seen.slots.join();
-  const [one, other] = [known.master, seen.master];
+  const one = known.master;
+  const other = seen.master;
   const isOtherMaster = one !== null && other !== null && 'id' in one && 'id' in other && one.id !== other.id;
   const isSuspected = (known.isOwn && seen.state === 'fail?') || (seen.isOwn && known.state === 'fail?');
   // Between two replies, a suspicion is no contradiction: partition.ts reads it.

@@ -47,7 +47,8 @@ export function withReplicasOnce(
   const others = new Map([...proven, ...likely].map(([alias, other]) => [alias.index, other.server]));
   if (others.size === 0) return { group, guesses: [] };
   const sightings = merged.sightings.map(({ seen, index }) => {
-    const [own, master] = [others.get(index), others.get((seen.master && merged.find(seen.master)) ?? -1)];
+    const own = others.get(index);
+    const master = others.get((seen.master && merged.find(seen.master)) ?? -1);
     return {
       ...seen,
       ...(own && { host: own.host, hostname: seen.hostname ?? (seen.host || null) }),

@@ -35,7 +35,8 @@ function asHeir({ settings, usage, ip }: Server, master: Server): Refusal | null
   const memory = usage?.memory ?? master.usage?.memory ?? 0;
   if (settings['maxmemory-policy'] === 'noeviction' && memory > limit('maxmemory')) return 'outOfMemory';
   if ((master.usage?.clients ?? 0) > limit('maxclients')) return 'maxClients';
-  const [own, usual] = [hasPassword(settings), hasPassword(master.settings)];
+  const own = hasPassword(settings);
+  const usual = hasPassword(master.settings);
   if (own === undefined || usual === undefined) return null;
   const isShut = settings['protected-mode'] === 'yes' && master.settings['protected-mode'] === 'no';
   return own !== usual || (!own && isShut && !isLocal(ip)) ? 'login' : null;

@@ -107,7 +107,8 @@ export function riskyServerSettings(
     const { server, settings, own, line } = one;
     const master = byName.get(server.master ?? '');
     const found = rows.flatMap(([sign, , kind, test]) => {
-      const [value, isOwn] = [settings[sign], sign in own];
+      const value = settings[sign];
+      const isOwn = sign in own;
       const holds = value !== undefined && test(value, { ...one, master, among: isOwn ? [server] : servers });
       return holds ? { kind: isOwn ? kind : ('riskySetting' as const), sign } : [];
     });

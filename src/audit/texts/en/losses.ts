@@ -48,7 +48,8 @@ const stayedDown = ({ stuck, runs }: Summary): string =>
 
 /** Runs that never recovered count as the longest, so a percentile may have no value. */
 function timeOf({ outage: { low, median, high } }: Summary): string {
-  const [from, usual] = [seconds(low ?? 0), seconds(median ?? 0)];
+  const from = seconds(low ?? 0);
+  const usual = seconds(median ?? 0);
   if (high === null) return `${usual} s (${from} s to never)`;
   return from === seconds(high) ? `${usual} s` : `${usual} s (${from}–${seconds(high)})`;
 }

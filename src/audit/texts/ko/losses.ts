@@ -46,7 +46,8 @@ const stayedDown = ({ stuck, runs }: Summary): string =>
   `${number(runs)}번 ${stuck < runs ? `중 ${number(stuck)}번은` : runs === 1 ? '실행했고' : '모두'} 복구되지 않았습니다.`;
 
 function timeOf({ outage: { low, median, high } }: Summary): string {
-  const [from, usual] = [seconds(low ?? 0), seconds(median ?? 0)];
+  const from = seconds(low ?? 0);
+  const usual = seconds(median ?? 0);
   if (high === null) return `${usual}초(${from}초~복구 안 됨)`;
   return from === seconds(high) ? `${usual}초` : `${usual}초(${from}~${seconds(high)}초)`;
 }

@@ -21,7 +21,9 @@ import { begin } from '../../simulation';
 import { standaloneServer } from '../../world/standalone';
 
 function openLab() {
-  const [notices, notes, calls]: [ChildNotice[], Note[], ((system: System) => void)[]] = [[], [], []];
+  const notices: ChildNotice[] = [];
+  const notes: Note[] = [];
+  const calls: ((system: System) => void)[] = [];
   const terminal: Behaviour<unknown> = {
     handle(_, input, out) {
       if (input.type === 'action' && input.action.type === 'child') notices.push(input.action as ChildNotice);

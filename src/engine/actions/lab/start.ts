@@ -276,7 +276,8 @@ function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: 
   const { run, loop } = context;
   const { pid, launch, settings } = life;
   const { kind, confPath } = settings;
-  const [name, addresses] = [nameOf(settings), addressesOf(settings)];
+  const name = nameOf(settings);
+  const addresses = addressesOf(settings);
   const known = placeFor(context, machine, settings, typeof by === 'number' ? saved : null);
   const index = known ?? addProcess(run, { name, kind, addresses, listens: [], state: null });
   moveTo(run, index, addresses, kind === 'node' ? ['client', 'bus'] : ['client']);

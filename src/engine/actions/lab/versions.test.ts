@@ -61,7 +61,8 @@ test('[L5] with shutdown-on-sigterm failover, kill hands the slots to the replic
 
 test('[U5] Valkey rewrites the default user with the hash of its password, and Redis refuses that line', () => {
   const shell = labOf('valkey-9.1');
-  const [start, cli] = ['valkey-server ./a.conf --daemonize yes', 'valkey-cli -a secret --no-auth-warning'];
+  const start = 'valkey-server ./a.conf --daemonize yes';
+  const cli = 'valkey-cli -a secret --no-auth-warning';
   const hash = '2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b';
   const line = `user default on sanitize-payload #${hash} ~* &* alldbs +@all`;
   shell.paste(`echo 'requirepass secret' > a.conf; ${start}; ${cli} config rewrite; ${cli} config rewrite`);

@@ -60,7 +60,8 @@ function replyOf(server: ServerState, slots: readonly number[]): Reply {
 }
 
 function inRange(all: readonly number[], { argv, process: { server } }: NodeCall): Reply {
-  const [first, last] = [parseSlot(argv[3] ?? ''), parseSlot(argv[4] ?? '')];
+  const first = parseSlot(argv[3] ?? '');
+  const last = parseSlot(argv[4] ?? '');
   if (first === null || last === null) return INVALID_SLOT;
   if (first > last) return error(`ERR Start slot number ${first} is greater than end slot number ${last}`);
   return replyOf(

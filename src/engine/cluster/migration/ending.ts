@@ -22,7 +22,8 @@ import type { Trouble } from './words';
 
 /** The fields that all notes about a task have. */
 export function about({ end, peer, slots }: Task, out: Outbox) {
-  const [self, other] = [out.nameOf(out.self), out.ownerName(peer)];
+  const self = out.nameOf(out.self);
+  const other = out.ownerName(peer);
   const [from, to] = end === 'source' ? [self, other] : [other, self];
   return { slots: slotsText(slots), from, to };
 }

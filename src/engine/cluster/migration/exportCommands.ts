@@ -24,7 +24,8 @@ function readRanges(cluster: ClusterState, words: readonly string[]): Range[] | 
   const ranges: Range[] = [];
   let source = NOBODY;
   for (let i = 0; parseLong(words[i] ?? '') !== null; i += 2) {
-    const [first, last] = [parseSlot(words[i] ?? ''), parseSlot(words[i + 1] ?? '')];
+    const first = parseSlot(words[i] ?? '');
+    const last = parseSlot(words[i + 1] ?? '');
     if (first !== null && i + 1 === words.length) return error('ERR No end slot for final slot range');
     if (first === null || last === null) return INVALID_SLOT;
     if (first > last) return error(`ERR Start slot number ${first} is greater than end slot number ${last}.`);

@@ -259,7 +259,8 @@ function readAddress(
 ): number {
   const { view } = found;
   const [announced = ''] = readText(view, at.ip, IP_BYTES).split('\0');
-  const [port, cport] = [view.getUint16(at.port), view.getUint16(at.cport)];
+  const port = view.getUint16(at.port);
+  const cport = view.getUint16(at.cport);
   const ip = announced || otherwise;
   const text = ip === '' ? NO_ADDRESS : addressText({ ip, port, cport });
   return named(found, text, /^[0-9A-Fa-f.:]{0,45}:\d+@\d+$/, 'address');

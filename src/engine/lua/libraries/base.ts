@@ -62,7 +62,8 @@ const functions: Library = {
   collectgarbage: (args) => [args.text(1, 'collect') === 'count' ? args.machine.meter.bytes / 1024 : 0],
   error: (args) => {
     const { machine } = args;
-    const [level, text] = [args.int(2, 1), machine.toText(args.get(1))];
+    const level = args.int(2, 1);
+    const text = machine.toText(args.get(1));
     return text !== undefined && level > 0 ? machine.fail(text, level) : machine.raise(args.get(1));
   },
   gcinfo: ({ machine }) => [Math.floor(machine.meter.bytes / 1024)],
@@ -72,7 +73,8 @@ const functions: Library = {
   },
   load: (args) => {
     const { machine } = args;
-    const [reader, source] = [args.function(1), new Builder(machine.meter)];
+    const reader = args.function(1);
+    const source = new Builder(machine.meter);
     for (;;) {
       const [isOk, piece] = protectedCall(machine, reader, []);
       if (!isOk) return [undefined, piece];
@@ -95,13 +97,15 @@ const functions: Library = {
     return [args.get(1)];
   },
   select: (args) => {
-    const [first, count] = [args.get(1), args.values.length];
+    const first = args.get(1);
+    const count = args.values.length;
     if (typeof first === 'string' && first.startsWith('#')) return [count - 1];
     const from = args.int(1) < 0 ? count + args.int(1) : args.int(1);
     return from < 1 ? args.refuse(1, 'index out of range') : args.values.slice(from);
   },
   setmetatable: (args) => {
-    const [table, metatable] = [args.table(1), args.get(2)];
+    const table = args.table(1);
+    const metatable = args.get(2);
     if (args.values.length < 2 || !(metatable === undefined || metatable instanceof Table))
       return args.refuse(2, 'nil or table expected');
     if (table.metatable?.get('__metatable') !== undefined) args.fail('cannot change a protected metatable');
@@ -114,7 +118,8 @@ const functions: Library = {
     return [base === 10 ? args.machine.toNumber(args.any(1)) : inBase(args, base)];
   },
   tostring: (args) => {
-    const [{ machine }, value] = [args, args.any(1)];
+    const { machine } = args;
+    const value = args.any(1);
     const handler = machine.metamethod(value, '__tostring');
     if (handler !== undefined) return [machine.call(handler, [value])[0]];
     machine.meter.allocate(32);

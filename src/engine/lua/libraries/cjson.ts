@@ -78,7 +78,8 @@ class JsonWriter {
   /** 0 for a table that is written as an object. */
   private lengthOf(table: Table): number {
     const { convertsSparse, sparseRatio, sparseSafe } = this.settings;
-    let [most, count] = [0, 0];
+    let most = 0;
+    let count = 0;
     for (const [key] of table.entries()) {
       if (typeof key !== 'number' || !Number.isInteger(key) || key < 1) return 0;
       most = Math.max(most, key);
@@ -91,7 +92,8 @@ class JsonWriter {
   private table(table: Table, depth: number): void {
     if (depth > Math.min(this.settings.encodeDepth, deepestData))
       this.args.fail(`Cannot serialise, excessive nesting (${depth})`);
-    const [{ out }, length] = [this, this.lengthOf(table)];
+    const { out } = this;
+    const length = this.lengthOf(table);
     if (length > 0) {
       for (let at = 1; at <= length; at++) {
         out.add(at === 1 ? '[' : ',');

@@ -89,7 +89,8 @@ function unpack(args: Arguments, limit: number, offset: number): Value[] {
   if (offset < 0 || limit < 0)
     args.fail(`Invalid request to unpack with offset of ${offset} and limit of ${length}.`);
   if (offset > length) args.fail(`Start offset ${offset} greater than input length ${length}.`);
-  const [reader, values] = [new Reader(args, offset), new Array<Value>()];
+  const reader = new Reader(args, offset);
+  const values = new Array<Value>();
   const isWhole = limit === 0 && offset === 0;
   const most = isWhole ? Infinity : limit;
   while (reader.at < length && values.length < most) {

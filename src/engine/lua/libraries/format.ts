@@ -65,8 +65,10 @@ function convert(args: Arguments, at: number, spec: Spec): string {
 }
 
 export function format(args: Arguments): string {
-  const [template, out] = [args.text(1), new Builder(args.machine.meter)];
-  let [done, at] = [0, 1];
+  const template = args.text(1);
+  const out = new Builder(args.machine.meter);
+  let done = 0;
+  let at = 1;
   for (const found of template.matchAll(/%([-+ #0]*)(\d*)(?:\.(\d*))?(.?)/gs)) {
     const [whole, flags = '', width = '', precision, letter = ''] = found;
     args.machine.meter.step(20);

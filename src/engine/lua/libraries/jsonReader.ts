@@ -82,14 +82,16 @@ export class JsonReader {
   private token(): Token {
     this.args.machine.meter.step(8);
     this.take(this.space);
-    const [at, char] = [this.at, this.text.charAt(this.at)];
+    const at = this.at;
+    const char = this.text.charAt(this.at);
     const mark = marks.get(char);
     if (mark) return { name: mark, at: this.at++ };
     if (char === '"') return this.string();
     const word = this.take(this.word);
     if (word === 'null') return { name: 'T_NULL', at, value: this.options.nothing };
     if (word) return { name: 'T_BOOLEAN', at, value: word === 'true' };
-    const [isUsual, isInvalid] = [/[-\d]/.test(char), this.peek(this.invalid) !== ''];
+    const isUsual = /[-\d]/.test(char);
+    const isInvalid = this.peek(this.invalid) !== '';
     const isRefused = isInvalid && !this.options.allowsInvalidNumbers;
     if (!isUsual && (!isInvalid || isRefused)) return { name: 'invalid token', at };
     const value = isRefused ? undefined : this.args.machine.toNumber(this.take(this.number));
@@ -97,12 +99,14 @@ export class JsonReader {
   }
 
   private string(): Token {
-    const [at, out] = [this.at++, new Builder(this.args.machine.meter)];
+    const at = this.at++;
+    const out = new Builder(this.args.machine.meter);
     for (;;) {
       const plain = this.peek(this.plain).split('\0', 1)[0] ?? '';
       out.add(plain, 5);
       this.at += plain.length;
-      const [char, next] = [this.text[this.at], this.text.charAt(this.at + 1)];
+      const char = this.text[this.at];
+      const next = this.text.charAt(this.at + 1);
       if (char === '"') break;
       if (char !== '\\') return { name: 'unexpected end of string', at: this.at };
       if (next === 'u') {
@@ -137,7 +141,8 @@ export class JsonReader {
   }
 
   private table(isObject: boolean, depth: number): Table {
-    const [table, end] = [this.args.machine.table(), isObject ? 'T_OBJ_END' : 'T_ARR_END'];
+    const table = this.args.machine.table();
+    const end = isObject ? 'T_OBJ_END' : 'T_ARR_END';
     let token = this.token();
     if (token.name === end) return table;
     for (let count = 1; ; count++, token = this.token()) {

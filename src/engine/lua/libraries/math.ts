@@ -76,13 +76,15 @@ const functions: Library = {
 };
 
 function random(args: Arguments, state: RandomState): number {
-  const [largest, count] = [0x7fffffff, args.values.length];
+  const largest = 0x7fffffff;
+  const count = args.values.length;
   args.machine.meter.step(10);
   state.seed = Number(BigInt.asUintN(48, BigInt(state.seed) * 0x5deece66dn + 11n));
   const fraction = (Math.floor(state.seed / 0x20000) % largest) / largest;
   if (count === 0) return fraction;
   if (count > 2) args.fail('wrong number of arguments');
-  const [low, high] = [count === 1 ? 1 : args.int(1), args.int(count)];
+  const low = count === 1 ? 1 : args.int(1);
+  const high = args.int(count);
   if (low > high) args.refuse(count, 'interval is empty');
   return Math.floor(fraction * (high - low + 1)) + low;
 }

@@ -33,7 +33,8 @@ function findPlain({ machine: { meter } }: Arguments, text: string, wanted: stri
 }
 
 function search(args: Arguments, isFind: boolean): Value[] {
-  const [text, pattern] = [args.text(1), args.text(2)];
+  const text = args.text(1);
+  const pattern = args.text(2);
   const start = Math.min(Math.max(absolute(args.long(3, 1), text) - 1, 0), text.length);
   args.machine.meter.scan(pattern.length);
   if (isFind && (isTrue(args.get(4)) || !/[$%(*+\-.?[^]/.test(pattern.split('\0', 1)[0] ?? '')))
@@ -67,7 +68,9 @@ function gmatch(args: Arguments): Value[] {
 type Replacer = (from: number, to: number) => void;
 
 function replacerOf(args: Arguments, matcher: Matcher, out: Builder): Replacer {
-  const [{ machine }, text, given] = [args, args.text(1), args.get(3)];
+  const { machine } = args;
+  const text = args.text(1);
+  const given = args.get(3);
   if (given instanceof Table || given instanceof Callable)
     return (from, to) => {
       const value =
@@ -92,12 +95,15 @@ function replacerOf(args: Arguments, matcher: Matcher, out: Builder): Replacer {
 }
 
 function gsub(args: Arguments): Value[] {
-  const [text, pattern] = [args.text(1), args.text(2)];
-  const [most, isAnchored] = [args.int(4, text.length + 1), pattern.startsWith('^')];
+  const text = args.text(1);
+  const pattern = args.text(2);
+  const most = args.int(4, text.length + 1);
+  const isAnchored = pattern.startsWith('^');
   const matcher = new Matcher(args, text, pattern.slice(isAnchored ? 1 : 0));
   const out = new Builder(args.machine.meter);
   const replace = replacerOf(args, matcher, out);
-  let [count, done] = [0, 0];
+  let count = 0;
+  let done = 0;
   for (let at = 0; count < most && at <= (isAnchored ? 0 : text.length);) {
     const end = matcher.matchAt(at);
     if (end !== none) {
@@ -138,7 +144,8 @@ export const stringLibrary: Library = {
   lower: (args) => [copied(args).replace(/[A-Z]+/g, (letters) => letters.toLowerCase())],
   match: (args) => search(args, false),
   rep: (args) => {
-    const [text, count] = [args.text(1), Math.max(args.int(2), 0)];
+    const text = args.text(1);
+    const count = Math.max(args.int(2), 0);
     args.machine.meter.allocate(24 + text.length * count);
     return [text.repeat(count)];
   },

@@ -22,7 +22,8 @@ const reversed = (bytes: string) => bytes.split('').toReversed().join('');
 const unchanged = (bytes: string) => bytes;
 
 function* fieldsOf(args: Arguments): Generator<Field> {
-  let [turn, alignment] = [reversed, 1];
+  let turn = reversed;
+  let alignment = 1;
   for (const [option] of (args.text(1).split('\0', 1)[0] ?? '').matchAll(/[iIc!]\d*|./gs)) {
     args.machine.meter.step(30 + option.length);
     const letter = option.charAt(0);
@@ -52,7 +53,8 @@ function packed(args: Arguments, at: number, { letter, size, turn }: Field): str
 }
 
 function unpack(args: Arguments): Value[] {
-  const [data, results] = [args.text(2), new Array<Value>()];
+  const data = args.text(2);
+  const results = new Array<Value>();
   let at = args.long(3, 1) - 1;
   if (at < 0) args.refuse(3, 'offset must be 1 or greater');
   const take = (size: number) => {

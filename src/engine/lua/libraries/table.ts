@@ -12,7 +12,8 @@ function writable(args: Arguments): Table {
 
 /** Quicksort around the median of three, which leaves equal items in the order that Lua 5.1 does. */
 function sort(args: Arguments): Value[] {
-  const [{ machine }, table] = [args, writable(args)];
+  const { machine } = args;
+  const table = writable(args);
   const order = args.get(2) === undefined ? undefined : args.function(2);
   const precedes = (a: Value, b: Value) => {
     machine.meter.step(2);
@@ -38,7 +39,8 @@ function sort(args: Arguments): Value[] {
     if (high - low === 2) continue;
     const pivot = table.get(middle);
     swap(middle, high - 1);
-    let [i, j] = [low, high - 1];
+    let i = low;
+    let j = high - 1;
     for (;;) {
       while (precedes(table.get(++i), pivot)) if (i > high) args.fail('invalid order function for sorting');
       while (precedes(pivot, table.get(--j))) if (j < low) args.fail('invalid order function for sorting');
@@ -54,8 +56,10 @@ function sort(args: Arguments): Value[] {
 
 export const tableLibrary: Library = {
   concat: (args) => {
-    const [separator, table] = [args.text(2, ''), args.table(1)];
-    const [last, out] = [args.int(4, table.length()), new Builder(args.machine.meter)];
+    const separator = args.text(2, '');
+    const table = args.table(1);
+    const last = args.int(4, table.length());
+    const out = new Builder(args.machine.meter);
     for (let at = args.int(3, 1); at <= last; at++) {
       const value = table.get(at);
       args.machine.meter.step(1);
@@ -67,7 +71,8 @@ export const tableLibrary: Library = {
     return [out.text];
   },
   foreach: (args) => {
-    const [table, visit] = [args.table(1), args.function(2)];
+    const table = args.table(1);
+    const visit = args.function(2);
     for (const entry of table.entries()) {
       const [result] = args.machine.call(visit, [...entry]);
       if (result !== undefined) return [result];
@@ -75,7 +80,8 @@ export const tableLibrary: Library = {
     return [];
   },
   foreachi: (args) => {
-    const [table, visit] = [args.table(1), args.function(2)];
+    const table = args.table(1);
+    const visit = args.function(2);
     for (let at = 1, last = table.length(); at <= last; at++) {
       const [result] = args.machine.call(visit, [at, table.get(at)]);
       if (result !== undefined) return [result];
@@ -84,7 +90,8 @@ export const tableLibrary: Library = {
   },
   getn: (args) => [args.table(1).length()],
   insert: (args) => {
-    const [table, count] = [writable(args), args.values.length];
+    const table = writable(args);
+    const count = args.values.length;
     if (count !== 2 && count !== 3) args.fail("wrong number of arguments to 'insert'");
     const end = table.length() + 1;
     const place = count === 2 ? end : args.int(2);

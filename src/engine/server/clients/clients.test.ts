@@ -78,7 +78,8 @@ describe('too many connections, or idle ones', () => {
   test('[C89] a connection beyond maxclients is told so and closed', () => {
     const { another, run, say, server } = master();
     say('CONFIG SET maxclients 2');
-    const [second, third] = [another('c2'), another('c3')];
+    const second = another('c2');
+    const third = another('c3');
     second.leave('PING');
     third.leave('PING');
     expect(second.heard()).toEqual([{ type: 'simple', text: 'PONG' }]);

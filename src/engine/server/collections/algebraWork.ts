@@ -38,7 +38,8 @@ const memberOf = (source: Source, index: number): string =>
 /** SINTERCARD and ZINTERCARD. Stops at `limit` common members, unless that is 0. */
 export function intersectionSize(call: ServerCall, sources: readonly Source[], limit: number): number {
   const [smallest = null, ...others] = smallestFirst(sources);
-  let [common, seen] = [0, 0];
+  let common = 0;
+  let seen = 0;
   for (; seen < sizeOfSource(smallest) && common < (limit || Infinity); seen++) {
     const member = memberOf(smallest, seen);
     call.script?.meter.step(sources.length * Math.ceil(member.length / BYTES_PER_STEP));

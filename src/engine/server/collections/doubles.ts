@@ -34,7 +34,8 @@ function scaled(digits: bigint, exponent: number): number {
   const dropped = Math.max(length - BITS, LEAST - exponent, 0);
   if (dropped > length + 1) return 0;
   const unit = 1n << BigInt(dropped);
-  const [kept, rest] = [digits / unit, (digits % unit) * 2n];
+  const kept = digits / unit;
+  const rest = (digits % unit) * 2n;
   const up = rest > unit || (rest === unit && kept % 2n === 1n);
   let value = Number(up ? kept + 1n : kept);
   let left = exponent + dropped;
@@ -78,7 +79,8 @@ export function formatShortest(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value));
   const [fraction = '', power = ''] = value.toExponential().split('e');
   const digits = fraction.replace('.', '');
-  const [count, places] = [digits.replace('-', '').length, Number(power)];
+  const count = digits.replace('-', '').length;
+  const places = Number(power);
   const zeros = places + 1 - count;
   if (zeros >= 0) return places < count + 7 ? digits + '0'.repeat(zeros) : value.toExponential();
   return zeros > -7 || Math.abs(places) < 4 ? shifted(digits, places) : value.toExponential();

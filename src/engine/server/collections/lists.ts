@@ -43,7 +43,8 @@ function llen(call: ServerCall): Reply {
 
 function lrange(call: ServerCall): Reply {
   const [, key = '', first = '', last = ''] = call.argv;
-  const [start, end] = [readLong(first), readLong(last)];
+  const start = readLong(first);
+  const end = readLong(last);
   if (typeof start !== 'number') return start;
   if (typeof end !== 'number') return end;
   const list = readTyped(call, key, 'list');
@@ -110,7 +111,8 @@ function lrem(call: ServerCall): Reply {
 
 function ltrim(call: ServerCall): Reply {
   const [, key = '', first = '', last = ''] = call.argv;
-  const [start, end] = [readLong(first), readLong(last)];
+  const start = readLong(first);
+  const end = readLong(last);
   if (typeof start !== 'number') return start;
   if (typeof end !== 'number') return end;
   const list = writeTyped(call, key, 'list');

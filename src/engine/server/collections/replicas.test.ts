@@ -61,7 +61,8 @@ describe('the stream to the replicas', () => {
     const before = copy(server(1).dataset);
     say('rpush l d');
     const values = (dataset: typeof before): unknown[] => dataset.databases.flatMap(entriesIn);
-    const [then, now] = [values(before), values(server(1).dataset)];
+    const then = values(before);
+    const now = values(server(1).dataset);
     expect(now.filter((entry) => entry !== null && then.includes(entry))).toHaveLength(1);
   });
 });

@@ -16,7 +16,8 @@ const NOT_STRINGS = error('ERR min or max not valid string range item');
 
 /** Ranks count from 0, negative ones from the end. In reverse both count from the other end. */
 export function rankRange(first: string, second: string, reverse = false): Range | Reply {
-  const [start, end] = [readLong(first), readLong(second)];
+  const start = readLong(first);
+  const end = readLong(second);
   if (typeof start !== 'number') return start;
   if (typeof end !== 'number') return end;
   return (zset) => {
@@ -27,7 +28,8 @@ export function rankRange(first: string, second: string, reverse = false): Range
 }
 
 export function scoreRange(min: string, max: string): Range | Reply {
-  const [low, high] = [parseScoreBound(min), parseScoreBound(max)];
+  const low = parseScoreBound(min);
+  const high = parseScoreBound(max);
   if (low === null || high === null) return NOT_FLOATS;
   return (zset) =>
     between(
@@ -47,7 +49,8 @@ function parseMemberBound(text: string): MemberBound | null {
 
 /** Only meaningful if all scores are equal. A small set answers in other cases as well, in the way its listpack is read. */
 export function memberRange(min: string, max: string, reverse = false): Range | Reply {
-  const [low, high] = [parseMemberBound(min), parseMemberBound(max)];
+  const low = parseMemberBound(min);
+  const high = parseMemberBound(max);
   if (low === null || high === null) return NOT_STRINGS;
   return (zset) =>
     zset.encoding === 'listpack'

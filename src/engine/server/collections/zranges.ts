@@ -43,12 +43,15 @@ export function scoredReply({ client }: ServerCall, scored: readonly Scored[]): 
 
 function readOptions(argv: readonly string[], from: number, form: Form): Options | Reply {
   let { by, reverse } = form;
-  let [withScores, offset, limit] = [false, 0, -1];
+  let withScores = false;
+  let offset = 0;
+  let limit = -1;
   for (let i = from; i < argv.length; i++) {
     const option = argv[i]?.toUpperCase();
     if (option === 'WITHSCORES' && form.store !== true) withScores = true;
     else if (option === 'LIMIT' && i + 2 < argv.length) {
-      const [first, second] = [readLong(argv[++i] ?? ''), readLong(argv[++i] ?? '')];
+      const first = readLong(argv[++i] ?? '');
+      const second = readLong(argv[++i] ?? '');
       if (typeof first !== 'number') return first;
       if (typeof second !== 'number') return second;
       [offset, limit] = [first, second];

@@ -42,7 +42,8 @@ function readSteps(call: ServerCall): Step[] | Reply {
       continue;
     }
     if (verb !== 'GET' && verb !== 'SET' && verb !== 'INCRBY') return SYNTAX_ERROR;
-    const [isSigned, width] = [type.startsWith('i'), Number(type.slice(1))];
+    const isSigned = type.startsWith('i');
+    const width = Number(type.slice(1));
     if (!/^[iu][1-9]\d?$/.test(type) || width > (isSigned ? 64 : 63)) return NO_TYPE;
     const offset = readOffset(call, at, width);
     if (typeof offset !== 'number') return offset;

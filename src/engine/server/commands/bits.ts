@@ -33,7 +33,8 @@ export const bitAt = (value: string, offset: number): number =>
 
 /** The string with the lowest `width` bits of a number at that offset. It must be long enough. */
 export function withBits(value: string, offset: number, width: number, bits: bigint): string {
-  const [first, end] = [Math.floor(offset / 8), Math.ceil((offset + width) / 8)];
+  const first = Math.floor(offset / 8);
+  const end = Math.ceil((offset + width) / 8);
   let part = '';
   for (let byte = first; byte < end; byte++) {
     let code = 0;
@@ -116,7 +117,9 @@ function bitcount(call: ServerCall): Reply {
   const [, key = '', first = '0', last = '-1', word] = call.argv;
   const { checksBitRangeFirst, countsBitsToEnd } = traitsOf(call.process.server);
   const isMalformed = (call.argv.length === 3 && !countsBitsToEnd) || call.argv.length > 5;
-  const [start, end, unit] = [parseLong(first), parseLong(last), unitOf(word)];
+  const start = parseLong(first);
+  const end = parseLong(last);
+  const unit = unitOf(word);
   const objection = isMalformed
     ? SYNTAX_ERROR
     : start === null || end === null
@@ -143,7 +146,9 @@ function bitcount(call: ServerCall): Reply {
 
 function readSearched(words: readonly string[]): readonly [start: bigint, end: bigint, unit: number] | Reply {
   if (words.length > 3) return SYNTAX_ERROR;
-  const [start, end, unit] = [parseLong(words[0] ?? '0'), parseLong(words[1] ?? '-1'), unitOf(words[2])];
+  const start = parseLong(words[0] ?? '0');
+  const end = parseLong(words[1] ?? '-1');
+  const unit = unitOf(words[2]);
   if (start === null) return NOT_AN_INTEGER;
   if (unit === null) return SYNTAX_ERROR;
   return end === null ? NOT_AN_INTEGER : [start, end, unit];

@@ -30,7 +30,10 @@ function lcs(call: Call<ServerProcess>): Reply {
 }
 
 function parseOptions(argv: readonly string[]): Options | Reply {
-  let [length, places, lengths, least] = [false, false, false, 0];
+  let length = false;
+  let places = false;
+  let lengths = false;
+  let least = 0;
   for (let i = 3; i < argv.length; i++) {
     const word = argv[i]?.toUpperCase();
     if (word === 'IDX') places = true;

@@ -49,7 +49,8 @@ test('[R3] [R13] after any commands on a master its replica has the same keys', 
         else servers.ask(1, ...what);
       }
       servers.run(250); // expired keys have been deleted by then
-      const [master, replica] = [servers.server(1), servers.server(2)];
+      const master = servers.server(1);
+      const replica = servers.server(2);
       expect(contents(replica.dataset)).toEqual(contents(master.dataset));
       expect(replica.offset).toBe(master.offset);
       const bytes = ({ dataset }: typeof master) =>

@@ -104,7 +104,8 @@ function readFailover(words: readonly string[]): FailoverOrder | Reply {
   let order: FailoverOrder = { target: null, force: false, timeout: 0 };
   for (let i = 0; i < words.length; i++) {
     const option = words[i]?.toLowerCase();
-    const [first, second] = [words[i + 1], words[i + 2]];
+    const first = words[i + 1];
+    const second = words[i + 2];
     if (option === 'timeout' && first !== undefined && order.timeout === 0) {
       const timeout = readLong(first);
       if (typeof timeout !== 'number') return timeout;

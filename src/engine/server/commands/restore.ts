@@ -36,7 +36,8 @@ interface Options {
 
 /** IDLETIME and FREQ exclude each other. */
 function readOptions(words: readonly string[]): Options | Reply {
-  let [replace, absolute] = [false, false];
+  let replace = false;
+  let absolute = false;
   let frequency: number | null = null;
   let idle: number | null = null;
   for (let i = 0; i < words.length; i++) {

@@ -48,7 +48,8 @@ export function readScanOptions(
   let pattern = '*';
   let type: string | null = null;
   for (let i = from; i < argv.length; i += 2) {
-    const [option, value] = [argv[i]?.toLowerCase(), argv[i + 1]];
+    const option = argv[i]?.toLowerCase();
+    const value = argv[i + 1];
     if (value === undefined) return SYNTAX_ERROR;
     if (option === 'match') pattern = value;
     else if (option === 'type' && withType) type = value.toLowerCase();

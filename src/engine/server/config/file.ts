@@ -91,7 +91,8 @@ export function whyUnreadable(
 
 /** U5. What `next` reads from a server's file. A parameter without a line has the default of `next`. */
 export function readAs({ version, configFile: { parameters } }: Written, next: Version): Parameters {
-  const [before, after] = [defaultsOf(version), defaultsOf(next)];
+  const before = defaultsOf(version);
+  const after = defaultsOf(next);
   const named = new Set(parameters.named.map((given) => parameterNamed(given, version)));
   const unset = [...definitionsOf(version).keys(), ...definitionsOf(next).keys()].filter(
     (name) => !named.has(name) && parameters[name] === before[name],

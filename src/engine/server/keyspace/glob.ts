@@ -55,7 +55,8 @@ function stepOverClass(pattern: string, from: number, character: number): number
   while (p < pattern.length && pattern[p] !== ']') {
     if (pattern[p] === '\\' && p + 1 < pattern.length) p++;
     else if (pattern[p + 1] === '-' && p + 2 < pattern.length) {
-      const [a, b] = [pattern.charCodeAt(p), pattern.charCodeAt(p + 2)];
+      const a = pattern.charCodeAt(p);
+      const b = pattern.charCodeAt(p + 2);
       if (character >= Math.min(a, b) && character <= Math.max(a, b)) found = true;
       p += 3;
       continue;

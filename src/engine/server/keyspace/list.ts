@@ -57,7 +57,8 @@ export function searchList(
 /** The list without the elements at these positions. Only the part between the outer ones is built anew. */
 export function withoutPositions(list: List, positions: readonly number[]): List {
   const [first = 0, last = 0] = [positions[0], positions.at(-1)];
-  const [from, to] = [Math.min(first, last), Math.max(first, last) + 1];
+  const from = Math.min(first, last);
+  const to = Math.max(first, last) + 1;
   const gone = new Set(positions);
   const kept = slice(list.items, from, to).filter((_, i) => !gone.has(from + i));
   return spliceList(list, from, to - from, kept);

@@ -166,7 +166,8 @@ export function entriesBetween(
   backwards = false,
 ): StreamEntry[] {
   const found: StreamEntry[] = [];
-  const [first, last] = [nodeFor(stream, from), nodeFor(stream, to)];
+  const first = nodeFor(stream, from);
+  const last = nodeFor(stream, to);
   for (let i = 0; i <= last - first; i++) {
     const entries = itemAt(stream.nodes, backwards ? last - i : first + i)?.entries ?? [];
     for (const entry of backwards ? entries.toReversed() : entries) {
@@ -194,7 +195,8 @@ function without(node: StreamNode, gone: readonly StreamEntry[]): StreamNode {
 
 export function deleteEntry(stream: Stream, id: StreamId): Stream {
   const index = nodeFor(stream, id);
-  const [node, entry] = [itemAt(stream.nodes, index), entryOf(stream, id)];
+  const node = itemAt(stream.nodes, index);
+  const entry = entryOf(stream, id);
   if (node === undefined || entry === undefined) return stream;
   const rest = withNode(stream, index, node.live === 1 ? null : without(node, [entry]));
   return id > stream.maxDeletedId ? { ...rest, maxDeletedId: id } : rest;

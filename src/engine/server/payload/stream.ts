@@ -130,7 +130,8 @@ function readNode({ text, refuse }: Source): StreamNode {
     if (count < 0 || at + Number(count) > elements.length) refuse();
     return Array.from({ length: Number(count) }, next);
   };
-  const [live, deleted] = [Number(number()), Number(number())];
+  const live = Number(number());
+  const deleted = Number(number());
   const head = { id: idFromRaw(raw), names: several(number()) };
   if (raw.length !== ID_BYTES || number() !== 0n) refuse();
   const entries: StreamEntry[] = [];
@@ -172,7 +173,8 @@ function readGroup(source: Source, type: number, stream: Stream): ConsumerGroup 
     }
   }
   for (let left = length(); left > 0; left--) {
-    const [consumer, seenAt] = [text(), readTime(source)];
+    const consumer = text();
+    const seenAt = readTime(source);
     const activeAt = type < TYPES.streamWithActiveTimes ? seenAt : readTime(source);
     readOwned(consumer, seenAt, activeAt, length());
   }

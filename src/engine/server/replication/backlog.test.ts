@@ -54,7 +54,9 @@ describe('the backlog', () => {
   });
 
   test('[R8] of a replica shares the blocks of its master as long as they are equal', () => {
-    const [master, replica, late] = [createBacklog(0), createBacklog(0), createBacklog(50)];
+    const master = createBacklog(0);
+    const replica = createBacklog(0);
+    const late = createBacklog(50);
     for (let offset = 0; master.blocks.length < 3;) {
       const commands = [['SET', `key:${offset % 7}`, `write-${offset}`]];
       const message = createStream(commands, (offset += createStream(commands, 0).bytes));

@@ -323,7 +323,8 @@ describe('WAIT', () => {
     servers.run(21);
     servers.cut(1, 2);
     servers.cut(1, 3);
-    const [early, late] = [servers.another('c2'), servers.another('c3')];
+    const early = servers.another('c2');
+    const late = servers.another('c3');
     early.leave('SET', 'a', '1');
     const { offset } = servers.server(1);
     early.leave('WAIT', '1', '0');

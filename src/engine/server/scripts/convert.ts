@@ -16,7 +16,8 @@ export const untilZero = (text: string): string => text.split('\0', 1)[0] ?? '';
 const oneLine = (text: string): string => text.replaceAll(/[\r\n]/g, ' ');
 
 export function withoutLineEnds(text: string): string {
-  let [from, to] = [0, text.length];
+  let from = 0;
+  let to = text.length;
   while (from < to && '\r\n'.includes(text.charAt(from))) from++;
   while (from < to && '\r\n'.includes(text.charAt(to - 1))) to--;
   return text.slice(from, to);
@@ -155,13 +156,15 @@ export class Answer {
     if (digits !== undefined) return { type: 'bigNumber', text: oneLine(digits) };
     const verbatim = table.get('verbatim_string');
     if (!(verbatim instanceof Table)) return undefined;
-    const [format, text] = [this.line(verbatim, 'format'), verbatim.get('string')];
+    const format = this.line(verbatim, 'format');
+    const text = verbatim.get('string');
     if (format === undefined || typeof text !== 'string') return undefined;
     return { type: 'verbatim', format: untilZero(format).padEnd(3).slice(0, 3), text: this.counted(text) };
   }
 
   private several(table: Table, depth: number): Reply {
-    const [pairs, members] = [table.get('map'), table.get('set')];
+    const pairs = table.get('map');
+    const members = table.get('set');
     if (pairs instanceof Table)
       return map([...pairs.entries()].map(([key, value]) => [this.of(key, depth), this.of(value, depth)]));
     if (members instanceof Table) return set([...members.entries()].map(([key]) => this.of(key, depth)));

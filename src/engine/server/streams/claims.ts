@@ -100,7 +100,8 @@ function xclaim(call: ServerCall): Reply {
   if (moves) open.group = { ...open.group, lastId: claim.lastId };
   const replies: Reply[] = [];
   for (const id of ids) {
-    const [entry, held] = [entryOf(open.stream, id), findKeyed(open.group.pending, id)];
+    const entry = entryOf(open.stream, id);
+    const held = findKeyed(open.group.pending, id);
     if (entry === undefined) {
       if (held !== null) drop(open, held);
     } else if (held === null ? claim.forces : hasWaited(open, held, idle)) {

@@ -49,7 +49,8 @@ export function readEnd(text: string, end: 'start' | 'end'): StreamId | Reply {
 }
 
 export function readIdRange(start: string, end: string): IdRange | Reply {
-  const [from, to] = [readEnd(start, 'start'), readEnd(end, 'end')];
+  const from = readEnd(start, 'start');
+  const to = readEnd(end, 'end');
   if (typeof from !== 'string') return from;
   return typeof to === 'string' ? { from, to } : to;
 }

@@ -74,7 +74,8 @@ function readHistory(
   let added: number | null = null;
   let deleted = MIN_ID;
   for (let at = 0; at < options.length; at += 2) {
-    const [word, text] = [options[at]?.toUpperCase(), options[at + 1]];
+    const word = options[at]?.toUpperCase();
+    const text = options[at + 1];
     if (text === undefined) return SYNTAX_ERROR;
     if (word === 'ENTRIESADDED') {
       const count = readCounter(text);

@@ -14,7 +14,8 @@ function failover(withContext: boolean) {
 }
 
 test('notes have a context only on request, and it changes nothing in the run', () => {
-  const [plain, told] = [failover(false), failover(true)];
+  const plain = failover(false);
+  const told = failover(true);
   expect(told.notes.find(({ type }) => type === 'fail')?.context).toEqual({
     reports: 2,
     masters: 3,

@@ -36,7 +36,8 @@ function severedIn(run: RunState): (a: SeenNode, b: SeenNode) => boolean {
       sides.reduce((bits, names, i) => (names.has(name) ? bits | (1 << i) : bits), 0),
     );
   };
-  const [from, to] = [bitsOf('from'), bitsOf('to')];
+  const from = bitsOf('from');
+  const to = bitsOf('to');
   return ({ index: a }, { index: b }) =>
     (((from[a] ?? 0) & (to[b] ?? 0)) | ((from[b] ?? 0) & (to[a] ?? 0))) !== 0;
 }

@@ -95,7 +95,8 @@ function refusal({ run, owner, bus }: Failure, replica: SeenNode): CandidacyVerd
   const { server, node, cluster } = replica;
   if (server.parameters['cluster-replica-no-failover']) return { state: 'forbidden', have: 0, need: 1 };
   if (myMaster(cluster) !== owner.cluster.id) return { state: 'uncertain' };
-  const [have, need] = [dataAge(node, { now: run.now as Instant }), oldestData(node)];
+  const have = dataAge(node, { now: run.now as Instant });
+  const need = oldestData(node);
   if (have <= need) return null;
   if ((bus(replica, owner) ?? 'slowLink') === 'slowLink') return { state: 'uncertain' };
   // E2. When a silent link times out, the age counts from then.

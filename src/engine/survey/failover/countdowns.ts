@@ -88,7 +88,8 @@ function demotion(run: RunState, index: number, watcher: Watcher): Countdown[] {
   const { info, publish } = sentinel.periods;
   const since = Math.max(rival.roleReportedAt, rival.sdownSince);
   const rounds = Math.max(1, Math.ceil((since + 4 * Number(publish) - rival.infoAt) / Number(info)));
-  const [from, until] = [since, rival.infoAt + rounds * Number(info)];
+  const from = since;
+  const until = rival.infoAt + rounds * Number(info);
   return [{ kind: 'demotion', from: bySentinelClock(watcher, from), until: bySentinelClock(watcher, until) }];
 }
 

@@ -19,7 +19,8 @@ function requestsFor(run: RunState, { backlog, addresses }: ProcessRecord): Requ
 }
 
 export function hotKeyOf(run: RunState, process: ProcessRecord): string | null {
-  const [counts, waiting] = [new Map<string, number>(), requestsFor(run, process)];
+  const counts = new Map<string, number>();
+  const waiting = requestsFor(run, process);
   for (const { argv } of waiting) {
     const [command, key = ''] = argv;
     if (command === 'GET' || command === 'SET') counts.set(key, (counts.get(key) ?? 0) + 1);

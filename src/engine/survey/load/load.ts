@@ -16,7 +16,12 @@ const SECOND = 1_000_000;
 const FEWEST_SAMPLES = 3;
 
 /** The places of a process's counters in a sample. */
-const [BUSY, ANSWERED, RESPONSE_TIME, FAILED, EVICTED, COUNTERS] = [0, 1, 2, 3, 4, 5] as const;
+const BUSY = 0;
+const ANSWERED = 1;
+const RESPONSE_TIME = 2;
+const FAILED = 3;
+const EVICTED = 4;
+const COUNTERS = 5;
 
 interface Sample {
   readonly immutable: true;
@@ -44,7 +49,8 @@ export function followLoadChange(meter: Meter, { type }: NoteBody, now: number):
 
 export function takeSample(meter: Meter, run: RunState): void {
   const { now, processes } = run;
-  const [counters, evicted] = [new Float64Array(processes.length * COUNTERS), [] as EvictedKey[]];
+  const counters = new Float64Array(processes.length * COUNTERS);
+  const evicted = [] as EvictedKey[];
   const since = meter.samples.at(-1)?.at ?? 0;
   processes.forEach((process, index) => {
     if (process.busyTime === 0 || !isServer(process.kind)) return;
@@ -69,7 +75,8 @@ export function takeSample(meter: Meter, run: RunState): void {
 
 /** The workload's requests that fail in a second. */
 export function failureRate({ samples }: Meter): number {
-  const [first, last] = [samples[0], samples.at(-1)];
+  const first = samples[0];
+  const last = samples.at(-1);
   return first && last && first !== last ? ((last.errors - first.errors) * SECOND) / (last.at - first.at) : 0;
 }
 
@@ -83,7 +90,9 @@ export const idle: LoadView = {
 };
 
 export function loadOf({ samples, changedAt }: Meter, run: RunState, index: number): LoadView {
-  const [first, last, process] = [samples[0], samples.at(-1), run.processes[index]];
+  const first = samples[0];
+  const last = samples.at(-1);
+  const process = run.processes[index];
   if (!first || !last || first === last || !process || process.status === 'dead') return idle;
   const span = last.at - first.at;
   // A restart and CONFIG RESETSTAT set a counter back.

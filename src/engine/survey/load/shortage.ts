@@ -18,7 +18,8 @@ const mayBeRemedy = (note: Note): boolean =>
 /** Null for other notes, and while a world without a pool lacks nothing. */
 export function shortageAt(run: RunState, note: Note): Shortage | null {
   if (!mayBeRemedy(note)) return null;
-  const [log, client] = [strainsOf(run), workloadIn(run)];
+  const log = strainsOf(run);
+  const client = workloadIn(run);
   const conditions = new Set(monitorOf(run).episodes.map((episode) => episode?.condition));
   const overloads = openStrains(log, 'overload');
   const isOverloaded = client?.pool ? overloads.length > 0 : conditions.has('overloaded');

@@ -36,7 +36,8 @@ export function createPlacementReader(): PlacementReader {
   let held: readonly Migrant[] = [];
   let ageMs = 0;
   return (run, { servers, config, modulo = 0, followed = [], elapsedMs = Infinity }) => {
-    const [trails, underWay] = [trailsOf(run), underWayIn(run)];
+    const trails = trailsOf(run);
+    const underWay = underWayIn(run);
     const crossed = crossedIn(run, trails, underWay);
     const fresh = chooseMigrants(crossed, underWay);
     ageMs += elapsedMs;

@@ -64,7 +64,8 @@ function stateOf(
   migrants: readonly Migrant[],
   { servers, open, atomic, sending }: UnderWay,
 ): Pick<PlacedKey, 'state' | 'to' | 'from'> | null {
-  const [isHere, isCopy] = [hasKey(server, key), isHidden(server.dataset, key)];
+  const isHere = hasKey(server, key);
+  const isCopy = isHidden(server.dataset, key);
   if (isReplica(server)) return isHere ? { state: isCopy ? 'copy' : 'stored' } : null;
   const moves = migrants.filter((each) => each.key === key);
   if (!isHere) {

@@ -30,7 +30,8 @@ const OPEN_SLOTS_READ = 32;
 export const crossedIn = (run: RunState, { migrations }: Trails, { servers }: UnderWay): Crossed[] =>
   migrations.toReversed().flatMap((trail) => {
     const { from, to, slot } = trail;
-    const [keys, source] = [recentKeys(run, trail), servers.get(from)];
+    const keys = recentKeys(run, trail);
+    const source = servers.get(from);
     const hadFew = source !== undefined && keyCount(source.server) + keys.length <= FEW_KEYS;
     const chosen = hadFew ? FEW_KEYS : slot === null ? SAMPLED : LAST_CROSSED;
     return keys.toReversed().map((key, at) => ({ key, from, to, isChosen: at < chosen }));

@@ -75,7 +75,8 @@ function rememberTyped({ typed }: Trails, argv: readonly string[]): void {
 /** The keys of a trail that are still news: all while it goes on and for a moment after, and then those in open slots. */
 export function recentKeys(run: RunState, { from, to, keys, slot, activeAt }: Trail): string[] {
   if (run.now - activeAt < TRAIL_US) return keys;
-  const [source, target] = [nodeNamed(run, from), nodeNamed(run, to)];
+  const source = nodeNamed(run, from);
+  const target = nodeNamed(run, to);
   const isOpen = (each: number): boolean =>
     (source?.status !== 'dead' && source?.cluster.migrating.has(each) === true) ||
     (target?.status !== 'dead' && target?.cluster.importing.has(each) === true);
@@ -112,7 +113,8 @@ function onSlotEnd({ migrations }: Trails, run: RunState, process: string, slot:
 
 /** The source still has the keys, so they are the ones that stood for the migration until now. */
 function onTakeover(trails: Trails, run: RunState, note: Ends & { readonly slots: string }): void {
-  const [source, target] = [nodeNamed(run, note.from), nodeNamed(run, note.to)];
+  const source = nodeNamed(run, note.from);
+  const target = nodeNamed(run, note.to);
   const task = target && tasksOf(target.cluster).find(({ slots }) => slotsText(slots) === note.slots);
   if (!source || !task) return;
   const trail = extend(trails, run, note, null);

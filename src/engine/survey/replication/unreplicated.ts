@@ -46,7 +46,8 @@ export function unreplicatedWrites(
   const ledger = ledgerOf(run);
   const { rows, histories } = ledger;
   const mayShare = (a: SeenServer, b: SeenServer): boolean => {
-    const [one, other] = [memoryOf(a.server), memoryOf(b.server)];
+    const one = memoryOf(a.server);
+    const other = memoryOf(b.server);
     return one === null || other === null || areRelated(histories, one, other);
   };
   const searches = servers

@@ -48,7 +48,8 @@ function coverageOf(
   owned: number,
 ): Coverage {
   const freeSlots: Range[] = [];
-  let [right, wrong] = [0, 0];
+  let right = 0;
+  let wrong = 0;
   /** By owner: how many of its ranges lie before this run. */
   const passed: number[] = [];
   eachRun(ownership, (first, last, id) => {
@@ -149,7 +150,8 @@ function verdictsOf(
   members: ReadonlyMap<number, SeenNode>,
 ): Partial<Relations> {
   if (status === 'up') return {};
-  const [failed, suspect] = [new Set<number>(), new Set(table.suspects)];
+  const failed = new Set<number>();
+  const suspect = new Set(table.suspects);
   if (table.failed > 0)
     eachNode(table, (id) => {
       if (hasFlag(table, id, FAIL)) failed.add(id);
@@ -188,10 +190,13 @@ export function membershipIn(
     if (!slots.get(cluster.id)?.length) slots.set(cluster.id, views[at]?.slots ?? []);
   const owned = views.reduce((sum, view) => sum + view.slots.length, 0);
   const now = clock(run.now as Instant);
-  const [voted, lost] = [votedAbout(nodes, now), new Map<Members, number[]>()];
-  const [lacked, covered] = [new Map<Members, string[]>(), new Map<Ownership, Coverage>()];
+  const voted = votedAbout(nodes, now);
+  const lost = new Map<Members, number[]>();
+  const lacked = new Map<Members, string[]>();
+  const covered = new Map<Ownership, Coverage>();
   const answering = new Set(nodes.flatMap(({ status, cluster }) => (status === 'up' ? cluster.address : [])));
-  const [endangered, banned] = [endangeredByFix(members), spreadBans(nodes, now)];
+  const endangered = endangeredByFix(members);
+  const banned = spreadBans(nodes, now);
   return ({ index }, movedFrom) => {
     const seen = nodeAt(run, index) as SeenNode;
     const { node, cluster } = seen;

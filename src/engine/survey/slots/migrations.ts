@@ -33,7 +33,8 @@ export function migrationsOf(
   { cluster }: SeenNode,
 ): { migrations?: readonly MigrationView[] } {
   const migrations = tasksOf(cluster).flatMap((task): MigrationView[] => {
-    const [step, peer] = [stepOf(task), run.processes[run.claims.get(task.peer) ?? -1]?.name];
+    const step = stepOf(task);
+    const peer = run.processes[run.claims.get(task.peer) ?? -1]?.name;
     if (step === undefined || peer === undefined) return [];
     return [{ end: task.end, peer, slots: rangesOf(task.slots), step, share: shareOf(task, run.now) }];
   });

@@ -17,7 +17,8 @@ export function withService(run: RunState, ring: readonly Omit<Segment, 'served'
   const monitor = monitorOf(run);
   const writesFrom = worstFor(monitor, callersIn(monitor, run, true));
   const readers = callersIn(monitor, run, false);
-  const [readsFrom, mayDiffer] = [worstFor(monitor, readers), readsElsewhere(readers)];
+  const readsFrom = worstFor(monitor, readers);
+  const mayDiffer = readsElsewhere(readers);
   const parts: Segment[] = [];
   for (const { first: begin, last: end, owner, shard } of ring)
     for (let first = begin; first <= end;) {

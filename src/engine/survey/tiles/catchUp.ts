@@ -16,7 +16,8 @@ const SHOWN_US = 3_000_000;
 
 /** From the first to the last of the holder's writes that pass the test. */
 function placesOf(shard: Shard, holder: Holder, test: (write: Write) => boolean): Places | null {
-  let [from, to] = [Infinity, 0];
+  let from = Infinity;
+  let to = 0;
   for (const { writes, start, held } of shard.histories) {
     const own = held[shard.holders.indexOf(holder)];
     const passes = (write: Write, i: number): boolean => own?.[i] === 1 && test(write);
@@ -58,7 +59,8 @@ function catchUpOf(run: RunState, shard: Shard, replica: Holder, master: Holder)
     return { kind: canContinue(server, master.server) ? 'needsPartial' : 'pastBacklog' };
   }
   if ((view.behind ?? 0) > (replica.grows ? LAG_US : 0)) return { kind: 'behind' };
-  const [resync, since] = [resyncsOf(run).get(replica.name), link.upSince];
+  const resync = resyncsOf(run).get(replica.name);
+  const since = link.upSince;
   if (!resync || run.now - since > SHOWN_US) return null;
   const isLater = endsAfter(master.server, resync.offset);
   if (resync.isFull)

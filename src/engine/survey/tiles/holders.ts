@@ -49,11 +49,13 @@ export function holdersOf(run: RunState, views: readonly ServerView[], isSingle:
   const serverOf = ({ index }: ServerView) => (serverAt(run, index) as SeenServer).server;
   return views.flatMap((view): Holder[] => {
     const { name, index, process, role, linkUp } = view;
-    const [server, isDead] = [serverOf(view), process === 'dead'];
+    const server = serverOf(view);
+    const isDead = process === 'dead';
     const memory = memoryOf(server);
     const file = isDead ? (fileToLoad(server, now)?.aside ?? null) : null;
     const chain = chainAbove(view, views);
-    const [master, top] = [chain[0], chain.at(-1)];
+    const master = chain[0];
+    const top = chain.at(-1);
     const isFed = linkUp && master?.process === 'up' && !isCut(run.paths, master.index, index);
     const departures = ledgerOf(run).past.departures.filter((each) => each.index === index);
     const ended = departures.findLast(({ way }) => way === 'ended');

@@ -38,7 +38,8 @@ const longestKeyOf = (writes: readonly Write[]): string =>
   writes.reduce((longest, { key }) => (key.length > longest.length ? key : longest), '');
 
 function troublesIn(run: RunState): Troubles {
-  const [atRisk, atRiskOn] = [new Map<number, string>(), new Map<string, number>()];
+  const atRisk = new Map<number, string>();
+  const atRiskOn = new Map<string, number>();
   eachAtRiskOf(run, ({ number }, name, count) => {
     if (!atRisk.has(number)) atRisk.set(number, name);
     atRiskOn.set(name, (atRiskOn.get(name) ?? 0) + count);
@@ -53,13 +54,15 @@ export function createTileReader(): TileReader {
     const isCluster = run.processes.some(({ kind }) => kind === 'node');
     const groupOf = ({ shard }: ServerView): number => (isCluster ? shard : 0);
     const groups = new Set(views.filter(({ name }) => servers.includes(name)).map(groupOf));
-    const [troubles, writes] = [troublesIn(run), writesIn(ledger.rows, unpacked)];
+    const troubles = troublesIn(run);
+    const writes = writesIn(ledger.rows, unpacked);
     const { arrivals, homes } = migratedIn(run, ledger, views, isCluster ? writes : []);
     // A write that is lost or at risk has one tile only.
     const arrived = arrivals.filter(
       ({ number }) => !troubles.atRisk.has(number) && !ledger.rows.losses.has(number),
     );
-    const [sequences, pace] = [sequencesOf(writes.concat(arrived)), paceOf(config, writes)];
+    const sequences = sequencesOf(writes.concat(arrived));
+    const pace = paceOf(config, writes);
     const rows = [...groups].flatMap((group) => {
       const members = views.filter((view) => groupOf(view) === group);
       const holders = holdersOf(run, members, !isCluster && views.length === 1);

@@ -28,7 +28,8 @@ export function migratedIn(
     const dataset = serverAt(run, index)?.server.dataset;
     return dataset?.databases[db] !== undefined && findEntry(databaseAt(dataset, db), key) !== null;
   };
-  const [arrivals, homes] = [[] as Write[], new Map<number, number>()];
+  const arrivals = [] as Write[];
+  const homes = new Map<number, number>();
   for (const write of writes) {
     const latest = unsettled.get(placeOf(write)) ?? last.get(placeOf(write)) ?? write;
     const isElsewhere = latest.replid !== write.replid && shardOf.get(latest.by) !== shardOf.get(write.by);

@@ -44,7 +44,8 @@ export function sequencesOf(all: readonly Write[]): Sequence[] {
 
 /** How many pass the test, if those come first. */
 export function countWhile(writes: Sequence, test: (write: Write) => boolean): number {
-  let [low, high] = [0, writes.length];
+  let low = 0;
+  let high = writes.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (test(writes[middle] as Write)) low = middle + 1;

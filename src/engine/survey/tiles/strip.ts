@@ -56,7 +56,7 @@ function countWrites(reading: Reading, holder: Holder, history: HeldHistory, til
     return expected[i] && copies[i] ? 'missing' : null;
   }
   let tile: Counted | undefined;
-  for (let [i, column] = [writes.length - 1, starts.length]; i >= 0; i--) {
+  for (let i = writes.length - 1, column = starts.length; i >= 0; i--) {
     while (column > 0 && start + i < (starts[column - 1] as number)) column--;
     const state = stateAt(i);
     if (state === null) continue;

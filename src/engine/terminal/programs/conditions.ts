@@ -108,7 +108,8 @@ function unary(call: Call, option: string, word: string): boolean {
   if (/[hLbcpS]/.test(option)) return false;
   if (!/[aefdsrwx]/.test(option))
     refuse(`${call.name}: ${option} is not supported. Its options here: -z -n -e -f -d -s -r -w -x`);
-  const [files, path] = [filesFor(call, call.name), pathOf(call, word)];
+  const files = filesFor(call, call.name);
+  const path = pathOf(call, word);
   const kind = word === '' ? null : kindOf(files, path);
   // Redis's programs are found under any path.
   if (kind === null)

@@ -58,7 +58,8 @@ function readScript({ job }: Call, script: string, syntax: 'basic' | 'extended')
     const sign = script.charAt(at + 1);
     if (script[at] !== 's' || !/[^\w\s\\]/.test(sign)) unsupported();
     at += 2;
-    const [pattern, replacement] = [upTo(sign), upTo(sign)];
+    const pattern = upTo(sign);
+    const replacement = upTo(sign);
     const [rest = '', flags = ''] = /^([giI]*)[ ;\n]*/.exec(script.slice(at, at + 100)) ?? [];
     at += rest.length;
     if (pattern === '' || /\\[ULEul]/.test(replacement)) unsupported();

@@ -31,7 +31,8 @@ function* commandsOf(call: Call): Generator<readonly string[]> {
   const { given, operands } = readLeadingOptions(call, 'n:I:r');
   const input = takeInput(call) ?? refuse('xargs: needs a pipe, as in: pgrep redis | xargs kill');
   const command = operands.length > 0 ? operands : ['echo'];
-  const [mark, most] = [given.get('I')?.at(-1), given.get('n')?.at(-1)];
+  const mark = given.get('I')?.at(-1);
+  const most = given.get('n')?.at(-1);
   if (mark) {
     const pieces = command.map((word) => word.split(mark));
     const marks = pieces.flat().length - pieces.length;

@@ -170,7 +170,8 @@ export function search(regex: Regex, text: string, meter: Meter, from = 0): Matc
   const visited = regex.map(() => -1);
   let ended = -1;
   let best = null as Match | null;
-  let [next, saves]: [number[], Match[]] = [[], []];
+  let next: number[] = [];
+  let saves: Match[] = [];
   let at = from;
   function follow(pc: number, saved: Match): void {
     const step = regex[pc];

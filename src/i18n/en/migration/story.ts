@@ -6,7 +6,8 @@ import { count, namedSlots } from '../format';
 
 export const migration = {
   title(of: MigrationSummary): string {
-    const [slots, { from, to }] = [namedSlots(of.slots), of];
+    const slots = namedSlots(of.slots);
+    const { from, to } = of;
     if (of.step === 'begun') return `An atomic migration of ${slots} from ${from} to ${to} begins`;
     if (of.step === 'handedOver') return `${to} takes over ${slots} from ${from}`;
     return `The migration of ${slots} ${of.why === 'cancelled' ? 'is cancelled' : 'fails'} at ${of.node}`;

@@ -8,7 +8,8 @@ import { number } from '../format';
 
 export const migration = {
   title(of: MigrationSummary): string {
-    const [slots, { from, to }] = [`슬롯 ${slotsText(of.slots)}`, of];
+    const slots = `슬롯 ${slotsText(of.slots)}`;
+    const { from, to } = of;
     if (of.step === 'begun') return `${slots}의 원자적 마이그레이션이 시작됐습니다(${from} → ${to})`;
     if (of.step === 'handedOver') return `${slots}의 담당이 ${from}에서 ${josa(to, '으로/로')} 바뀌었습니다`;
     return `${slots}의 마이그레이션이 ${of.node}에서 ${of.why === 'cancelled' ? '취소됐습니다' : '실패했습니다'}`;

@@ -31,7 +31,8 @@ export async function audit(args: Arguments): Promise<number> {
   const { files, flags, values } = args;
   if (files.length === 0) throw new UsageError('a FILE or an address is missing; see hashslot audit --help');
   const threshold = thresholdIn(args);
-  const [runs, script] = [values.get('runs'), values.get('script')];
+  const runs = values.get('runs');
+  const script = values.get('script');
   const count = runs === undefined ? null : parseCount('runs', runs, { min: 0, max: 10_000 });
   if (script !== undefined) {
     if (files.some((file) => resolve(file) === resolve(script)))

@@ -27,7 +27,8 @@ export function reportWithoutModel(error: NoModelError, threshold: Threshold): R
 
 /** Logs never show that all is well now. `gap` says why the other texts did not help. */
 export function reportOfLogs({ outcomes: [first], deployment, isOpen }: Story, gap?: string): Report {
-  const [title, text] = [titleOf(first, logTexts.en), textOf(first, logTexts.en)];
+  const title = titleOf(first, logTexts.en);
+  const text = textOf(first, logTexts.en);
   const report = bare({ type: 'unexplained', title, text, guess: false }, deployment);
   if (isOpen) return { ...report, notJudged: gap === undefined ? [] : [gap] };
   return { ...report, exitCode: 3, failures: [], notJudged: [gap ?? logTexts.en.page.onlyLogs] };

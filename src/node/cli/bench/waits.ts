@@ -34,7 +34,8 @@ interface Visit {
 
 const RUN = 1;
 /** While nothing is awaited, longer ticks save time. Wall ms. */
-const [TICK_MS, CALM_TICK_MS] = [50, 1000];
+const TICK_MS = 50;
+const CALM_TICK_MS = 1000;
 /** The visitor takes the next step after so many wall seconds without news. */
 const PATIENCE = 45;
 /** Or after so many in all, where the same events repeat for ever. */
@@ -87,7 +88,12 @@ export function visit(preset: Preset): Visit {
   const { host, tick } = open(preset);
   const steps = [...guides[preset.name].steps];
   const waits: Wait[] = [];
-  let [headline, wall, since, stepAt, eventAt, elapsed] = ['', 0, 0, 0, -Infinity, TICK_MS];
+  let headline = '';
+  let wall = 0;
+  let since = 0;
+  let stepAt = 0;
+  let eventAt = -Infinity;
+  let elapsed = TICK_MS;
   let untilLoss = Infinity;
   for (;;) {
     const { frame, known } = tick(elapsed);

@@ -83,7 +83,8 @@ export function failureIn(study: Study, limits: readonly Limit[], done: readonly
 
 /** Of equal ones, the first seed counts. */
 function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
-  const [a, b] = [sign * numberOf(limit, one), sign * numberOf(limit, before)];
+  const a = sign * numberOf(limit, one);
+  const b = sign * numberOf(limit, before);
   return (
     a > b || (a === b && (one.seed < before.seed || (one.seed === before.seed && one.block < before.block)))
   );

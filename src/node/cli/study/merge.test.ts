@@ -85,7 +85,8 @@ test('a line that was cut short counts as a run that is missing, and what follow
   const [first, second] = doneIn(study, { index: 1, count: 3 });
   if (!first || !second) throw new Error('no runs');
   const head = headLine(study, { index: 1, count: 3 });
-  const [whole, torn] = [runLine(study, first), runLine(study, second).slice(0, 20)];
+  const whole = runLine(study, first);
+  const torn = runLine(study, second).slice(0, 20);
   writeFileSync(path, head + whole + torn);
   expect(refusal([path, file('b', 2), file('c', 3)])).toContain('lacks 1 of its 2 runs');
   writeFileSync(path, `${head}${whole}${torn}\n${head}${runLine(study, second)}`);

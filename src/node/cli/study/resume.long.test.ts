@@ -31,7 +31,8 @@ if (hasSignals)
     expect(code).toBe(130);
     expect(done).toBeGreaterThan(0);
     expect(done).toBeLessThan(40);
-    const [continued, whole] = [await study(keeping), await study(words)];
+    const continued = await study(keeping);
+    const whole = await study(words);
     expect(continued).toEqual(whole);
     const kept = readFileSync(inFolder('kept.jsonl'), 'utf8').match(/"seed":\d+/g) ?? [];
     expect(kept).toHaveLength(40);

@@ -31,7 +31,8 @@ describe('a run that ends early', () => {
   ])('has the outcome of a whole one: %s', (_, world, loss) => {
     const story = `${world}\nrun until=2s\n${loss}\nrun until=10s`;
     // Healing what is not cut changes nothing, but after it a run goes on to its last line.
-    const [early, whole] = [runner(story), runner(`${story}\nheal\nrun until=11s`)];
+    const early = runner(story);
+    const whole = runner(`${story}\nheal\nrun until=11s`);
     for (const seed of SEEDS) expect(early(seed)).toEqual(whole(seed));
   });
 });

@@ -43,7 +43,8 @@ const operations: readonly ((staff: Staff) => Action)[] = [
 
 function reshard(staff: Staff): Action {
   const count = String(1 + staff.chance(40));
-  const [from, to] = [pick(staff, ['all', anyNode(staff)]), anyNode(staff)];
+  const from = pick(staff, ['all', anyNode(staff)]);
+  const to = anyNode(staff);
   const ends = ['--cluster-from', from, '--cluster-to', to];
   return operate('reshard', anyNode(staff), ...ends, '--cluster-slots', count, '--cluster-yes');
 }

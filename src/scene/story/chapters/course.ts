@@ -32,7 +32,8 @@ function lateAnswer(
 
 /** By the number of the command's note. */
 function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
-  const [pending, late] = [new Map<number, Pending>(), new Map<number, LateAnswer>()];
+  const pending = new Map<number, Pending>();
+  const late = new Map<number, LateAnswer>();
   for (const note of notes) {
     if (note.type === 'command')
       pending.set(note.n, { command: note, retriedAfter: null, overtakenBy: null });

@@ -121,7 +121,8 @@ function underWay(
       };
     }
     case 'waitingVotes': {
-      const [nodes, masters] = [alike.flatMap((one) => one.replica ?? []), mastersIn(alike)];
+      const nodes = alike.flatMap((one) => one.replica ?? []);
+      const masters = mastersIn(alike);
       const yes = named(known, replica)?.election?.voters ?? [];
       return { type: 'asksVotes', nodes, masters, need, yes, refused: refusedBy(masters, known) };
     }

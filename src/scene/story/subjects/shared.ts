@@ -48,7 +48,8 @@ export const atRisk = (_: unknown, { nodes }: Known): Subject =>
 
 export const sharedSubjects: Subjects<Extract<Situation, { type: Shared }>> = {
   cutLine({ from, to }) {
-    const [[here], [there]] = [from, to];
+    const [here] = from;
+    const [there] = to;
     return {
       ...(from.length > 3 ? about(to, from) : about(from, to)),
       ...(here && there && { link: [here, there] }),

@@ -20,7 +20,8 @@ document.addEventListener('DOMContentLoaded', () => {
 });
 
 function startNavigation(): void {
-  const [pages, drawer] = [one('.pages'), dialogAt('.drawer')];
+  const pages = one('.pages');
+  const drawer = dialogAt('.drawer');
   const copied = drawer.appendChild(pages.cloneNode(true) as HTMLElement);
   reveal(pages);
   one('header .menu').onclick = () => {

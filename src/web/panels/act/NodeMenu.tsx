@@ -52,7 +52,8 @@ interface EntryProps {
 
 /** An entry that no longer makes sense keeps its place under the pointer, and does nothing. */
 function Entry({ offer, node, valid, onPress }: EntryProps) {
-  const [{ offers: texts }, context] = [useWords(), useOfferContext()];
+  const { offers: texts } = useWords();
+  const context = useOfferContext();
   const isSame = ({ kind, who, whom }: Offer) =>
     kind === offer.kind && who === offer.who && whom === offer.whom;
   const fresh = valid.find(isSame) ?? offersFor(node, context).find(isSame);

@@ -82,7 +82,8 @@ interface LineProps {
 }
 
 function Line({ line, before, texts }: LineProps) {
-  const [shown, by] = [shortened(line), answererOf(line, before)];
+  const shown = shortened(line);
+  const by = answererOf(line, before);
   return (
     <p data-line={line.type} data-ok={line.type === 'ended' ? line.ok : null}>
       {line.type === 'sent' && <time>{stamp(line.at)}</time>}

@@ -46,7 +46,8 @@ function SequenceSigns() {
 
 export function LegendDialog() {
   const { labels, topics } = useWords();
-  const [view, pictureOf] = [useStore(shownView), usePictures()];
+  const view = useStore(shownView);
+  const pictureOf = usePictures();
   const deployment = useStore(({ run }) => run?.config.deployment);
   const occurs = (sign: Sign): boolean =>
     sign === 'sentinel' ? deployment === 'sentinel' : sign !== 'bar' || deployment === 'cluster';

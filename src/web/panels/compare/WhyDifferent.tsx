@@ -12,7 +12,8 @@ const unservedIn = ({ totals }: Live): number => totals.unserved - (totals.unser
 function useCompared(stores: RunStores) {
   const notes = useStateOf(stores, (state) => state.notes);
   const nodes = useStateOf(stores, (state) => state.nodes);
-  const [lost, unserved] = [useLiveOf(stores, lostIn), useLiveOf(stores, unservedIn)];
+  const lost = useLiveOf(stores, lostIn);
+  const unserved = useLiveOf(stores, unservedIn);
   return useMemo(() => ({ notes, nodes, lost, unserved }), [notes, nodes, lost, unserved]);
 }
 
@@ -21,7 +22,8 @@ const withoutVersion = (run: RunInfo | null): string =>
 
 /** The same settings, seed and actions, also those that are still to come. */
 function useAreEqual(): boolean {
-  const [own, other] = [useInputs(front), useInputs(beside)];
+  const own = useInputs(front);
+  const other = useInputs(beside);
   return own !== null && own === other;
 }
 
@@ -37,9 +39,11 @@ function useInputs(stores: RunStores): string | null {
 export function WhyDifferent() {
   const texts = useWords().compare;
   const areEqual = useAreEqual();
-  const [own, other] = [useStateOf(front, ({ run }) => run), useStateOf(beside, ({ run }) => run)];
+  const own = useStateOf(front, ({ run }) => run);
+  const other = useStateOf(beside, ({ run }) => run);
   const isSameWorld = useMemo(() => withoutVersion(own) === withoutVersion(other), [own, other]);
-  const [a, b] = [useCompared(front), useCompared(beside)];
+  const a = useCompared(front);
+  const b = useCompared(beside);
   const text = useMemo(() => {
     if (areEqual) return texts.equal;
     if (!isSameWorld) return null;

@@ -18,7 +18,8 @@ const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
 
 /** Two worlds that differ in their versions are named by these first. Before an upgrade, that is where it leads. */
 export function useWorldName(stores: RunStores): string {
-  const [own, other] = [useStateOf(front, versionsOfRun), useStateOf(beside, versionsOfRun)];
+  const own = useStateOf(front, versionsOfRun);
+  const other = useStateOf(beside, versionsOfRun);
   const name = useNameWithoutVersion(stores);
   const opened = useStateOf(front, (state) => state.opened);
   if (own !== other) return `${stores === front ? own : other} · ${name}`;
@@ -33,7 +34,8 @@ function useNameByAction(stores: RunStores): string | null {
   const otherStores = stores === front ? beside : front;
   const own = useStateOf(stores, ({ strip }) => strip.actions);
   const other = useStateOf(otherStores, ({ strip }) => strip.actions);
-  const [a, b] = [useStateOf(front, ({ run }) => run), useStateOf(beside, ({ run }) => run)];
+  const a = useStateOf(front, ({ run }) => run);
+  const b = useStateOf(beside, ({ run }) => run);
   const opened = useStateOf(front, (state) => state.opened);
   if (!a || !b || !opened?.other || JSON.stringify(a.config) !== JSON.stringify(b.config)) return null;
   if (versionOfWorld(opened.world) !== versionOfWorld(opened.other)) return null;
@@ -41,7 +43,8 @@ function useNameByAction(stores: RunStores): string | null {
     const known = new Set(rest.map(({ at, action }) => JSON.stringify([at, action])));
     return actions.find(({ at, action }) => !known.has(JSON.stringify([at, action])));
   };
-  const [done, missing] = [firstOnlyIn(own, other), firstOnlyIn(other, own)];
+  const done = firstOnlyIn(own, other);
+  const missing = firstOnlyIn(other, own);
   if (done) return words.time.branch(actionText(words, done.action), clockText(done.at));
   return missing ? words.time.without(actionText(words, missing.action)) : null;
 }

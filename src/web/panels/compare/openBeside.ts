@@ -9,7 +9,8 @@ import { ownActions } from '../time/actionText';
 /** `isRepeated` says which of a person's actions it gets. */
 export function openBeside(other: Opening, isRepeated: (action: Action) => boolean = () => true): void {
   const { strip, branches } = useStore.getState();
-  const [own, version] = [controls.clusterIn(front), versionOfWorld(other)];
+  const own = controls.clusterIn(front);
+  const version = versionOfWorld(other);
   const done = ownActions(branches, strip.actions)
     .filter(({ action }) => isRepeated(action))
     .map((timed) => {

@@ -11,7 +11,8 @@ const isFromHere = (): boolean => document.activeElement?.closest('.details') !=
 
 /** A message that a person has delayed has another name, but it is the same message. */
 function isSame(before: string, now: string): boolean {
-  const [one, other] = [readPicked(before), readPicked(now)];
+  const one = readPicked(before);
+  const other = readPicked(now);
   const isMessage = one?.arrivesAt != null && other?.arrivesAt != null;
   return isMessage && one.from === other.from && one.to === other.to;
 }

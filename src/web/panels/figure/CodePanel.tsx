@@ -85,7 +85,8 @@ interface Props extends ChoiceProps {
 }
 
 export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
-  const [texts, { share }] = [useFigureTexts().codes, useWords()];
+  const texts = useFigureTexts().codes;
+  const { share } = useWords();
   const [code, setCode] = useState<string | null>('');
   const { attempt } = copying;
   useEffect(

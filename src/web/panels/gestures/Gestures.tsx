@@ -51,7 +51,8 @@ export function Gestures({ layout }: { readonly layout: Layout }) {
   const texts = useWords().gestures;
   const context = useOfferContext();
   const selection = useStore((state) => state.selection);
-  const [overlay, help] = [useRef<HTMLDivElement>(null), useId()];
+  const overlay = useRef<HTMLDivElement>(null);
+  const help = useId();
   const { ring, deployment } = context;
   const band = deployment === 'cluster' ? slotBandOf(layout) : null;
   const isClosed = band?.isClosed;

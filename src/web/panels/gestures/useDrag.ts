@@ -105,7 +105,8 @@ function grabReplica(name: string, seen: () => Seen, show: (drag: Drag | null) =
   return {
     move: (at) => show({ kind: 'replica', node: name, at, over: overAt(at) }),
     drop(at) {
-      const [{ context }, over] = [seen(), overAt(at)];
+      const { context } = seen();
+      const over = overAt(at);
       const node = serverNamed(context, name);
       if (!node || over === name) return cancel(show);
       show(null);

@@ -17,7 +17,8 @@ const footOf = ({ height, cards = [], shown = [] }: Layout & Pick<Places, 'shown
 /** It keeps its place while nodes move, and looks for another when its `notes` change its height. */
 export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement | null> {
   const box = useRef<HTMLElement>(null);
-  const [width, hasCards] = [layout.width, layout.cards !== undefined];
+  const width = layout.width;
+  const hasCards = layout.cards !== undefined;
   const places = useRef(layout);
   useLayoutEffect(() => void (places.current = layout));
   const tallest = useRef(room.height);

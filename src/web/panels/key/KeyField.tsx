@@ -106,7 +106,8 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
   const corner = layout && freeCorner(layout);
   const isShort = layout !== null && corner !== null && corner < HINT_PX && hasCorner(layout);
   const isSqueezed = reply !== null && (layout === null || !hasCorner(layout)); // the reply shares the row
-  const [hint, name] = [isShort ? texts.shortHint : texts.hint, followed === null ? null : keyText(followed)];
+  const hint = isShort ? texts.shortHint : texts.hint;
+  const name = followed === null ? null : keyText(followed);
   const room = corner === null ? undefined : ({ '--corner': `${corner}px` } as CSSProperties);
   return (
     <form

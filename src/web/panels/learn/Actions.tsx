@@ -27,13 +27,15 @@ type Buttons = Readonly<Record<Press, readonly [label: string, act: () => unknow
 
 function useButtons({ located, place, state }: StepProps): Buttons {
   const { learn, tour, classTexts } = useWords();
-  const [dialogs, acted] = [useDialogs(), useStore(hasActed)];
+  const dialogs = useDialogs();
+  const acted = useStore(hasActed);
   const open = (name: string | undefined) => name && goTo(firstOf(name, place.seed));
   const finishing = (act: () => unknown) => (): void => {
     if (!located.step.challenge) done(place); // a task is done when it is solved
     act();
   };
-  const [next, restart] = [lessonAfter(place.id), () => goTo(place)];
+  const next = lessonAfter(place.id);
+  const restart = () => goTo(place);
   return {
     choose: [learn.choose, () => undefined],
     run: [plainText(located.step.does?.label ?? learn.run), () => run(place)],
@@ -104,7 +106,8 @@ export function Actions(props: StepProps) {
   useEffect(() => {
     if (isLeaving) void goTo({ ...place, step: place.step + 1 });
   }, [isLeaving, place]);
-  const [buttons, [main, ...others]] = [useButtons(props), pressesOf(context)];
+  const buttons = useButtons(props);
+  const [main, ...others] = pressesOf(context);
   const [label, act] = buttons[main];
   // A stray key must not show a student the solution, or drop her try.
   useClicker(isPresenting || !located.step.challenge ? { on: act, back: () => goBack(props) } : null);

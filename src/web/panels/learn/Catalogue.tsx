@@ -33,7 +33,8 @@ function Scenario({ name, children }: { readonly name: PresetName; readonly chil
 
 function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: readonly Entry[] }) {
   const { topics: texts, labels, slotless, language } = useWords();
-  const [pictureOf, hasArticles] = [usePictures(), useHasArticles()];
+  const pictureOf = usePictures();
+  const hasArticles = useHasArticles();
   const [isOpen, setOpen] = useState(false);
   const hasTerminal = useStore(({ presenting }) => !presenting);
   const {

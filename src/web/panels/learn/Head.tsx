@@ -61,7 +61,8 @@ function Menu({ lesson, place, menu }: Props) {
 export function Head(props: Props) {
   const { lesson, located, place, state } = props;
   const { learn, tour, classTexts } = useWords();
-  const [dialogs, isPresenting] = [useDialogs(), useStore(({ presenting }) => presenting)];
+  const dialogs = useDialogs();
+  const isPresenting = useStore(({ presenting }) => presenting);
   const isAdmitted = useIsAdmitted(place) || lesson.isTour === true;
   const out = lesson.isTour ? tour.skip : learn.allLessons;
   return (

@@ -61,7 +61,8 @@ function Mistakes({ lesson, place }: Props) {
   const texts = useWords().learn;
   const wrong = useValue(playbackError);
   if (wrong) return <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>;
-  const [asked, versions] = [parseQuery(location.search).step, versionsFor(place.id, lesson)];
+  const asked = parseQuery(location.search).step;
+  const versions = versionsFor(place.id, lesson);
   if (asked === null || findStep(versions, asked) !== null) return null;
   const nearest = nearestStep(versions, asked);
   if (place.step !== (nearest ?? 1)) return null;

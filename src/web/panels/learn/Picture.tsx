@@ -99,7 +99,8 @@ function useStepDirection({ located: { step }, state }: Props): void {
 export function Picture(props: Props) {
   const { located, state } = props;
   const { isTour = false, step } = located;
-  const [deployment, chosen] = [useDeployment(), useStore(({ view }) => view)];
+  const deployment = useDeployment();
+  const chosen = useStore(({ view }) => view);
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
   const usual = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
   useStepDirection(props);

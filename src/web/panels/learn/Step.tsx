@@ -18,7 +18,8 @@ function Verdict({ located: { step }, state }: StepProps) {
   if (!step.question) return null;
   if (state.isOther) return <p className="refused">{texts.other}</p>;
   const { text, answers } = step.question;
-  const [chosen, right] = [answers[state.chosen ?? -1], answers.find(({ isRight }) => isRight)];
+  const chosen = answers[state.chosen ?? -1];
+  const right = answers.find(({ isRight }) => isRight);
   return (
     <>
       <p className="asked muted">

@@ -164,7 +164,8 @@ function useRefocus(shown: string): void {
 
 /** Where the teacher's link insists on a number, the step waits for it, as it does until it is clear whose work this is. */
 export function useIsAdmitted(place: LessonPlace): boolean {
-  const [other, isPresenting] = [useOtherNumber(place), useStore(({ presenting }) => presenting)];
+  const other = useOtherNumber(place);
+  const isPresenting = useStore(({ presenting }) => presenting);
   const lacksNumber = place.seed === null && new URLSearchParams(location.search).has(NUMBERED);
   return isPresenting || (other === null && !lacksNumber);
 }
@@ -172,7 +173,8 @@ export function useIsAdmitted(place: LessonPlace): boolean {
 /** Asks for the number. It is named on the first step, and a student who chooses again hears that her first answer counts. */
 export function Student({ place, isTask }: Props & { readonly isTask: boolean }) {
   const texts = useWords().classTexts.student;
-  const [other, isAdmitted] = [useOtherNumber(place), useIsAdmitted(place)];
+  const other = useOtherNumber(place);
+  const isAdmitted = useIsAdmitted(place);
   const isPresenting = useStore(({ presenting }) => presenting);
   const { chosen, phase, moves } = useStepState(place);
   const first = firstAnswer(useValue(work), place);

@@ -46,7 +46,8 @@ export function Task() {
 }
 
 export function BackToLesson() {
-  const [texts, step] = [useWords().learn, useStep()];
+  const texts = useWords().learn;
+  const step = useStep();
   if (!step) return null;
   const { place, located } = step;
   return (

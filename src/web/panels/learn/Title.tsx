@@ -15,7 +15,8 @@ const SCALES = [1, 0.9, 0.8, 0.72, 0.64];
 
 function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
   useLayoutEffect(() => {
-    const [element, box] = [heading.current, heading.current?.parentElement];
+    const element = heading.current;
+    const box = heading.current?.parentElement;
     if (!element || !box) return;
     const fit = (): void => {
       for (const scale of SCALES) {
@@ -40,7 +41,8 @@ export function Title({ located, place, state }: StepProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useFit(heading, text);
   // In a new step, reading goes on here. A tour has only its button, which keeps the focus.
-  const [step, takesFocus] = [`${place.id} ${place.step}`, isWanted(place) && !located.isTour];
+  const step = `${place.id} ${place.step}`;
+  const takesFocus = isWanted(place) && !located.isTour;
   useEffect(() => {
     if (takesFocus && !document.activeElement?.closest('.lesson-head')) heading.current?.focus();
   }, [step, takesFocus]);

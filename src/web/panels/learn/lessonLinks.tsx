@@ -26,7 +26,8 @@ export const openLesson = (entry: Entry): void =>
   void goTo({ ...firstOf(entry.name, placeNow()?.seed ?? null), step: stepOf(entry) });
 
 export function LessonLink({ entry, children }: { readonly entry: Entry; readonly children: ReactNode }) {
-  const [{ name }, step] = [entry, stepOf(entry)];
+  const { name } = entry;
+  const step = stepOf(entry);
   const onClick = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
     event.preventDefault();
@@ -45,7 +46,8 @@ export function LessonLink({ entry, children }: { readonly entry: Entry; readonl
 
 function Length({ lesson, steps }: Entry) {
   const { learn: texts, topics } = useWords();
-  const [done, puzzle] = [steps.filter(Boolean).length, puzzleOf(lesson)];
+  const done = steps.filter(Boolean).length;
+  const puzzle = puzzleOf(lesson);
   const length = puzzle
     ? `${topics.puzzle} · ${texts.puzzle.length(puzzle.best.length)}`
     : texts.minutes(lesson.minutes);
@@ -61,7 +63,8 @@ export const LessonItem = ({ entry }: { readonly entry: Entry }) => (
 
 /** In the order of the course. */
 export function useLessons(): readonly Entry[] {
-  const [{ language }, progress] = [useWords(), useProgress()];
+  const { language } = useWords();
+  const progress = useProgress();
   return [...builtInLessons(language)].map(([name, lesson]) => ({
     name,
     lesson,

@@ -215,7 +215,8 @@ export async function backToLesson(place: LessonPlace): Promise<void> {
 /** To the state in which a step was left. What was playing then begins again. */
 export async function resume(place: LessonPlace): Promise<void> {
   const here = withStored({ ...place, isFree: false });
-  const [located, state] = [await stepAt(here), stepStateAt(here)];
+  const located = await stepAt(here);
+  const state = stepStateAt(here);
   const isPlaying = state.phase === 'playing';
   const moves = isPlaying ? state.moves.slice(0, state.isReplay ? 0 : -1) : state.moves;
   if (!located || (moves.length === 0 && state.phase !== 'answered')) return goTo(here);

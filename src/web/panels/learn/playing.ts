@@ -118,6 +118,7 @@ export async function solutionOf(
   const played = await play(part, { steps: index + 1, solved: true, ...seedOf(place) });
   if (isMistake(played)) return played;
   const first = beginnings(part)[index + 1] ?? 0;
-  const [begin, end] = [momentAfter(played, first), momentAfter(played, Infinity)];
+  const begin = momentAfter(played, first);
+  const end = momentAfter(played, Infinity);
   return { begin, end, missed: played.missed, lengths: lengthsFrom(played.instants, first) };
 }

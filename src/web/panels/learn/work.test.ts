@@ -30,7 +30,8 @@ afterEach(() => {
 const place = { id: 'l1:9z.Ab3_-Ab3_-Ab3', step: 1, seed: 12, isFree: false };
 
 test('an answer counts when it is committed, and stays through a reload, another tab and another number', async () => {
-  const [local, session] = [storageOf(), storageOf()];
+  const local = storageOf();
+  const session = storageOf();
   (await openTab(local, session)).updateStepState(place, { chosen: 0 });
   const reloaded = await openTab(local, session);
   expect([reloaded.first(), reloaded.stepStateAt(place).chosen]).toEqual([undefined, 0]);
@@ -57,7 +58,8 @@ test('the predictions of an earlier release count', async () => {
 });
 
 test('a new student gets nothing of the last one, in no tab', async () => {
-  const [local, session] = [storageOf(), storageOf()];
+  const local = storageOf();
+  const session = storageOf();
   (await openTab(local, session)).updateStepState(place, { chosen: 1, phase: 'answered', isShown: true });
   (await openTab(local)).eraseWork(13);
   const tab = await openTab(local, session);

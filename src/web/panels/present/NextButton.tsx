@@ -30,7 +30,9 @@ function useClicker(forward: () => void, back: () => void): void {
 
 export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const { labels, offers, topics } = useWords();
-  const [context, suggested, isServed] = [useOfferContext(), useNextPress(), useIsServed()];
+  const context = useOfferContext();
+  const suggested = useNextPress();
+  const isServed = useIsServed();
   const next = !mayAct || (isServed && suggested === 'end') ? 'continue' : suggested;
   const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
   const playBeat = usePress(isServed);

@@ -9,7 +9,9 @@ type Opening = NonNullable<ReturnType<typeof controls.opened>>;
 const left = new WeakMap<object, Opening>();
 
 export function turnTo(scenario: PresetName): void {
-  const [opening, { strip }, at] = [controls.opened(), useStore.getState(), frames.current()?.at ?? 0];
+  const opening = controls.opened();
+  const { strip } = useStore.getState();
+  const at = frames.current()?.at ?? 0;
   openScenario(scenario);
   const { opened } = useStore.getState();
   if (opening && opened) left.set(opened, { ...opening, timeline: strip.actions, from: at });

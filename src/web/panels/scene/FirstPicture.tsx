@@ -37,7 +37,8 @@ function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>)
 
 export function FirstPicture({ isLive }: { readonly isLive: boolean }) {
   const isFirstRun = useIsFirstRun();
-  const [isPending, hasNodes] = [useIsKillPending(), useStore(({ nodes }) => nodes.length > 0)];
+  const isPending = useIsKillPending();
+  const hasNodes = useStore(({ nodes }) => nodes.length > 0);
   useEffect(() => {
     if (isPending && hasNodes) controls.kill(firstScreen()?.button.value ?? '');
   }, [isPending, hasNodes]);

@@ -128,7 +128,8 @@ function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layou
 
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
-  const [view, shown] = [useView(props), useStageView(props)];
+  const view = useView(props);
+  const shown = useStageView(props);
   const { isStoryHidden } = useStepScene();
   const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);

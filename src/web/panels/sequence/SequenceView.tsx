@@ -56,7 +56,8 @@ function pressHead(name: string, head: Element): void {
 }
 
 export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: boolean }) {
-  const [words, stores] = [useWords(), useRunStores()];
+  const words = useWords();
+  const stores = useRunStores();
   // Going back to a message would fold the diagram up. So it stays, until time moves again.
   const [picked, pick] = useState<Arrow | null>(null);
   const sequence = useSequence(picked !== null, excerpt);

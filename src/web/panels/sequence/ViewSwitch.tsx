@@ -6,7 +6,8 @@ import { useWords } from '../../ui/words';
 import { stageViewNames } from '../../../runs/share/query';
 
 function useViews() {
-  const [shown, usual] = [useStore(shownView), useStore(usualView)];
+  const shown = useStore(shownView);
+  const usual = useStore(usualView);
   const hasSlots = useStore(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   const hasRing = hasSlots || shown === 'ring';
   const offered = ([...stageViewNames, 'sequence'] as const).filter((view) => view !== 'ring' || hasRing);

@@ -59,7 +59,8 @@ function connect(onAnswer: (answered: Answered | Error) => void) {
 
 /** Null until the first answer. While `isHeld`, it stays as it is. */
 export function useSequence(isHeld: boolean, { from, only }: Excerpt): Sequence | null {
-  const [words, chapters] = [useWords(), useChapters()];
+  const words = useWords();
+  const chapters = useChapters();
   const run = useRunState((state) => state.run);
   const timeline = useRunState(({ strip, opened }) => opened?.world.served?.actions ?? strip.actions);
   const key = useRunState(({ followed }) => followed);

@@ -34,7 +34,8 @@ function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt'])
 export function LinkPart({ run, texts: { link, computing, local }, copying }: Props) {
   const [plays, setPlays] = useState(run.view.playing);
   const address = useAddress(run, plays, copying.attempt);
-  const [isServed, { served }] = [useIsServed(), useWords()];
+  const isServed = useIsServed();
+  const { served } = useWords();
   const length = address?.length ?? 0;
   return (
     <section className="share-part" aria-label={link.heading}>

@@ -7,7 +7,8 @@ const LOOK_EVERY_MS = 50;
 /** The goal is where the servers were at the call, so a tab that is slower than they are gets there too. */
 export async function reachPresent(served: ServedRun, signal: AbortSignal): Promise<void> {
   const began = performance.now();
-  let [goal, sought] = [0, 0];
+  let goal = 0;
+  let sought = 0;
   while (!signal.aborted) {
     // What a tab that is behind has read of the servers' time may be old itself.
     goal = Math.max(goal, served.now - Math.round((performance.now() - began) * 1000));

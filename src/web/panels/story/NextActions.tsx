@@ -104,7 +104,8 @@ export function NextActions({
   const view = useRunState((state) => state.keyView);
   const notes = useRunState((state) => state.notes);
   const isScripted = useIsScriptAhead(preset);
-  const [isOver, isServed] = [useIsOver(), useIsServed()];
+  const isOver = useIsOver();
+  const isServed = useIsServed();
   const isWaiting = useRunState((state) => state.isWaiting && state.playing);
   const isDue = useIsDue(context);
   const isResting =

@@ -165,7 +165,8 @@ export function Story({ children }: { readonly children?: ReactNode }) {
   const dropped = useDropped(chapters);
   const story = useFollowing();
   const view = useRunState((state) => state.keyView);
-  const [isServed, hasPrograms] = [useIsServed(), useHasPrograms()];
+  const isServed = useIsServed();
+  const hasPrograms = useHasPrograms();
   const notes = useRunState((state) => state.notes);
   const [showsAll, showAll] = useState(false);
   const [opened, setOpened] = useState<readonly string[]>([]);

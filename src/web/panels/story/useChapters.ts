@@ -56,7 +56,8 @@ export function useComing(chapters: readonly Chapter[]): Coming | null {
 }
 
 export function useStart(chapters: readonly Chapter[], coming: Coming | null): Opening | null {
-  const [now, words] = [useNow(), useWords()];
+  const now = useNow();
+  const words = useWords();
   const actions = useRunState(({ strip }) => strip.actions);
   return now && coming && startText(startOf(chapters, coming, { ...now, actions }), words.chapters);
 }

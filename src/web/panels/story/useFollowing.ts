@@ -45,7 +45,8 @@ function neededOf(story: HTMLElement, scroller: Element): number {
   const [acts, first, second] = ['.next-acts', '.next-acts > button', '.next-acts > button + button'].map(
     (part) => story.querySelector(part)?.getBoundingClientRect(),
   );
-  const [floor, ceiling] = [floorOf(story, scroller) - AIR, ceilingOf(story, scroller)];
+  const floor = floorOf(story, scroller) - AIR;
+  const ceiling = ceilingOf(story, scroller);
   const toTitle = latest.top - ceiling;
   const toButtons = first
     ? Math.min((second ?? first).bottom - floor, first.top - ceiling)
@@ -109,7 +110,8 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
     const { current } = story;
     if (!current) return;
     let follows = true;
-    let [place, height] = [0, 0];
+    let place = 0;
+    let height = 0;
     let ownPlace = -1; // where the page has scrolled to
     let room = Infinity; // the height of what scrolls
     let lastWhy: Element | null = null;

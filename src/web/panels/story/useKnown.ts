@@ -17,7 +17,8 @@ export function useKnown(): Known | null {
   const now = useRunLive(({ at }) => justFrom(notes, at));
   const recent = useRunLive(({ at }) => recentFrom(notes, at));
   if (!run || (nodes.length === 0 && !run.config.lab)) return null;
-  const [servers, sentinels] = [nodes.filter(isServer), nodes.filter(isSentinel)];
+  const servers = nodes.filter(isServer);
+  const sentinels = nodes.filter(isSentinel);
   return {
     run,
     nodes: servers,

@@ -181,7 +181,8 @@ function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }:
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
     const typed = screen.typed.map(readable);
-    const [enter, stop] = [done(() => typeAll([line.text])), done(interrupt)];
+    const enter = done(() => typeAll([line.text]));
+    const stop = done(interrupt);
     const press = pressFor(event, {
       line,
       prompt: screen.prompt,

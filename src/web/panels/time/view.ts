@@ -79,7 +79,8 @@ export function hiddenOutages(
   width: number,
 ): readonly { from: number; to: number }[] {
   return outages.flatMap(([begin, end]) => {
-    const [from, to] = [xOf(view, begin, width), xOf(view, end, width)];
+    const from = xOf(view, begin, width);
+    const to = xOf(view, end, width);
     if (from < 0 || to > width) return [];
     let free = from;
     for (const x of marks) {

@@ -47,7 +47,8 @@ function figureLength(): number {
 
 export function follow(at: number, end: number): void {
   if (dragging.still) return;
-  const [now, span] = [view.getState(), figureLength()];
+  const now = view.getState();
+  const span = figureLength();
   const isWithin = now.whole && span > 0 && Math.max(at, end) <= span;
   const next = !isWithin ? followed(now, at, end) : now.span === span ? now : { ...now, span };
   if (next !== now) view.setState(next, true);

@@ -17,7 +17,8 @@ const cut = (from: string, to: string, oneWay = false): Action => ({
 
 /** One action each second, and time for a failover after each null. */
 function originsAfter(steps: readonly (Action | null)[], lostOnly = true) {
-  const [notes, shown] = [[] as Note[], new Map<string, number>()];
+  const notes = [] as Note[];
+  const shown = new Map<string, number>();
   const note = (heard: Note): void => void (isShown(heard, shown) && notes.push(heard));
   const config = parseConfig({ deployment: 'cluster', rate: 0, 'cluster-node-timeout': 5000 });
   const run = create(config as Config, 7, { listener: { note } });

@@ -10,7 +10,8 @@ import { typedNumber } from '../../ui/typedNumber';
 import { useAuditWords } from './words';
 import { TypedField } from './TypedField';
 
-const [LEAST_MS, MOST_MS] = [1, 600_000];
+const LEAST_MS = 1;
+const MOST_MS = 600_000;
 
 function OtherVersion({ model }: Pick<Audit, 'model'>) {
   const { labels } = useAuditWords();

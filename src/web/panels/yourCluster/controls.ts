@@ -67,7 +67,8 @@ export function undoPaste(): void {
 
 /** Adds the text that has replaced the one before, or shows alone the one that was added. */
 export function pasteOtherWay(): void {
-  const [{ lastPaste }, now] = [useYours.getState(), present()];
+  const { lastPaste } = useYours.getState();
+  const now = present();
   if (!lastPaste?.other) return;
   const isAdded = lastPaste.effect === 'replaced';
   const key = isAdded ? lastPaste.key : newKey();

@@ -179,7 +179,8 @@ function fatalRunOf({
 /** The loss that the picture shows: that of the open row, else that of the verdict. */
 export function shownRunOf(yours: Yours): ReturnType<typeof fatalRunOf> {
   const { audit, rows, summaries, open } = yours;
-  const [row, fatal] = [rows.losses.find(({ key }) => key === open), fatalRunOf(yours)];
+  const row = rows.losses.find(({ key }) => key === open);
+  const fatal = fatalRunOf(yours);
   if (!audit || !row || (row.loss === fatal?.row.loss && row.fault === 'crash')) return fatal;
   if (!applies(audit.model, row.loss.ruling)) return null;
   return { row, seed: resultOf(row, summaries).summary?.typical ?? 1 };

@@ -40,8 +40,10 @@ function optionOf({ href, kind, title, excerpt }: Result, index: number): HTMLEl
 }
 
 export function startFinder(): void {
-  const [dialog, input] = [dialogAt('.finder'), one<HTMLInputElement>('.finder input')];
-  const [list, status] = [one('#Results'), one('.finder [role=status]')];
+  const dialog = dialogAt('.finder');
+  const input = one<HTMLInputElement>('.finder input');
+  const list = one('#Results');
+  const status = one('.finder [role=status]');
   let options: HTMLElement[] = [];
   let chosen = 0;
 
