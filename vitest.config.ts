@@ -1,6 +1,5 @@
 // How the unit tests run. CONTRIBUTING.md says which size a test has.
 import { defineConfig } from 'vitest/config';
-import { areas } from './scripts/areas.mjs';
 import { nativeModules } from './scripts/vite/nativeModules.ts';
 
 /** `vitest run`. In watch mode, tests need the sources, which change. */
@@ -8,7 +7,7 @@ const runsOnce = process.argv.includes('run');
 
 const folders = '{src,scripts,e2e}/**';
 const nightly = [`${folders}/*.nightly.test.ts`];
-const long = [`${folders}/*.long.test.ts`, ...areas.flatMap(({ slow }) => slow)];
+const long = [`${folders}/*.long.test.ts`];
 
 export default defineConfig({
   plugins: runsOnce ? [nativeModules()] : [],

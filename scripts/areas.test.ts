@@ -16,8 +16,7 @@ test('every test file is in exactly one area', () => {
   expect(files.filter((file) => areas.filter(({ tests }) => tests.test(file)).length !== 1)).toEqual([]);
 });
 
-test.each(areas)('the slow files and the folders of $name exist', ({ slow, tests, dependsOn }) => {
-  expect(slow.filter((file) => !files.includes(file) || !tests.test(file))).toEqual([]);
+test.each(areas)('the folders of $name exist', ({ dependsOn }) => {
   expect(dependsOn.filter((folder) => !(folder in table.folders))).toEqual([]);
 });
 

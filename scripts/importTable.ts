@@ -1,4 +1,4 @@
-// Who may import whom. ARCHITECTURE.md explains the order, and src/tidy.test.ts holds the sources to it.
+// Who may import whom. ARCHITECTURE.md explains the order, and src/tidy.long.test.ts holds the sources to it.
 
 const base = [
   'engine/kernel',

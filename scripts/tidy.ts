@@ -1,4 +1,4 @@
-// The checks of src/tidy.test.ts. They read the sources with the bundler's own parser and return what is wrong, a line a finding.
+// The checks of src/tidy.long.test.ts. They read the sources with the bundler's own parser and return what is wrong, a line a finding.
 // Boundary: no table; the test says who may import whom.
 import { posix } from 'node:path';
 import { parseSync } from 'vite';

@@ -56,7 +56,7 @@ function examplesIn(page: string, markdown: string): Example[] {
   });
 }
 
-/** pages.test.ts runs those of the generated regions. */
+/** pages.long.test.ts runs those of the generated regions. */
 export const examples: readonly Example[] = ['README.md', ...manualPages].flatMap((page) =>
   examplesIn(
     page,

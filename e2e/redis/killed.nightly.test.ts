@@ -1,4 +1,4 @@
-// [C82] How a kill ends the connections of a real server. Boundary: needs a redis-server 7.0; src/node/bridge/unread.test.ts holds the
+// [C82] How a kill ends the connections of a real server. Boundary: needs a redis-server 7.0; src/node/bridge/unread.long.test.ts holds the
 // bridge to the same table.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';

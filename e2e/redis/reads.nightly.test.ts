@@ -1,5 +1,5 @@
 // [N21] How much a server reads from one connection in a round: real servers and `serve` must pass the same tests.
-// Boundary: needs the real servers; src/engine/server/readSize.test.ts checks the same without sockets.
+// Boundary: needs the real servers; src/engine/server/readSize.long.test.ts checks the same without sockets.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { needsServer } from '../../scripts/redis.mjs';

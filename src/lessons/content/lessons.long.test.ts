@@ -1,4 +1,4 @@
-// Every lesson holds under many seeds: right answers come true, and goals can be reached. lessons.test.ts compares the translations.
+// Every lesson holds under many seeds: right answers come true, and goals can be reached. translations.long.test.ts compares the translations.
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { bundled } from '../../../scripts/run-ts.mjs';

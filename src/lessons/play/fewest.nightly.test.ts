@@ -1,4 +1,4 @@
-// The page says that no solution of a puzzle is shorter than the written one. lessons.test.ts checks that the written one works.
+// The page says that no solution of a puzzle is shorter than the written one. translations.long.test.ts checks that the written one works.
 import { expect, test } from 'vitest';
 import { findSolution, shortcutsIn } from './fewest';
 import { builtInLessons } from '../known';

@@ -1,5 +1,5 @@
 // The number of the engine's rules under which a run was computed. It is raised by one when the same triple comes to another hash
-// than before. A frozen link (testdata/links.txt) of the present number then fails, and frozen.test.ts says what to do.
+// than before. A frozen link (testdata/links.txt) of the present number then fails, and frozen.long.test.ts says what to do.
 
 export const RULES = 8;
 

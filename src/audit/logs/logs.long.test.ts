@@ -1,4 +1,4 @@
-// The reader on real cases, in every form of line, and on damaged text. e2e/redis/logs/story.test.ts is its judge.
+// The reader on real cases, in every form of line, and on damaged text. e2e/redis/logs/story.long.test.ts is its judge.
 import { readFileSync, readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

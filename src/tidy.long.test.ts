@@ -101,7 +101,7 @@ describe('the house', () => {
   });
   test('every rule of SPEC.md is quoted by a test or a transcript that runs before a merge, and every quoted rule is there', () => {
     const spec = filesIn('src/engine', /^src\/engine\/SPEC\.md$/).map((path) => read(path).text);
-    const tests = sources.filter(({ path }) => tidy.isTest(path) && path !== 'src/tidy.test.ts');
+    const tests = sources.filter(({ path }) => tidy.isTest(path) && path !== 'src/tidy.long.test.ts');
     const texts = [...tests, ...journeys, ...filesIn('src', /\/testdata\/.*\.\w+$/).map(read)];
     const quoting = texts.filter(({ path }) => !path.includes('.nightly.')).map(({ text }) => text);
     expect(spec.flatMap((text) => tidy.ruleGaps(text, quoting))).toEqual([]);
