@@ -40,7 +40,7 @@ const publicFiles = [
 ];
 
 /** Outside the engine, a folder imports only those before it in this list. */
-const portable = ['runs', 'worker', 'lessons', 'i18n', 'scene', 'export'];
+const portable = ['runs', 'worker', 'lessons', 'i18n', 'story', 'scene', 'export'];
 /** The audit stands on the playground. Of the page, only the panels may import it. */
 const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report', 'logs'].map(
   (name) => `audit/${name}`,
@@ -163,6 +163,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   ],
   ...inOrder([...portable, ...web]),
   ...inOrder([...portable, ...audit, ...node]),
+  story: [...publicFiles, ...portable.slice(0, -1)],
   'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
   'web/player': ['type:i18n'], // it runs in other people's pages
 };

@@ -6,7 +6,7 @@ import type { Traits, Version } from '../../src/engine/versions';
 import type { Difference } from '../../src/i18n/compare';
 import { compare as en } from '../../src/i18n/en/compare';
 import { compare as ko } from '../../src/i18n/ko/compare';
-import { differenceOf, isSameFailover } from '../../src/scene/story/difference';
+import { differenceOf, isSameFailover } from '../../src/story/headline/difference';
 import { isShown } from '../../src/worker/frames/story';
 import { screenAfter } from './claims/labels/screenAfter';
 import { comparedOf } from './comparedWorlds';

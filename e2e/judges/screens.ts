@@ -2,8 +2,8 @@
 import { configAtStart } from '../../src/engine/config';
 import { create } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
-import { eyes } from '../../src/scene/story/eyes';
-import type { Look } from '../../src/scene/story/eyes';
+import { eyes } from '../../src/story/headline/eyes';
+import type { Look } from '../../src/story/headline/eyes';
 import { isShown } from '../../src/worker/frames/story';
 import { createStrip, markNote } from '../../src/worker/frames/strip';
 import type { RandomRun } from './randomRun';

@@ -1,5 +1,5 @@
 // What a chapter of the story can tell, and the shape of its words.
-// Boundary: scene/story/chapters finds the notes that make a chapter.
+// Boundary: story/chapters finds the notes that make a chapter.
 import type { Cut } from './cut';
 import type { Inheritance } from '../engine/record';
 import type { Course } from './course';

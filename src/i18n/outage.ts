@@ -1,5 +1,5 @@
 // The situation that all deployments share: requests fail for a cause, or a server is under strain.
-// Boundary: scene/story/outage.ts finds it, and outages.ts of each language has the words.
+// Boundary: story/headline/outage.ts finds it, and outages.ts of each language has the words.
 import type { Ending, OutageCause, ServerView } from '../engine/survey/view';
 
 /** Why a process is away. */

@@ -22,7 +22,8 @@ const onPage = [
   'runs/{timeline,transcript,share,rediscli}',
   'i18n',
   'scene/*',
-  'scene/{clients,diagram,draw,ring,signs,story,offers,key}',
+  'scene/{clients,diagram,draw,ring,signs}',
+  'story/{headline,chapters,offers,key}',
   'web/{app,embed,firstScreen,offline,player,store,ui,view}',
   'web/panels/{act,gestures,key,present,scene,sequence,share,story,time}',
 ];

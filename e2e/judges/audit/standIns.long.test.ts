@@ -19,7 +19,7 @@ import { deploymentAtStart } from '../../../src/export/compose/atStart';
 import { catalogue as en } from '../../../src/i18n/en';
 import { isWaitForLoss } from '../../../src/audit/trials/rows';
 import { printScenario } from '../../../src/audit/trials/printScenario';
-import { chaptersOf } from '../../../src/scene/story/chapters';
+import { chaptersOf } from '../../../src/story/chapters';
 import { claimJudges } from '../claims';
 import { runOf } from '../claims/judged';
 import { screensOf } from '../screens';

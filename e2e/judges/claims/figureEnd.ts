@@ -1,9 +1,9 @@
 // The claims of a figure's last sentence. A figure may end at any screen.
 import { totals } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
-import type { Known } from '../../../src/scene/story/facts';
-import { headlineOf } from '../../../src/scene/story/headline';
-import { unsaidLoss, withLoss } from '../../../src/scene/story/unsaidLoss';
+import type { Known } from '../../../src/story/headline/facts';
+import { headlineOf } from '../../../src/story/headline/headline';
+import { unsaidLoss, withLoss } from '../../../src/story/headline/unsaidLoss';
 import type { ClaimJudge } from './claim';
 
 const say = (known: Known) => headlineOf(known, en);

@@ -3,7 +3,7 @@ import { isOperating } from '../../../src/engine/actions/operator';
 import { serversOf } from '../../../src/engine/checkers/world';
 import type { ClientState } from '../../../src/engine/client/state';
 import type { GrowthSummary } from '../../../src/i18n/growth';
-import { growthSituationOf } from '../../../src/scene/story/growth';
+import { growthSituationOf } from '../../../src/story/headline/growth';
 import type { Screen } from '../screens';
 import type { ClaimJudge } from './claim';
 import { firstFalse, isAllServed, processOf } from './headlines/truth';

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { nextOffers } from '../../../src/scene/offers/next';
-import { offerText } from '../../../src/scene/offers/offerText';
+import { nextOffers } from '../../../src/story/offers/next';
+import { offerText } from '../../../src/story/offers/offerText';
 import type { Screen } from '../screens';
 import { clusterJudge } from './cluster';
 import { judged } from './judged';

@@ -1,11 +1,11 @@
 // Short runs in which something keeps the usual course from happening, so the page must not promise it.
 import { expect, test } from 'vitest';
-import { offer } from '../../../src/scene/offers/offer';
-import { isSafe } from '../../../src/scene/offers/safety';
+import { offer } from '../../../src/story/offers/offer';
+import { isSafe } from '../../../src/story/offers/safety';
 import { cluster, screenAfter, watched } from './labels/screenAfter';
 import { allOffers, contextOf } from './offers/press';
-import { nextOffers } from '../../../src/scene/offers/next';
-import { fasterOffers } from '../../../src/scene/offers/loadOffers';
+import { nextOffers } from '../../../src/story/offers/next';
+import { fasterOffers } from '../../../src/story/offers/loadOffers';
 
 const contextAfter = (lines: string) => contextOf(screenAfter(lines).run.simulation);
 

@@ -6,7 +6,7 @@ import type { SentinelProcess } from '../../../src/engine/sentinel';
 import type { ServerProcess } from '../../../src/engine/server';
 import type { Said } from '../../../src/i18n';
 import type { LabSituation } from '../../../src/i18n/lab';
-import { labSituationOf } from '../../../src/scene/story/lab';
+import { labSituationOf } from '../../../src/story/headline/lab';
 import type { Screen } from '../screens';
 import type { ClaimJudge } from './claim';
 import { firstFalse, isAllServed, processOf } from './headlines/truth';

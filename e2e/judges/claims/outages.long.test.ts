@@ -1,7 +1,7 @@
 // During an outage the page suggests what ends it, and the story tells how long it lasts.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import { nextOffers } from '../../../src/scene/offers/next';
+import { nextOffers } from '../../../src/story/offers/next';
 import { judged } from './judged';
 import { screenAfter } from './labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './offers/press';

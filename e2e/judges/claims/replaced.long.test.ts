@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { readReplaced } from '../../../src/engine/insight/replaced';
 import { catalogue as en } from '../../../src/i18n/en';
-import { droppedIn } from '../../../src/scene/story/chapters/dropped';
+import { droppedIn } from '../../../src/story/chapters/dropped';
 import { chaptersOn } from './chapters';
 import { screenAfter } from './labels/screenAfter';
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { isOpening } from '../../../src/scene/story/chapters/ahead';
-import { nothing } from '../../../src/scene/story/chapters/coming';
+import { isOpening } from '../../../src/story/chapters/ahead';
+import { nothing } from '../../../src/story/chapters/coming';
 import { statementsOf } from './ahead';
 import { chaptersOn, whyFalse } from './chapters';
 import { cluster, judged, sentinel } from './judged';

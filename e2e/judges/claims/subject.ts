@@ -1,7 +1,7 @@
 // The claim of a headline's subject: it has everyone whom the headline names, and only what exists.
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { sentenceOf } from '../../../src/scene/story/sentence';
+import { sentenceOf } from '../../../src/story/headline/sentence';
 import { LABELLED } from '../../../src/scene/subject';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';

@@ -4,10 +4,10 @@ import type { Config } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import type { Preset } from '../../../src/runs/share/preset';
 import { isSentinel, isServer } from '../../../src/scene/diagram/servers';
-import { goesOn, nextPress } from '../../../src/scene/offers/clicker';
-import { offerContextOf } from '../../../src/scene/offers/context';
-import { figuresOf, justFrom, recentFrom } from '../../../src/scene/story/facts';
-import { sentenceOf } from '../../../src/scene/story/sentence';
+import { goesOn, nextPress } from '../../../src/story/offers/clicker';
+import { offerContextOf } from '../../../src/story/offers/context';
+import { figuresOf, justFrom, recentFrom } from '../../../src/story/headline/facts';
+import { sentenceOf } from '../../../src/story/headline/sentence';
 import { openPage } from './page';
 
 const MOST_PRESSES = 30;

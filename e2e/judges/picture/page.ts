@@ -5,7 +5,7 @@ import { advance, isCarried } from '../../../src/scene/diagram/motion';
 import { pointAt } from '../../../src/scene/diagram/paths';
 import { createStaging, updateStaging } from '../../../src/scene/diagram/staging';
 import { roughly } from '../../../src/scene/diagram/type';
-import { stageKeyOf } from '../../../src/scene/key/stageKey';
+import { stageKeyOf } from '../../../src/story/key/stageKey';
 import { receive } from '../../../src/web/store/receive';
 import { stageInputOf } from '../../../src/web/store/stageInput';
 import { defaultSettings } from '../../../src/web/store/state';

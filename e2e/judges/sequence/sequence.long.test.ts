@@ -6,7 +6,7 @@ import { catalogue } from '../../../src/i18n/en';
 import { roughly } from '../../../src/scene/diagram/type';
 import { layOut } from '../../../src/scene/sequence/layout';
 import { sequenceOf, wantedFor } from '../../../src/scene/sequence/sequence';
-import { storyOf } from '../../../src/scene/story/chapters';
+import { storyOf } from '../../../src/story/chapters';
 import { isShown } from '../../../src/worker/frames/story';
 import { createTracer } from '../../../src/worker/trace/tracer';
 import { runOf } from '../claims/judged';

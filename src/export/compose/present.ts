@@ -7,7 +7,7 @@ import type { Action } from '../../engine/record';
 import type { NodeView, SentinelView, ServerView } from '../../engine/survey/view';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots, isRetired } from '../../scene/diagram/servers';
-import { hasMissed, standingSettings } from '../../scene/offers/standing';
+import { hasMissed, standingSettings } from '../../story/offers/standing';
 import { GROUP, isDecided, withoutDecided } from './deployment';
 import type {
   Directives,

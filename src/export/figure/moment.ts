@@ -4,11 +4,11 @@ import type { Catalogue } from '../../i18n';
 import { dataBeside } from '../../scene/diagram/data';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/stage';
-import { stageKeyOf } from '../../scene/key/stageKey';
-import type { Known } from '../../scene/story/facts';
-import { sentenceOf } from '../../scene/story/sentence';
-import type { Told } from '../../scene/story/subjects/shared';
-import { unsaidLoss, withLoss } from '../../scene/story/unsaidLoss';
+import { stageKeyOf } from '../../story/key/stageKey';
+import type { Known } from '../../story/headline/facts';
+import { sentenceOf } from '../../story/headline/sentence';
+import type { Told } from '../../story/headline/subjects/shared';
+import { unsaidLoss, withLoss } from '../../story/headline/unsaidLoss';
 import type { Moment } from './watch';
 
 /** At its end, a figure names the losses that the page's sentence leaves to the counters. */

@@ -9,7 +9,7 @@ import { drawHeads, drawRows, shardsOf } from '../../scene/sequence/drawSequence
 import { layOut } from '../../scene/sequence/layout';
 import css from '../../scene/sequence/sequence.css?raw';
 import { sequenceOf, wantedFor } from '../../scene/sequence/sequence';
-import { storyOf } from '../../scene/story/chapters';
+import { storyOf } from '../../story/chapters';
 import type { Figure, FigureOptions, FigureRun } from './figure';
 import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
 import { mermaidOf } from './mermaid';

@@ -5,7 +5,7 @@ import { restAfter } from '../../runs/timeline/results';
 import type { StageView } from '../../scene/diagram/view';
 import { createDrawer, stagePrinter } from '../../scene/draw/still';
 import type { Drawing } from '../../scene/draw/still';
-import { authoredSubject } from '../../scene/story/subjects/authored';
+import { authoredSubject } from '../../story/headline/subjects/authored';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
 import { createFlipbook } from './flipbook';

@@ -2,8 +2,8 @@
 import type { Config, TimedAction } from '../../engine';
 import { isSentinel, isServer } from '../../scene/diagram/servers';
 import type { StageInput } from '../../scene/diagram/stage';
-import { figuresOf, justFrom, recentFrom, writesStillLost } from '../../scene/story/facts';
-import type { Known } from '../../scene/story/facts';
+import { figuresOf, justFrom, recentFrom, writesStillLost } from '../../story/headline/facts';
+import type { Known } from '../../story/headline/facts';
 import type { DataWanted } from '../../scene/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';

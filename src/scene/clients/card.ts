@@ -5,7 +5,7 @@ import { shownName } from '../diagram/marks';
 import type { ClientLine, ClientShape, TableCell, Tone } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import type { Letters } from '../diagram/type';
-import { valueText } from '../key/text';
+import { valueText } from '../../story/key/text';
 import type { ClientContent } from './choose';
 import { commandWordings, masterIn } from './wordings';
 

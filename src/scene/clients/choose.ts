@@ -4,7 +4,7 @@ import type { ShownClient } from '../../worker/messages/wording';
 import { clientIn, isMuted } from '../diagram/exchange';
 import type { TableCell } from '../diagram/shapes';
 import type { Exchange, Hop, StageInput } from '../diagram/stage';
-import { cutTo } from '../key/text';
+import { cutTo } from '../../story/key/text';
 import { tableCells } from './slotTable';
 
 export interface ClientContent {

@@ -1,7 +1,7 @@
 // Draws the chips of the followed key. A key that reaches a replica fades in there: on a way from the
 // master's chip it would cover labels. A new value does not, or the chip of a busy key would never be seen.
 import type { ChipShape, Scene } from '../diagram/shapes';
-import { wholeKeyText } from '../key/text';
+import { wholeKeyText } from '../../story/key/text';
 import { mend, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { stopTween, tween } from './tween';

@@ -7,7 +7,7 @@ import { CUT_SIGN } from './drawWalls';
 import { filePath, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { KeyName, Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
-import { wholeKeyText } from '../key/text';
+import { wholeKeyText } from '../../story/key/text';
 
 export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): void {
   const groups = layer

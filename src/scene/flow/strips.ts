@@ -1,5 +1,5 @@
 // The strips of Flow: the ledger's writes as tiles, with the backlog as a frame around them. Pure.
-import { keyText } from '../key/text';
+import { keyText } from '../../story/key/text';
 import { isServer } from '../diagram/servers';
 import { shortened } from '../diagram/type';
 import type { Box } from '../diagram/geometry';

@@ -1,5 +1,5 @@
 // On a narrow stage, the value of the followed key stands in the tile of the write that has set it. Pure.
-import { keyText } from '../key/text';
+import { keyText } from '../../story/key/text';
 import type { Tile } from '../run';
 import type { FlowRequest } from './clients';
 

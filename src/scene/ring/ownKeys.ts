@@ -1,7 +1,7 @@
 // The line of a master's label that names the person's own keys, and counts the rest. Pure.
 import type { KeyName, Line } from '../diagram/shapes';
 import type { StageKey, StageTexts } from '../diagram/stage';
-import { keyTextWithin } from '../key/text';
+import { keyTextWithin } from '../../story/key/text';
 
 const MOST_NAMES = 3;
 const KEY_LETTERS = 10;

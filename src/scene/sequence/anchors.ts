@@ -1,7 +1,7 @@
 // The notes of the story from which the sequence diagram looks for causes. Pure.
 import type { SummaryType } from '../../i18n/chapters';
 import type { NoteType } from '../run';
-import type { Chapter } from '../story/chapters';
+import type { Chapter } from '../../story/chapters';
 
 /** A longer story loses its beginning. */
 export const MOST_CHAPTERS = 60;

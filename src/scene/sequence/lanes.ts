@@ -2,7 +2,7 @@
 // Boundary: pure; positions are in layout.ts.
 import type { Catalogue } from '../../i18n';
 import type { Change, Trace, TracedProcess } from '../../worker/trace/types';
-import { cutTo } from '../key/text';
+import { cutTo } from '../../story/key/text';
 import type { Note } from '../run';
 import type { Row } from './rows';
 

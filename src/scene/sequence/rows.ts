@@ -5,8 +5,8 @@ import type { SequenceEvent } from '../../i18n/sequence';
 import { OPERATOR, printable } from '../../i18n/wire';
 import type { Says, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
 import type { Note } from '../run';
-import type { Chapter } from '../story/chapters';
-import { chapterText } from '../story/chapters/text';
+import type { Chapter } from '../../story/chapters';
+import { chapterText } from '../../story/chapters/text';
 import { titled } from './anchors';
 
 const exits = { crash: 'crashed', shutdown: 'shutDown', unreadable: 'didNotStart' } as const;

@@ -3,7 +3,7 @@
 import type { Catalogue } from '../../i18n';
 import { secondsAndTenths, stamp } from '../../i18n/format';
 import type { Trace, TraceWanted } from '../../worker/trace/types';
-import type { Chapter } from '../story/chapters';
+import type { Chapter } from '../../story/chapters';
 import { MOST_CHAPTERS, anchorsOf } from './anchors';
 import { lanesOf, onLanes, rowsAmong } from './lanes';
 import type { Lane } from './lanes';

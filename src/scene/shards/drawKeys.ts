@@ -4,7 +4,7 @@ import type { Box, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { mend, rectOf, setAll, settle, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';
-import { wholeKeyText } from '../key/text';
+import { wholeKeyText } from '../../story/key/text';
 import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';
 

@@ -1,5 +1,5 @@
 // Keys that are evicted, as they move with the time of the run. Pure.
-import { keyText } from '../key/text';
+import { keyText } from '../../story/key/text';
 import { KEY_HEIGHT, KEY_LINE } from './heights';
 import { chipWidth } from './keys';
 import { cardOf } from './routes';

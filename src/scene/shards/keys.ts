@@ -5,7 +5,7 @@ import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { shortened } from '../diagram/type';
 import type { Letters } from '../diagram/type';
-import { keyTextWithin } from '../key/text';
+import { keyTextWithin } from '../../story/key/text';
 import type { PlacedKey } from '../run';
 import { KEY_HEIGHT, KEY_LINE } from './heights';
 import { note } from './notes';

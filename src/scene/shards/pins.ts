@@ -5,7 +5,7 @@ import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
 import type { TextShape } from '../diagram/shapes';
-import { cutTo, keyText } from '../key/text';
+import { cutTo, keyText } from '../../story/key/text';
 import { chipWidth } from './keys';
 import { note } from './notes';
 import type { PinShape, ShardsRequest } from './shapes';

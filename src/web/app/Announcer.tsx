@@ -1,9 +1,9 @@
 // Tells screen readers the new chapters of the story and what a fault has cost, politely and at most every few seconds.
 import { useEffect, useRef } from 'react';
 import { isAllServed } from '../../scene/run';
-import type { Chapter } from '../../scene/story/chapters';
-import { chapterText } from '../../scene/story/chapters/text';
-import { headlineKindOf, headlineOf } from '../../scene/story/headline';
+import type { Chapter } from '../../story/chapters';
+import { chapterText } from '../../story/chapters/text';
+import { headlineKindOf, headlineOf } from '../../story/headline/headline';
 import { useChapters, useComing } from '../panels/story/useChapters';
 import { useKnown } from '../panels/story/useKnown';
 import { useStore } from '../store';

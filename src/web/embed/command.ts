@@ -6,7 +6,7 @@ import type { Reply } from '../../runs/rediscli';
 import { isMistake, parseActionLine, withMasters } from '../../runs/transcript';
 import { toText } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
-import { senderOf } from '../../scene/key/sender';
+import { senderOf } from '../../story/key/sender';
 import type { CommandReply, ReplyValue } from '../player/types';
 import { controls, frames, front, useLive, useStore } from '../store';
 

@@ -1,12 +1,12 @@
 // Actions on a run, and questions to it.
-import { withStandingSettings } from '../../scene/offers/standing';
+import { withStandingSettings } from '../../story/offers/standing';
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
 import { versionOfWorld } from '../../runs/share/compared';
 import { isServer } from '../../scene/diagram/servers';
-import { translated } from '../../scene/offers/translation';
-import type { Cluster } from '../../scene/offers/translation';
+import { translated } from '../../story/offers/translation';
+import type { Cluster } from '../../story/offers/translation';
 import { answerFrom } from './look';
 import type { RunRecord } from './look';
 import { nextActionTime } from './runStorage';

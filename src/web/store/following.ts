@@ -1,6 +1,6 @@
 // The followed key, and commands from the field on the stage. Boundary: following a key changes nothing in a run.
-import { senderOf } from '../../scene/key/sender';
-import { readCommand } from '../../scene/key/typed';
+import { senderOf } from '../../story/key/sender';
+import { readCommand } from '../../story/key/typed';
 import { sendAction } from './acting';
 import { send, session } from './session';
 import type { Opened } from './session';

@@ -5,8 +5,8 @@ import { versionsAmong } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { onVersion, versionsOfPreset } from '../../runs/share/compared';
 import { presetNamed } from '../../runs/share/presets';
-import { translated } from '../../scene/offers/translation';
-import type { Cluster } from '../../scene/offers/translation';
+import { translated } from '../../story/offers/translation';
+import type { Cluster } from '../../story/offers/translation';
 import type { Opening } from './session';
 import type { State } from './state';
 

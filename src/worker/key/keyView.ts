@@ -1,5 +1,5 @@
 // The followed key as a frame carries it: its master, its copies, and a person's last write to it.
-// Boundary: follows from the run, the instant and the key alone; scene/key makes words of it.
+// Boundary: follows from the run, the instant and the key alone; story/key makes words of it.
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
 import { missingWritesTo } from './lostWrite';

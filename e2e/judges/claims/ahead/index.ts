@@ -1,8 +1,8 @@
 // The judge of the steps that are still to come, and of what the story rules out.
 import type { Note } from '../../../../src/engine';
 import type { Never } from '../../../../src/i18n/chapters';
-import { comingOf, isAtRest } from '../../../../src/scene/story/chapters/ahead';
-import type { Coming } from '../../../../src/scene/story/chapters/ahead';
+import { comingOf, isAtRest } from '../../../../src/story/chapters/ahead';
+import type { Coming } from '../../../../src/story/chapters/ahead';
 import type { RandomRun } from '../../randomRun';
 import type { Screen } from '../../screens';
 import { chaptersOn } from '../chapters';

@@ -1,11 +1,11 @@
 // The claims of the chapters of a cluster.
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { chapterText } from '../../../../src/story/chapters/text';
 import { clock } from '../../../../src/engine/cluster/cluster';
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import { MOST_NAMES } from '../../../../src/i18n/chapters';
-import { chaptersOf } from '../../../../src/scene/story/chapters';
+import { chaptersOf } from '../../../../src/story/chapters';
 import type { Screen } from '../../screens';
 import { allNodes, claims } from '../cluster/nodes';
 import { processOf, serverOf } from '../headlines/truth';

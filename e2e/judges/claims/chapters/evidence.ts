@@ -4,7 +4,7 @@ import type { ClusterState, NodeState } from '../../../../src/engine/cluster/clu
 import type { RunState } from '../../../../src/engine/kernel/state';
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
 import type { SummaryOf, SummaryType } from '../../../../src/i18n/chapters';
-import type { Chapter } from '../../../../src/scene/story/chapters';
+import type { Chapter } from '../../../../src/story/chapters';
 import type { Screen } from '../../screens';
 import { processOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';

@@ -2,9 +2,9 @@
 import { stillLost } from '../../../../src/engine/checkers/recovery';
 import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
-import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../../src/scene/story/chapters';
-import type { Chapter } from '../../../../src/scene/story/chapters';
-import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../../src/story/chapters';
+import type { Chapter } from '../../../../src/story/chapters';
+import { chapterText } from '../../../../src/story/chapters/text';
 import type { RandomRun } from '../../randomRun';
 import type { Screen } from '../../screens';
 import type { ClaimJudge } from '../claim';

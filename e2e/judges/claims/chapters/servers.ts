@@ -4,7 +4,7 @@ import { keyCount } from '../../../../src/engine/server';
 import { memoryUse } from '../../../../src/engine/server/reports/memory';
 import type { SummaryOf } from '../../../../src/i18n/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { chapterText } from '../../../../src/story/chapters/text';
 import type { Screen } from '../../screens';
 import { endingOf } from '../headlines/ending';
 import { gapClauses } from '../headlines/resync';

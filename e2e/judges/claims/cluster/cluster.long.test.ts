@@ -6,7 +6,7 @@ import { english, loadCatalogue } from '../../../../src/i18n';
 import type { Situation } from '../../../../src/i18n';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
-import { nextOffers } from '../../../../src/scene/offers/next';
+import { nextOffers } from '../../../../src/story/offers/next';
 import { checkClaims } from '../../checkClaims';
 import { planOf, replay } from '../../replay';
 import type { Plan } from '../../replay';

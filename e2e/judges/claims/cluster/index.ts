@@ -1,8 +1,8 @@
 // The judge of headlines and quiet lines in clusters.
-import { growthSituationOf } from '../../../../src/scene/story/growth';
-import { labSituationOf } from '../../../../src/scene/story/lab';
+import { growthSituationOf } from '../../../../src/story/headline/growth';
+import { labSituationOf } from '../../../../src/story/headline/lab';
 import type { Said, Situation } from '../../../../src/i18n';
-import { situationOf } from '../../../../src/scene/story/situation';
+import { situationOf } from '../../../../src/story/headline/situation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';

@@ -7,8 +7,8 @@ import { databaseAt, slotEntries } from '../../../../src/engine/server/keyspace/
 import type { Blocker, ClientView } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
 import { readSlots, slotsName } from '../../../../src/scene/diagram/picked';
-import { rangesText, slotTableOf, stretchOf, subjectOf } from '../../../../src/scene/story/details';
-import type { Stretch } from '../../../../src/scene/story/details';
+import { rangesText, slotTableOf, stretchOf, subjectOf } from '../../../../src/story/headline/details';
+import type { Stretch } from '../../../../src/story/headline/details';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { endingOf } from '../headlines/ending';

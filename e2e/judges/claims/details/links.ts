@@ -2,8 +2,8 @@
 import type { ServerMessage } from '../../../../src/engine';
 import type { SeenConnection, SeenEnd, SeenLink } from '../../../../src/engine/insight';
 import { eachCut } from '../../../../src/engine/kernel/paths';
-import { cutOf } from '../../../../src/scene/story/details';
-import type { LinkCut } from '../../../../src/scene/story/details';
+import { cutOf } from '../../../../src/story/headline/details';
+import type { LinkCut } from '../../../../src/story/headline/details';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { firstFalse, indexOf } from '../headlines/truth';

@@ -5,7 +5,7 @@ import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/scene/diagram/boundaries';
 import type { Boundary, SlotMove } from '../../../../src/scene/diagram/boundaries';
-import { offerContextOf } from '../../../../src/scene/offers/context';
+import { offerContextOf } from '../../../../src/story/offers/context';
 import {
   emptyMastersIn,
   isBareNow,
@@ -18,11 +18,11 @@ import {
   whyNoDrop,
   whyNoFill,
   whyNoMove,
-} from '../../../../src/scene/offers/gestures';
-import { placeOf } from '../../../../src/scene/offers/offer';
-import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
-import { offerText } from '../../../../src/scene/offers/offerText';
-import { replicaText } from '../../../../src/scene/offers/progress';
+} from '../../../../src/story/offers/gestures';
+import { placeOf } from '../../../../src/story/offers/offer';
+import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
+import { offerText } from '../../../../src/story/offers/offerText';
+import { replicaText } from '../../../../src/story/offers/progress';
 import type { NodeView, ServerView } from '../../../../src/scene/run';
 import { oneOf } from '../../randomWorld';
 import { fork } from '../../screens';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { groupAngles } from '../../../../src/scene/ring/seating';
-import { serverNamed } from '../../../../src/scene/offers/offer';
-import { replicaText } from '../../../../src/scene/offers/progress';
+import { serverNamed } from '../../../../src/story/offers/offer';
+import { replicaText } from '../../../../src/story/offers/progress';
 import { situationOf } from '../../../../src/worker/director/situation';
 import { cluster, judged } from '../judged';
 import { labels } from '../labels';

@@ -3,15 +3,15 @@ import { expect, test } from 'vitest';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { operate } from '../../../../src/scene/offers/offer';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { operate } from '../../../../src/story/offers/offer';
 import {
   pausedText,
   reshardCommands,
   reshardNotes,
   reshardText,
-} from '../../../../src/scene/offers/progress';
-import { restOfRebalance } from '../../../../src/scene/offers/restOfMove';
+} from '../../../../src/story/offers/progress';
+import { restOfRebalance } from '../../../../src/story/offers/restOfMove';
 import type { Screen } from '../../screens';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from '../offers/press';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { nextOffers } from '../../../../src/scene/offers/next';
+import { nextOffers } from '../../../../src/story/offers/next';
 import { screensOf } from '../../screens';
 import { clusterJudge } from '../cluster';
 import { runOf } from '../judged';

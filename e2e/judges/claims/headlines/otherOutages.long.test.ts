@@ -1,8 +1,8 @@
 // A failover is not charged with another outage, and the claim refuses a headline that does so.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { situationOf } from '../../../../src/scene/story/situation';
-import { slotlessSituationOf } from '../../../../src/scene/story/slotlessSituation';
+import { situationOf } from '../../../../src/story/headline/situation';
+import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
 import { checkClaims } from '../../checkClaims';
 import type { Screen } from '../../screens';
 import { clusterJudge } from '../cluster';

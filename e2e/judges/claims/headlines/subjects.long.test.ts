@@ -1,8 +1,8 @@
 // Headlines of ordinary moments with their subjects, and the chapters of a replica that catches up.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { headlineOf } from '../../../../src/scene/story/headline';
-import { authoredSubject } from '../../../../src/scene/story/subjects/authored';
+import { headlineOf } from '../../../../src/story/headline/headline';
+import { authoredSubject } from '../../../../src/story/headline/subjects/authored';
 import { wholeWorld } from '../../../../src/scene/subject';
 import { checkClaims } from '../../checkClaims';
 import { chapterJudge } from '../chapters';

@@ -1,6 +1,6 @@
 // The claims of the sentence under the field on the stage, checked against all notes of the run.
 import { catalogue as en } from '../../../../src/i18n/en';
-import { commandReply } from '../../../../src/scene/key/reply';
+import { commandReply } from '../../../../src/story/key/reply';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';

@@ -1,9 +1,9 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyHeadlineOf, withKey } from '../../../../src/scene/key/news';
-import { showIn } from '../../../../src/scene/key/text';
-import { headlineOf } from '../../../../src/scene/story/headline';
+import { keyHeadlineOf, withKey } from '../../../../src/story/key/news';
+import { showIn } from '../../../../src/story/key/text';
+import { headlineOf } from '../../../../src/story/headline/headline';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { openPage } from '../../picture/page';

@@ -1,8 +1,8 @@
 // Commands that overlap with a fault, with a start, or with each other.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyNewsOf } from '../../../../src/scene/key/news';
-import { showIn } from '../../../../src/scene/key/text';
+import { keyNewsOf } from '../../../../src/story/key/news';
+import { showIn } from '../../../../src/story/key/text';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { cluster, judged, runOf } from '../judged';

@@ -6,9 +6,9 @@ import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { fateText, withFates } from '../../../../src/scene/key/chapters';
-import { chaptersOf } from '../../../../src/scene/story/chapters';
-import { chapterText } from '../../../../src/scene/story/chapters/text';
+import { fateText, withFates } from '../../../../src/story/key/chapters';
+import { chaptersOf } from '../../../../src/story/chapters';
+import { chapterText } from '../../../../src/story/chapters/text';
 import { openPage } from '../../picture/page';
 
 function open(name: string) {

@@ -5,12 +5,12 @@ import { commandText } from '../../../../src/i18n/wire';
 import { parseConfig } from '../../../../src/engine';
 import type { Action, Config } from '../../../../src/engine';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { fateText, withFates } from '../../../../src/scene/key/chapters';
-import { latestCommand } from '../../../../src/scene/key/news';
-import { senderOf } from '../../../../src/scene/key/sender';
-import { chaptersOf } from '../../../../src/scene/story/chapters';
-import { chapterText } from '../../../../src/scene/story/chapters/text';
-import { entriesOf } from '../../../../src/scene/story/entries';
+import { fateText, withFates } from '../../../../src/story/key/chapters';
+import { latestCommand } from '../../../../src/story/key/news';
+import { senderOf } from '../../../../src/story/key/sender';
+import { chaptersOf } from '../../../../src/story/chapters';
+import { chapterText } from '../../../../src/story/chapters/text';
+import { entriesOf } from '../../../../src/story/headline/entries';
 import { openPage } from '../../picture/page';
 
 function open(name: string, at: number) {

@@ -2,7 +2,7 @@
 import { create } from '../../../../src/engine';
 import type { Note, Simulation } from '../../../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../../src/runs/transcript';
-import { eyes } from '../../../../src/scene/story/eyes';
+import { eyes } from '../../../../src/story/headline/eyes';
 import { createStrip } from '../../../../src/worker/frames/strip';
 import type { Screen } from '../../screens';
 

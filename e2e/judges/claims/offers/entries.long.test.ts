@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { offersFor } from '../../../../src/scene/offers/offers';
-import { offerText } from '../../../../src/scene/offers/offerText';
+import { offersFor } from '../../../../src/story/offers/offers';
+import { offerText } from '../../../../src/story/offers/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
 

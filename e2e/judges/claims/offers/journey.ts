@@ -2,9 +2,9 @@
 import { expect } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { offerText } from '../../../../src/scene/offers/offerText';
-import { mostWanted } from '../../../../src/scene/offers/offers';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { offerText } from '../../../../src/story/offers/offerText';
+import { mostWanted } from '../../../../src/story/offers/offers';
 import { screenAfter } from '../labels/screenAfter';
 import { truthOf } from '../labels/truth';
 import { contextOf, textOf } from './press';

@@ -4,9 +4,9 @@
 import type { Instant, Simulation } from '../../../../src/engine';
 import { serversOf } from '../../../../src/engine/checkers/world';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
-import { isSafe } from '../../../../src/scene/offers/safety';
-import { isIn } from '../../../../src/scene/offers/offer';
-import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
+import { isSafe } from '../../../../src/story/offers/safety';
+import { isIn } from '../../../../src/story/offers/offer';
+import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { allOffers, contextOf, textOf } from './press';

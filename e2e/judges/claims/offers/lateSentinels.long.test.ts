@@ -1,6 +1,6 @@
 // The master has died while no sentinel ran. They return too late to choose a replica, so a person must.
 import { expect, test } from 'vitest';
-import { nextOffers } from '../../../../src/scene/offers/next';
+import { nextOffers } from '../../../../src/story/offers/next';
 import { screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, press, textOf } from './press';
 

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { answer } from '../../../../src/engine';
 import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { reshardOf } from '../../../../src/scene/offers/gestures';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { restOfMove, restOfRebalance } from '../../../../src/scene/offers/restOfMove';
-import { headlineOf } from '../../../../src/scene/story/headline';
+import { reshardOf } from '../../../../src/story/offers/gestures';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { restOfMove, restOfRebalance } from '../../../../src/story/offers/restOfMove';
+import { headlineOf } from '../../../../src/story/headline/headline';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf, textOf } from './press';
 

@@ -2,7 +2,7 @@
 import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { MenuOfferKind } from '../../../../src/i18n/offers';
-import type { Offer } from '../../../../src/scene/offers/offer';
+import type { Offer } from '../../../../src/story/offers/offer';
 import type { After, Outcome } from './outcomes';
 
 const pathOf = ({ who, whom }: Offer, { simulation: { state, processes } }: After) =>

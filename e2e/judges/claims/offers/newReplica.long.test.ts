@@ -1,8 +1,8 @@
 // The steps of a new replica, in each deployment.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { offerText } from '../../../../src/scene/offers/offerText';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { offerText } from '../../../../src/story/offers/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { journey } from './journey';
 import { contextOf, textOf } from './press';

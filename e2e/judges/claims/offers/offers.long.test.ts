@@ -1,12 +1,12 @@
 // Every offer does what it says, and the next acts bring service back.
 import { describe, expect, test } from 'vitest';
 import { hasSlots } from '../../../../src/scene/diagram/servers';
-import { possible, readAllowed } from '../../../../src/scene/offers/allowed';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/scene/offers/offer';
-import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
-import { mostWanted } from '../../../../src/scene/offers/offers';
-import { urgentRescues } from '../../../../src/scene/offers/rescues';
+import { possible, readAllowed } from '../../../../src/story/offers/allowed';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/story/offers/offer';
+import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
+import { mostWanted } from '../../../../src/story/offers/offers';
+import { urgentRescues } from '../../../../src/story/offers/rescues';
 import { actionOf } from '../../randomRun';
 import {
   allMoved,

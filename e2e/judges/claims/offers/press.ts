@@ -2,11 +2,11 @@
 import { overLiveConnection, refusalText } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { offerContextOf } from '../../../../src/scene/offers/context';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import type { Offer, OfferContext } from '../../../../src/scene/offers/offer';
-import { offersFor, offersForAll } from '../../../../src/scene/offers/offers';
-import { trafficOf } from '../../../../src/scene/story/facts';
+import { offerContextOf } from '../../../../src/story/offers/context';
+import { nextOffers } from '../../../../src/story/offers/next';
+import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
+import { offersFor, offersForAll } from '../../../../src/story/offers/offers';
+import { trafficOf } from '../../../../src/story/headline/facts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { truthOf } from '../labels/truth';

@@ -1,8 +1,8 @@
 // The suggested repair ends the outage, and keeps the data.
 import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
-import { promotions } from '../../../../src/scene/offers/clusterOffers';
-import { nextOffers } from '../../../../src/scene/offers/next';
+import { promotions } from '../../../../src/story/offers/clusterOffers';
+import { nextOffers } from '../../../../src/story/offers/next';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './press';
 

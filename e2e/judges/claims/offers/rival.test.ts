@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { offer as made } from '../../../../src/scene/offers/offer';
-import { isSafe } from '../../../../src/scene/offers/safety';
+import { offer as made } from '../../../../src/story/offers/offer';
+import { isSafe } from '../../../../src/story/offers/safety';
 import { actionOf } from '../../randomRun';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf } from './press';

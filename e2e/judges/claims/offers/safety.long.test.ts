@@ -1,10 +1,10 @@
 // Suggestions are safe or warn, wherever the acknowledged writes are.
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { offer as made } from '../../../../src/scene/offers/offer';
-import { offerText } from '../../../../src/scene/offers/offerText';
-import { isSafe } from '../../../../src/scene/offers/safety';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { offer as made } from '../../../../src/story/offers/offer';
+import { offerText } from '../../../../src/story/offers/offerText';
+import { isSafe } from '../../../../src/story/offers/safety';
 import { actionOf } from '../../randomRun';
 import { comingOn } from '../ahead';
 import { screenAfter } from '../labels/screenAfter';

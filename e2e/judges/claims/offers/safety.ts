@@ -2,10 +2,10 @@
 // Boundary: only presses offers in forks of the run, and reads the writes that are lost or at risk.
 import type { Instant, Simulation } from '../../../../src/engine';
 import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { isIn } from '../../../../src/scene/offers/offer';
-import type { Offer } from '../../../../src/scene/offers/offer';
-import { isSafe } from '../../../../src/scene/offers/safety';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { isIn } from '../../../../src/story/offers/offer';
+import type { Offer } from '../../../../src/story/offers/offer';
+import { isSafe } from '../../../../src/story/offers/safety';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { allOffers, contextOf, textOf } from './press';

@@ -4,8 +4,8 @@ import { create } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import type { Version } from '../../../../src/engine/versions';
 import { presetNamed, versioned } from '../../../../src/runs/share/presets';
-import { nextOffers } from '../../../../src/scene/offers/next';
-import { promptIn } from '../../../../src/scene/offers/prompt';
+import { nextOffers } from '../../../../src/story/offers/next';
+import { promptIn } from '../../../../src/story/offers/prompt';
 import { contextOf } from '../offers/press';
 
 const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);

@@ -1,9 +1,9 @@
 // The judge of headlines and quiet lines in worlds without a cluster.
-import { growthSituationOf } from '../../../../src/scene/story/growth';
-import { labSituationOf } from '../../../../src/scene/story/lab';
+import { growthSituationOf } from '../../../../src/story/headline/growth';
+import { labSituationOf } from '../../../../src/story/headline/lab';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Catalogue, Said, SlotlessSituation } from '../../../../src/i18n';
-import { slotlessSituationOf } from '../../../../src/scene/story/slotlessSituation';
+import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';

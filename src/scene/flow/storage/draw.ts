@@ -3,7 +3,7 @@ import { filePath } from '../../diagram/geometry';
 import { hueClass } from '../../diagram/hues';
 import { rectOf, setAll, setAttribute, write } from '../../draw/brush';
 import type { Brush, Layer } from '../../draw/brush';
-import { wholeKeyText } from '../../key/text';
+import { wholeKeyText } from '../../../story/key/text';
 import type { FlowScene, StorageBox } from '../shapes';
 
 export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type }: Brush): void {

@@ -5,7 +5,7 @@ import type { StorageView } from '../../../engine/survey/view';
 import { pilesIn, storesIn } from '../../diagram/data';
 import { rounded } from '../../diagram/geometry';
 import type { Box } from '../../diagram/geometry';
-import { keyTextWithin } from '../../key/text';
+import { keyTextWithin } from '../../../story/key/text';
 import type { FlowRequest } from '../clients';
 import type { StrokeShape } from '../shapes';
 import { logParts, snapshotParts } from './files';

@@ -4,7 +4,7 @@ import { quotable } from '../../../runs/rediscli/printable';
 import type { Box } from '../../diagram/geometry';
 import type { TextShape, Tone } from '../../diagram/shapes';
 import type { Face, Letters } from '../../diagram/type';
-import { cutTo, keyTextWithin } from '../../key/text';
+import { cutTo, keyTextWithin } from '../../../story/key/text';
 import type { FlowRequest } from '../clients';
 import type { StorageBox } from '../shapes';
 

@@ -5,7 +5,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { actionText } from '../time/actionText';
-import { possible, readAllowed } from '../../../scene/offers/allowed';
+import { possible, readAllowed } from '../../../story/offers/allowed';
 import { Beside } from './Beside';
 import { carryOut } from './carryOut';
 import { useOfferContext } from './useOfferContext';

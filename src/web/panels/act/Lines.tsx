@@ -1,7 +1,7 @@
 // The commands that an offer sends, each as a quiet line of code. Of many, only some are shown.
 import { lineOf } from './carryOut';
-import type { Offer } from '../../../scene/offers/offer';
-import { cliIn } from '../../../scene/offers/typed';
+import type { Offer } from '../../../story/offers/offer';
+import { cliIn } from '../../../story/offers/typed';
 import { useRunState } from '../../ui/runStores';
 
 const mostLines = 3;

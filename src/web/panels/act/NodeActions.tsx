@@ -1,7 +1,7 @@
 // Actions right at their node: its menu after a click on it, else the page's suggestion.
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
-import { growthIn } from '../../../scene/offers/growth';
+import { growthIn } from '../../../story/offers/growth';
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { offLabels, promptSpot } from '../../../scene/diagram/promptSpot';
@@ -15,15 +15,15 @@ import { Beside } from './Beside';
 import { useIsOver } from '../../ui/served';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
-import { nextOffers } from '../../../scene/offers/next';
-import { isAboutLoad } from '../../../scene/offers/offer';
-import type { Offer, OfferContext } from '../../../scene/offers/offer';
+import { nextOffers } from '../../../story/offers/next';
+import { isAboutLoad } from '../../../story/offers/offer';
+import type { Offer, OfferContext } from '../../../story/offers/offer';
 import { hasPool } from '../../../scene/run';
-import { offerText } from '../../../scene/offers/offerText';
-import { placeOf, promptIn } from '../../../scene/offers/prompt';
+import { offerText } from '../../../story/offers/offerText';
+import { placeOf, promptIn } from '../../../story/offers/prompt';
 import { useOfferContext } from './useOfferContext';
-import { isUndoing, nextSteps } from '../../../scene/offers/scaling';
-import { keyPrompt } from '../../../scene/key/offers';
+import { isUndoing, nextSteps } from '../../../story/offers/scaling';
+import { keyPrompt } from '../../../story/key/offers';
 
 interface AtNodeProps {
   readonly layout: Layout;

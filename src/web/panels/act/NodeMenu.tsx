@@ -1,5 +1,5 @@
 // The menu beside a node: its name, its state in one line, and the most wanted actions. The details have the rest.
-import { MENU_ENTRIES, nodeMenuOffers } from '../../../scene/offers/nodeMenu';
+import { MENU_ENTRIES, nodeMenuOffers } from '../../../story/offers/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls, panelOf, useStore } from '../../store';
@@ -14,13 +14,13 @@ import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
 import { carryOut } from './carryOut';
 import { MenuKeys } from './MenuKeys';
-import { isGrave } from '../../../scene/offers/offer';
-import type { Offer } from '../../../scene/offers/offer';
-import { newMastersOf } from '../../../scene/offers/gestures';
+import { isGrave } from '../../../story/offers/offer';
+import type { Offer } from '../../../story/offers/offer';
+import { newMastersOf } from '../../../story/offers/gestures';
 import { moveReplica } from './gesturing';
 import { useHeld } from './useHeld';
-import { mostWanted, offersFor } from '../../../scene/offers/offers';
-import { offerText } from '../../../scene/offers/offerText';
+import { mostWanted, offersFor } from '../../../story/offers/offers';
+import { offerText } from '../../../story/offers/offerText';
 import { useOfferContext } from './useOfferContext';
 
 /** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */

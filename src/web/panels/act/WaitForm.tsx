@@ -4,7 +4,7 @@ import type { ServerView } from '../../store';
 import { useWords } from '../../ui/words';
 import { carryOut } from './carryOut';
 import { Lines } from './Lines';
-import { waitFor } from '../../../scene/offers/promiseOffers';
+import { waitFor } from '../../../story/offers/promiseOffers';
 import { typedNumber } from '../../ui/typedNumber';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;

@@ -4,8 +4,8 @@ import { quoteArgument } from '../../../runs/rediscli';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth';
 import { controls, useStore } from '../../store';
 import { focusNextSteps, focusNode, focusStage, isByKeyboard } from '../../ui/focus';
-import { isAboutLoad, isIn } from '../../../scene/offers/offer';
-import type { Offer } from '../../../scene/offers/offer';
+import { isAboutLoad, isIn } from '../../../story/offers/offer';
+import type { Offer } from '../../../story/offers/offer';
 
 const takesTime: readonly Offer['kind'][] = ['newReplica', 'newSentinels', 'makeCluster', 'scaleIn'];
 

@@ -2,12 +2,12 @@
 // something changes on which offers depend.
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { trafficOf } from '../../../scene/story/facts';
+import { trafficOf } from '../../../story/headline/facts';
 import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useRunStores } from '../../ui/runStores';
-import type { OfferContext } from '../../../scene/offers/offer';
-import { offerContextOf } from '../../../scene/offers/context';
+import type { OfferContext } from '../../../story/offers/offer';
+import { offerContextOf } from '../../../story/offers/context';
 
 function useContextOf(stores: RunStores): OfferContext {
   const nodes = useStateOf(stores, (state) => state.nodes);

@@ -1,6 +1,6 @@
 // One sentence on the rule that has made two versions end differently, or on why there is no difference to see.
 import { useMemo } from 'react';
-import { differenceOf, isSameFailover } from '../../../scene/story/difference';
+import { differenceOf, isSameFailover } from '../../../story/headline/difference';
 import { beside, front, useLiveOf, useStateOf } from '../../store';
 import type { Live, RunInfo, RunStores } from '../../store';
 import { useWords } from '../../ui/words';

@@ -1,7 +1,7 @@
 // Opens a second world with the same actions as the first.
 import type { Action } from '../../../engine/record';
 import { versionOfWorld } from '../../../runs/share/compared';
-import { translated } from '../../../scene/offers/translation';
+import { translated } from '../../../story/offers/translation';
 import { controls, front, useStore } from '../../store';
 import type { Opening } from '../../store';
 import { ownActions } from '../time/actionText';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
 import { readPicked, readSlots } from '../../../scene/diagram/picked';
-import { subjectOf } from '../../../scene/story/details';
+import { subjectOf } from '../../../story/headline/details';
 import { useRunState } from '../../ui/runStores';
 import { All } from './All';
 import { Back } from './Back';

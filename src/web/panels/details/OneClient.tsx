@@ -1,6 +1,6 @@
 // The details of a client: what it has met with, and its own slot table.
 import { WorkloadForm } from '../network/forms';
-import { rangesText, slotTableOf } from '../../../scene/story/details';
+import { rangesText, slotTableOf } from '../../../story/headline/details';
 import { useLook } from '../../ui/look';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';

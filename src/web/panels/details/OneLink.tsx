@@ -3,7 +3,7 @@ import { LinkForm } from '../network/forms';
 import { controls } from '../../store';
 import type { SeenEnd, SeenLink } from '../../store';
 import { linkName } from '../../../scene/diagram/picked';
-import { cutOf } from '../../../scene/story/details';
+import { cutOf } from '../../../story/headline/details';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';
 import { useOpenDrawer } from '../../ui/openDrawer';

@@ -1,6 +1,6 @@
 // A piece of the ring: its master, its keys, and the form that moves slots.
 import { SlotsForm } from '../network/forms';
-import { rangesText, stretchOf } from '../../../scene/story/details';
+import { rangesText, stretchOf } from '../../../story/headline/details';
 import { controls } from '../../store';
 import { useLook } from '../../ui/look';
 import { useRunState } from '../../ui/runStores';

@@ -15,10 +15,10 @@ import {
   undoingOf,
   whyNoDrop,
   whyNoFill,
-} from '../../../scene/offers/gestures';
-import { serverNamed } from '../../../scene/offers/offer';
-import type { OfferContext } from '../../../scene/offers/offer';
-import { offerText } from '../../../scene/offers/offerText';
+} from '../../../story/offers/gestures';
+import { serverNamed } from '../../../story/offers/offer';
+import type { OfferContext } from '../../../story/offers/offer';
+import { offerText } from '../../../story/offers/offerText';
 import { pinnedSlot } from '../../../scene/ring/pin';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';

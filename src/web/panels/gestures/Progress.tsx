@@ -6,18 +6,18 @@ import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
-import { isBareNow, reshardOf } from '../../../scene/offers/gestures';
-import { migratedIn, migrationLines } from '../../../scene/offers/migrated';
-import type { Migrated } from '../../../scene/offers/migrated';
-import { serverNamed } from '../../../scene/offers/offer';
+import { isBareNow, reshardOf } from '../../../story/offers/gestures';
+import { migratedIn, migrationLines } from '../../../story/offers/migrated';
+import type { Migrated } from '../../../story/offers/migrated';
+import { serverNamed } from '../../../story/offers/offer';
 import {
   pausedText,
   replicaText,
   reshardCommands,
   reshardNotes,
   reshardText,
-} from '../../../scene/offers/progress';
-import { isInterrupted, restOfMove, restOfRebalance } from '../../../scene/offers/restOfMove';
+} from '../../../story/offers/progress';
+import { isInterrupted, restOfMove, restOfRebalance } from '../../../story/offers/restOfMove';
 import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
 import { focusNextSteps, focusStage, isByKeyboard } from '../../ui/focus';

@@ -4,11 +4,11 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
 import { freeCorner, hasCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
-import { replyTo } from '../../../scene/key/reply';
-import type { FieldReply } from '../../../scene/key/reply';
-import { keyText } from '../../../scene/key/text';
-import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from '../../../scene/key/typed';
-import type { Typed } from '../../../scene/key/typed';
+import { replyTo } from '../../../story/key/reply';
+import type { FieldReply } from '../../../story/key/reply';
+import { keyText } from '../../../story/key/text';
+import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from '../../../story/key/typed';
+import type { Typed } from '../../../story/key/typed';
 import { controls, front, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 

@@ -1,6 +1,6 @@
 // The actions of a task that are not typed. A button that makes no sense now stays in its place, so that the focus does, too.
 import type { TaskButton } from '../../../lessons/play/solution';
-import { possible } from '../../../scene/offers/allowed';
+import { possible } from '../../../story/offers/allowed';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';

@@ -1,8 +1,8 @@
 // The moves of a puzzle on its picture: at which servers each is found, and whether it can be made now. Pure.
 import { withoutConnection } from '../../../engine/names';
 import type { Action } from '../../../engine/record';
-import { possible } from '../../../scene/offers/allowed';
-import type { OfferContext } from '../../../scene/offers/offer';
+import { possible } from '../../../story/offers/allowed';
+import type { OfferContext } from '../../../story/offers/offer';
 
 export interface BoardMove {
   /** Its position among the puzzle's moves. */

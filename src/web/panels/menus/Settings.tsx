@@ -9,10 +9,10 @@ import {
   settingActions,
   settingsIn,
   withSetting,
-} from '../../../scene/menus/settings';
-import { isMaster } from '../../../scene/offers/offer';
-import type { OfferContext } from '../../../scene/offers/offer';
-import { standingSettings } from '../../../scene/offers/standing';
+} from '../../../story/menus/settings';
+import { isMaster } from '../../../story/offers/offer';
+import type { OfferContext } from '../../../story/offers/offer';
+import { standingSettings } from '../../../story/offers/standing';
 import { isUp } from '../../../scene/run';
 import { controls, useStore } from '../../store';
 import { useLook } from '../../ui/look';

@@ -1,8 +1,8 @@
 // The large button of a slide, which a clicker presses with Page Down. Each press plays one beat, and the last one opens the next topic.
 import { useLayoutEffect } from 'react';
 import { topicAfter } from '../../../runs/share/topics';
-import { isGrave } from '../../../scene/offers/offer';
-import { offerText } from '../../../scene/offers/offerText';
+import { isGrave } from '../../../story/offers/offer';
+import { offerText } from '../../../story/offers/offerText';
 import { useStore } from '../../store';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';

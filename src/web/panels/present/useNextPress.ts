@@ -1,8 +1,8 @@
 // What the large button of a slide does now: play on, take an action, or open the next topic.
 import { useStore as useZustand } from 'zustand';
-import { keyPrompt } from '../../../scene/key/offers';
-import { goesOn, nextPress } from '../../../scene/offers/clicker';
-import type { Offer } from '../../../scene/offers/offer';
+import { keyPrompt } from '../../../story/key/offers';
+import { goesOn, nextPress } from '../../../story/offers/clicker';
+import type { Offer } from '../../../story/offers/offer';
 import { beside, useLive, useStore } from '../../store';
 import { useOfferContext } from '../act/useOfferContext';
 

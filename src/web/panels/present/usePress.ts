@@ -1,6 +1,6 @@
 // One press of a clicker: takes the offered action, if there is one, and plays a beat.
 import { useRef } from 'react';
-import type { Offer } from '../../../scene/offers/offer';
+import type { Offer } from '../../../story/offers/offer';
 import { controls, frames, useStore } from '../../store';
 import type { State } from '../../store';
 import { takeStep } from '../act/carryOut';

@@ -22,7 +22,7 @@ import { useWords } from '../../ui/words';
 import { lookAt } from '../../store/lookAt';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
 import { useStepScene } from '../../store/stepScene';
-import { stageKeyOf } from '../../../scene/key/stageKey';
+import { stageKeyOf } from '../../../story/key/stageKey';
 import { isRingLayout, ring } from '../../../scene/ring';
 import type { StageViewName } from '../../../runs/share/query';
 

@@ -4,7 +4,7 @@ import type { Point } from '../../../scene/diagram/geometry';
 import { isRetired, isServer } from '../../../scene/diagram/servers';
 import type { StageInput } from '../../../scene/diagram/stage';
 import type { HitTarget, Target } from '../../../scene/diagram/targets';
-import { keyText } from '../../../scene/key/text';
+import { keyText } from '../../../story/key/text';
 import { controls, panelOf, useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
 

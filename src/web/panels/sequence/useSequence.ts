@@ -4,7 +4,7 @@ import { configAtStart } from '../../../engine/config';
 import type { Instant } from '../../../engine/record';
 import { sequenceOf, wantedFor } from '../../../scene/sequence/sequence';
 import type { Excerpt, Sequence } from '../../../scene/sequence/sequence';
-import type { Chapter } from '../../../scene/story/chapters';
+import type { Chapter } from '../../../story/chapters';
 import { buffered } from '../../../worker/page/remote';
 import { startEngine } from '../../../worker/page/start';
 import type { Trace, TraceWanted } from '../../../worker/trace/types';

@@ -1,7 +1,7 @@
 // What stays in sight whatever panel is open: the latest step, the next actions, Undo and Start again.
 import { useSyncExternalStore } from 'react';
-import type { Chapter } from '../../../scene/story/chapters';
-import { chapterText } from '../../../scene/story/chapters/text';
+import type { Chapter } from '../../../story/chapters';
+import { chapterText } from '../../../story/chapters/text';
 import { controls, useStore } from '../../store';
 import { focusStage } from '../../ui/focus';
 import { useHasPrograms, useIsServed } from '../../ui/served';

@@ -1,7 +1,7 @@
 // The followed key in the story: what became of its value, and how its slot is computed.
 import { useState } from 'react';
-import { fateText } from '../../../scene/key/chapters';
-import { keyText } from '../../../scene/key/text';
+import { fateText } from '../../../story/key/chapters';
+import { keyText } from '../../../story/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
 import type { KeyEvent } from '../../../worker/key/record';
 import { useWords } from '../../ui/words';

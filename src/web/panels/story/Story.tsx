@@ -1,23 +1,23 @@
 // The story of the run in chapters, in reading order. Earlier steps are folded, and those that are still to come are grey.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Dropped } from '../../../scene/story/chapters/dropped';
+import type { Dropped } from '../../../story/chapters/dropped';
 import { useRunState } from '../../ui/runStores';
 import { part } from '../../ui/part';
 import { useHasPrograms, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { standAt } from '../time/moves';
-import type { Chapter } from '../../../scene/story/chapters';
-import type { Coming } from '../../../scene/story/chapters/ahead';
+import type { Chapter } from '../../../story/chapters';
+import type { Coming } from '../../../story/chapters/ahead';
 import { NoteRow } from './NoteRow';
-import { rowsOf } from '../../../scene/story/rows';
-import { toneOfSummary } from '../../../scene/story/tone';
-import { chapterText } from '../../../scene/story/chapters/text';
+import { rowsOf } from '../../../story/headline/rows';
+import { toneOfSummary } from '../../../story/headline/tone';
+import { chapterText } from '../../../story/chapters/text';
 import { useChapters, useComing, useDropped, useStart } from './useChapters';
 import { useFollowing } from './useFollowing';
-import { isKeyChapter, setText } from '../../../scene/key/chapters';
-import { entriesOf, folded } from '../../../scene/story/entries';
-import type { Entry } from '../../../scene/story/entries';
+import { isKeyChapter, setText } from '../../../story/key/chapters';
+import { entriesOf, folded } from '../../../story/headline/entries';
+import type { Entry } from '../../../story/headline/entries';
 import { FateItem, WhySlot } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 

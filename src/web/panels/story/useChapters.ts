@@ -1,17 +1,17 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
-import { writesStillLost } from '../../../scene/story/facts';
-import type { Dropped } from '../../../scene/story/chapters/dropped';
+import { writesStillLost } from '../../../story/headline/facts';
+import type { Dropped } from '../../../story/chapters/dropped';
 import { useLook } from '../../ui/look';
 import { useHasPrograms } from '../../ui/served';
 import { useRunLive, useRunState } from '../../ui/runStores';
-import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../scene/story/chapters';
-import type { Chapter } from '../../../scene/story/chapters';
-import { comingOf } from '../../../scene/story/chapters/ahead';
-import type { Coming, Now } from '../../../scene/story/chapters/ahead';
-import { droppedIn } from '../../../scene/story/chapters/dropped';
-import { withoutFirstRedirects } from '../../../scene/story/entries';
-import { startOf, startText } from '../../../scene/story/opening';
+import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../story/chapters';
+import type { Chapter } from '../../../story/chapters';
+import { comingOf } from '../../../story/chapters/ahead';
+import type { Coming, Now } from '../../../story/chapters/ahead';
+import { droppedIn } from '../../../story/chapters/dropped';
+import { withoutFirstRedirects } from '../../../story/headline/entries';
+import { startOf, startText } from '../../../story/headline/opening';
 import type { Opening } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
 

@@ -2,7 +2,7 @@
 import { openingLine } from '../../../runs/rediscli';
 import { useEffect } from 'react';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { questionOf, readTyped } from '../../../scene/key/typed';
+import { questionOf, readTyped } from '../../../story/key/typed';
 import { controls, front, useStore } from '../../store';
 import { fieldTransaction, useFieldWindow, useTerminalRequest } from '../../store/terminalRequest';
 import { usualTarget } from './windows';

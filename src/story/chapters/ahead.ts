@@ -1,0 +1,139 @@
+// The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
+import type { Ahead } from '../../i18n/chapters';
+import { guideOf, isWatched } from '../offers/guide';
+import { hasPool, isAllWritable } from '../../scene/run';
+import type { Note, NoteType } from '../../scene/run';
+import { sinceConversion } from '../headline/growth';
+import type { Chapter } from './chapter';
+import { inCluster, willClientsFollow } from './clusterAhead';
+import { nothing, serversOf, stepsFor } from './coming';
+import type { Coming, Now } from './coming';
+import { afterJoin } from './joinAhead';
+import { byHand, bySentinels } from './slotlessAhead';
+
+export type { Coming, Now } from './coming';
+import { ALL_SERVERS } from '../../engine/names';
+
+/** Steps that the servers or sentinels take by themselves, within their timeouts. */
+const awaited: ReadonlySet<Ahead> = new Set<Ahead>([
+  'suspect',
+  'agree',
+  'elect',
+  'takeOver',
+  'sentinelMisses',
+  'sentinelsMiss',
+  'sentinelsAgree',
+  'sentinelLeads',
+  'sentinelPromotes',
+  'clientsTold',
+]);
+
+/** Nothing is worth waiting for, so the page may offer the next actions. */
+export const isAtRest = ({ ahead: [next], isDelayed }: Coming): boolean =>
+  next === undefined || isDelayed || !awaited.has(next);
+
+/** What would follow if the reader killed any one master of an untouched world. */
+function afterKill(now: Now): readonly (Ahead | false)[] {
+  const { deployment, quorum, sentinels, parameters, servers: listed } = now.run.config;
+  const servers = serversOf(now.nodes);
+  const masters = servers.filter(({ slots }) => slots.length > 0);
+  const copied = new Set(servers.flatMap(({ master, linkUp }) => (linkUp ? master : [])));
+  const hasReplicas = masters.every(({ name }) => copied.has(name));
+  if (deployment === 'sentinel') {
+    const readiness = masters[0]?.prospects?.readiness;
+    const succeeds = readiness?.certain === true && readiness.obstacle === null;
+    const notice = sentinels === 1 ? 'sentinelMisses' : 'sentinelsMiss';
+    return succeeds
+      ? [notice, quorum > 1 && 'sentinelsAgree', 'sentinelLeads', 'sentinelPromotes', 'clientsTold']
+      : [];
+  }
+  if (deployment !== 'cluster') return hasReplicas ? ['promoteByHand', 'repoint'] : ['restart'];
+  const settings = [parameters, ...listed.map((server) => server.parameters)];
+  const isForbidden = settings.some((each) =>
+    Object.keys(each).some((name) => name.endsWith('-no-failover') && each[name] !== 'no'),
+  );
+  const agrees = masters.length >= 3;
+  const elects = agrees && hasReplicas && !isForbidden;
+  return [
+    masters.length > 1 && 'suspect',
+    agrees && 'agree',
+    elects && 'elect',
+    elects && willClientsFollow(now, null) && 'clientsFollow',
+  ];
+}
+
+/** What a world shows when it opens. One whose own script cuts the network or moves a slot asks for nothing. */
+function firstSteps(now: Now): Coming {
+  const [first] = guideOf(now.run.preset)?.steps ?? [];
+  const servers = serversOf(now.nodes);
+  const victim =
+    servers.find(({ name }) => name === first?.who) ?? servers.find(({ slots }) => slots.length > 0);
+  if (!victim || hasPool(now.run.config) || isWatched(now.run.preset) || (first && first.kind !== 'kill'))
+    return nothing;
+  return victim.role === 'replica'
+    ? stepsFor(victim.name, 'killReplica')
+    : stepsFor(victim.name, 'killMaster', ...afterKill(now));
+}
+
+/** Until an action, a world shows only what clients meet with. */
+const quiet: ReadonlySet<Chapter['summary']['type']> = new Set([
+  'redirected',
+  'stale',
+  'did',
+  'traffic',
+] as const);
+export const hasBegun = (chapters: readonly Chapter[]): boolean =>
+  chapters.some(({ summary }) => !quiet.has(summary.type));
+
+/** The world is at work as it began, so the story may open with its description. */
+export const isOpening = (chapters: readonly Chapter[], { ring }: Pick<Now, 'ring'>): boolean =>
+  !hasBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
+
+/** A typed line makes no chapter, but these can change what a kill leads to. */
+const reconfigures = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
+
+const administers = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
+const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged', 'restarted'] as const);
+
+/** A command that was sent within this time before a kill may reach the process after its restart, µs. */
+const IN_FLIGHT = 1_000_000;
+
+function settles(note: Note, { process, type, at }: Note): boolean {
+  if (process === ALL_SERVERS) return note.type === 'gaveUp';
+  if (process !== note.process) return false;
+  return type === 'exited' ? note.type !== 'gaveUp' : note.type === 'gaveUp' || note.at - at > IN_FLIGHT;
+}
+
+/** A command that can change the outlook is on its way to a running process, or a process is in the middle of its exit. */
+function isCommandPending({ notes, nodes }: Now): boolean {
+  const pending = new Map<number, Note>();
+  for (const note of notes) {
+    if (note.type === 'exited' || (note.type === 'command' && administers.test(note.argv[0] ?? '')))
+      pending.set(note.n, note);
+    else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
+    else if (settling.has(note.type))
+      for (const [n, each] of pending) if (settles(note, each)) pending.delete(n);
+  }
+  return [...pending.values()].some(({ process: to }) =>
+    nodes.some(({ name, process }) => (name === to || to === ALL_SERVERS) && process === 'up'),
+  );
+}
+
+export function comingOf(chapters: readonly Chapter[], whole: Now): Coming {
+  const now = sinceConversion(whole);
+  const { deployment, lab, formed } = now.run.config;
+  if ((lab && !formed) || serversOf(now.nodes).some(({ growth }) => growth?.step)) return nothing;
+  const isUntouched =
+    chapters.every(({ summary }) => summary.type === 'redirected') &&
+    !now.notes.some((note) => note.type === 'typed' && reconfigures.test(note.line));
+  if (isUntouched && isOpening(chapters, now)) return firstSteps(now);
+  const isUnsettled = serversOf(now.nodes).some(
+    ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
+  );
+  if (isUnsettled || isCommandPending(now)) return nothing;
+  // A remedy is told as a whole.
+  const joining =
+    chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : afterJoin(now);
+  if (deployment === 'cluster') return joining ?? inCluster(chapters, now);
+  return deployment === 'sentinel' ? bySentinels(now) : byHand(now);
+}

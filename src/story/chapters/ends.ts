@@ -1,0 +1,28 @@
+// When a state ended whose end may have no chapter: a master's refusal of requests, and TILT. Pure.
+import { isProcessEnd } from '../../engine/actions/notes';
+import type { Note } from '../../scene/run';
+import type { Chapter } from './chapter';
+
+/** The page gets the clusterUp of each clusterDown that it got (worker/frames/story.ts). */
+const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
+  notes.find(
+    (note) =>
+      note.n > start.n &&
+      note.process === start.process &&
+      (note.type === 'clusterUp' || note.type === '-tilt' || isProcessEnd(note)),
+  );
+
+/** The chapter of a death tells when it was. The refusal is only put into the past. */
+export function withEnd(chapter: Chapter, notes: readonly Note[]): Chapter {
+  const { summary } = chapter;
+  if (summary.type !== 'minority' && summary.type !== 'uncovered' && summary.type !== 'tilt') return chapter;
+  const starts = chapter.notes.filter(({ type }) => type === 'clusterDown' || type === '+tilt');
+  const ends = starts.flatMap((start) => endOf(start, notes) ?? []);
+  if (summary.type !== 'uncovered' && ends.length === starts.length && !ends.every(isProcessEnd))
+    return { ...chapter, summary: { ...summary, overAt: Math.max(...ends.map(({ at }) => at)) } };
+  const hasDied = ({ n, process }: Note): boolean =>
+    notes.some((note) => note.n > n && note.process === process && isProcessEnd(note));
+  return summary.type !== 'tilt' && starts.some(hasDied)
+    ? { ...chapter, summary: { ...summary, overAt: null } }
+    : chapter;
+}

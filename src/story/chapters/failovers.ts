@@ -1,0 +1,191 @@
+// What the chapters of a failover say, in a cluster and with sentinels. Pure.
+import { wasNever } from '../../i18n/format';
+import type { Note } from '../../scene/run';
+import { all, distinct, has, processesOf } from './chapter';
+import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
+
+/** The replica whose delay ends first. A wait that came to nothing is not told. */
+const wait: Summarize<'election'> = (chapter) => {
+  const moves = all(chapter, 'electionPostponed', 'electionAdvanced');
+  const [first] = all(chapter, 'electionScheduled')
+    .map((note) => {
+      const own = moves.filter(({ causes }) => causes.includes(note.n));
+      const moved = own.reduce(
+        (sum, { type, delay }) => (type === 'electionAdvanced' ? sum - delay : sum + delay),
+        0,
+      );
+      return { ...note, delay: note.delay + moved, shardRank: (own.at(-1) ?? note).shardRank ?? 0 };
+    })
+    .toSorted((a, b) => a.at + a.delay - b.at - b.delay);
+  if (!first || !chapter.isOpen) return null;
+  const yields = first.shardRank > 0 && { yields: true as const };
+  return {
+    node: first.process,
+    step: 'waits',
+    delay: first.delay,
+    yes: [],
+    need: 0,
+    unanswered: [],
+    ...yields,
+  };
+};
+
+/** What only Valkey does: it asks without a delay, and it gives up an epoch that another node has. */
+function shortcuts(chapter: Gathered, candidate: string) {
+  const isFirst = all(chapter, 'electionScheduled').some(
+    ({ process, first }) => first && process === candidate,
+  );
+  const winner = all(chapter, 'electionAbandoned')[0]?.for;
+  return { ...(isFirst && { isFirst }), ...(winner !== undefined && { winner }) };
+}
+
+const election: Summarize<'election'> = (chapter, scripted) => {
+  const [started] = all(chapter, 'electionStarted');
+  if (!started) return wait(chapter, scripted);
+  const { owners = [], master, isManual } = started.context ?? {};
+  const counted = all(chapter, 'voteCounted');
+  const yes = distinct(counted.map(({ from }) => from));
+  const { needed: need } = all(chapter, 'voteCounted', 'electionExpired').at(-1) ?? started;
+  const refused = all(chapter, 'voteRefused').filter(({ epoch }) => epoch === started.epoch);
+  const settled = new Set([...yes, ...processesOf(refused), isManual ? '' : master]);
+  const undecided = chapter.isOpen ? 'asks' : 'asked';
+  const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
+  const unanswered = step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
+  const { strangers } = started.context ?? {};
+  const rare = { ...(strangers && { strangers }), ...shortcuts(chapter, started.process) };
+  return { node: started.process, step, delay: 0, yes, need, unanswered, ...rare };
+};
+
+function clusterDown(chapter: Gathered) {
+  const notes = all(chapter, 'clusterDown');
+  const nodes = processesOf(notes);
+  const [start] = notes;
+  const first = start && nodes.length > 1 && notes.some(({ at }) => at > start.at) ? start.process : null;
+  return { nodes, first, refusesReads: notes.every(({ context }) => !context?.allowsReads) };
+}
+
+const undeletedIn = (note: Note | undefined): string | null => note?.context?.undeleted ?? null;
+const promotion = ({ about, notes: [note] }: Gathered) => ({ node: about, undeleted: undeletedIn(note) });
+
+export const failovers = {
+  election,
+  minority: clusterDown,
+  uncovered: clusterDown,
+  resumed: ({ about, notes }) => ({
+    nodes: processesOf(notes),
+    why: about === 'uncovered' ? about : 'minority',
+  }),
+  promoted(chapter) {
+    const inherited = chapter.notes[0].context?.inherited;
+    return { ...promotion(chapter), ...(inherited && { inherited }) };
+  },
+  master: promotion,
+  suspected(chapter) {
+    const notes = all(chapter, 'pfail');
+    const named = notes.filter(({ context }) => context?.isMaster);
+    const by = processesOf(named);
+    const retryPause = notes[0]?.context?.retryPause;
+    const silence = Math.min(...(named.length > 0 ? named : notes).map((note) => note.silence));
+    return { node: chapter.about, by, silence, ...(retryPause !== undefined && { retryPause }) };
+  },
+  oldAddress: (chapter) => ({ by: processesOf(chapter.notes) }),
+  cleared({ about, notes }) {
+    const wasFailed = notes.every(({ type }) => type === 'failCleared');
+    return {
+      node: about,
+      by: processesOf(notes),
+      was: wasFailed ? 'failed' : notes[0].type === '-sdown' ? 'down' : 'suspected',
+      wasKept: notes.some(({ context }) => context?.hasSlots),
+    };
+  },
+  failed: ({ about, notes: [note] }) => ({
+    node: about,
+    have: note.context?.reports ?? 0,
+    masters: note.context?.masters ?? 0,
+    ...(note.type === 'fail' && note.by === 'stranger' && { isStranger: true }),
+  }),
+  stranded(chapter) {
+    const notes = all(chapter, 'slotsUpdated');
+    const [first] = notes;
+    const down = processesOf(notes.filter(({ context }) => context?.staysDown));
+    return first
+      ? { node: chapter.about, heir: first.owner, count: first.context?.stranded ?? 0, down }
+      : null;
+  },
+  standsNot(chapter) {
+    const [note] = all(chapter, 'electionRefused');
+    if (!note) return null;
+    return {
+      node: note.process,
+      why: note.why === 'dataTooOld' && wasNever(note.age) ? 'neverSynced' : note.why,
+    };
+  },
+  replaced(chapter) {
+    const [note] = all(chapter, 'demoted', 'becameReplica');
+    if (note?.type === 'becameReplica') return { node: note.process, master: note.master, how: 'converted' };
+    const how = note?.context?.isManual ? 'planned' : note?.context?.isDrained ? 'drained' : 'failed';
+    return note ? { node: note.process, master: note.master, how } : null;
+  },
+  converted(chapter) {
+    const [note] = all(chapter, 'becameReplica');
+    return note ? { node: note.process, master: note.master } : null;
+  },
+  ordered(chapter) {
+    const [note] = all(chapter, 'manualFailoverStarted');
+    const timedOut = has(chapter, 'manualFailoverTimedOut');
+    if (!note) return null;
+    const { process: node, master, how, byMaster } = note;
+    return { node, master, how, timedOut, ...(byMaster && { byMaster }) };
+  },
+  missed(chapter) {
+    const { symptom = 'silence', quorum = 1, quorumsDiffer, othersAgree } = chapter.notes[0].context ?? {};
+    const by = processesOf(all(chapter, '+sdown'));
+    const isAlone = by.length === 1 && !chapter.continues && !othersAgree;
+    return symptom === 'oldAddress'
+      ? null
+      : { node: chapter.about, by, symptom, needsOthers: isAlone && quorum > 1 && !quorumsDiffer };
+  },
+  unreached(chapter) {
+    const notes = all(chapter, '+sdown');
+    return { by: processesOf(notes), nodes: distinct(notes.map(({ about }) => about)) };
+  },
+  down(chapter) {
+    const [note] = all(chapter, '+odown');
+    if (!note) return null;
+    const whose = note.context?.quorumsDiffer && { whose: note.process };
+    return { node: note.about, have: note.count, quorum: note.quorum, ...whose };
+  },
+  lead(chapter) {
+    const heard = all(chapter, 'leaderVoteReceived').filter((vote) => vote.for === chapter.about);
+    const yes = distinct([
+      ...processesOf(all(chapter, '+vote-for-leader')),
+      ...heard.map(({ from }) => from),
+    ]);
+    const isLost = has(chapter, '-failover-abort-not-elected');
+    const undecided = chapter.isOpen ? 'asks' : 'asked';
+    return {
+      node: chapter.about,
+      yes,
+      step: has(chapter, '+elected-leader') ? 'won' : isLost ? 'expired' : undecided,
+    };
+  },
+  forced(chapter) {
+    const [note] = all(chapter, '+try-failover');
+    return note ? { by: note.process, master: note.about } : null;
+  },
+  chosen(chapter) {
+    const [note] = all(chapter, '+selected-slave');
+    const [promoted] = all(chapter, 'becameMaster');
+    const isDone = promoted !== undefined || has(chapter, '+promoted-slave');
+    const isAborted =
+      has(chapter, '-failover-abort-slave-timeout') || has(chapter, '-failover-abort-master-timeout');
+    const step = isAborted ? 'aborted' : isDone ? 'done' : 'chosen';
+    return note ? { by: note.process, node: note.about, step, undeleted: undeletedIn(promoted) } : null;
+  },
+  noneChosen: ({ about, notes: [{ context }] }) => ({ by: about, unfit: context?.unfit ?? [] }),
+  told({ about, notes }) {
+    const by = processesOf(notes);
+    return { to: about, by, isAll: by.length > 1 && by.length === notes[0].context?.sentinels };
+  },
+  tilt: ({ about }) => ({ node: about }),
+} satisfies Partial<Summarizers<NotedType>>;

@@ -1,0 +1,229 @@
+// Gathers notes into chapters, and ends a chapter when the same note would mean a new event. Pure.
+import type { NoteOf } from '../../i18n/catalogue';
+import { secondsAndTenths } from '../../i18n/format';
+import { OPERATOR } from '../../i18n/wire';
+import type { Note } from '../../scene/run';
+import { isConversion } from '../headline/growth';
+import { all, has } from './chapter';
+import type { Gathered, NotedType } from './chapter';
+import { isAnotherMove, isLate, toldIn } from './late';
+import { beginning, isSetUp, keyOf, learn } from './known';
+import type { Known } from './known';
+import { placesOf } from './place';
+import type { ChapterPlace } from './place';
+
+const doubts: readonly NotedType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
+/** What a process does, and no longer does when it has ended. */
+const efforts: readonly NotedType[] = [
+  'election',
+  'ordered',
+  'lead',
+  'forced',
+  'chosen',
+  'copied',
+  'replaced',
+  'converted',
+  'tilt',
+];
+const untilPromotion: readonly NotedType[] = [
+  'election',
+  'ordered',
+  'followed',
+  'told',
+  'replaced',
+  'converted',
+  'copied',
+];
+/** After a fault these are news again, and after a repair the beliefs, too. */
+const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'cleared', 'noneChosen', 'standsNot'];
+const beliefs: readonly NotedType[] = [...doubts, 'unreached', 'oldAddress', 'minority', 'uncovered'];
+
+/** Q7, Q10. After these a sentinel no longer stands for election. */
+const endsAttempt: ReadonlySet<Note['type']> = new Set([
+  '-failover-abort-not-elected',
+  '+switch-master',
+  '+reset-master',
+  '-monitor',
+]);
+
+const those =
+  (name: string, ...types: readonly NotedType[]) =>
+  (chapter: Gathered) =>
+    chapter.about === name && types.includes(chapter.type);
+const isWait = (chapter: Gathered): boolean =>
+  chapter.type === 'election' && !has(chapter, 'electionStarted');
+
+const waitOf =
+  (note: Note) =>
+  (chapter: Gathered): boolean =>
+    isWait(chapter) && chapter.notes.some(({ process }) => process === note.process);
+const electionOf =
+  (note: Note) =>
+  (chapter: Gathered): boolean =>
+    those(note.process, 'election')(chapter) || waitOf(note)(chapter);
+
+/** What a fault leads to must not join a chapter that stands before the fault. */
+const mayFollowFault = ({ type, about }: Gathered, hit: readonly string[]): boolean =>
+  effects.includes(type) ||
+  type === 'minority' ||
+  type === 'uncovered' ||
+  ((type === 'suspected' || type === 'missed') && hit.includes(about));
+
+const stopsOperator = ({ type, process }: Note): boolean => type === 'killed' && process === OPERATOR;
+const isOperatorsWork = (chapter: Gathered, { byHand }: Known): boolean =>
+  all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
+    ({ causes }) => !causes.some((n) => byHand.has(n)),
+  );
+
+/** Each run of redis-cli has its own move. What a stopped one had sent still arrives, and is no part of the next. */
+function endedByOperator(note: Note): ((chapter: Gathered) => boolean) | null {
+  if (note.type === 'operatorDone' || stopsOperator(note)) return ({ type }) => type === 'moved';
+  return note.type === 'command' && note.process === OPERATOR
+    ? ({ type, notes }) => type === 'moved' && !notes.some(({ context }) => context?.isOperating)
+    : null;
+}
+
+/** Which chapters end with this note. */
+function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
+  switch (note.type) {
+    case 'killed':
+    case 'unplugged':
+    case 'exited':
+      return (chapter) =>
+        mayFollowFault(chapter, [note.process]) ||
+        those(note.process, ...efforts)(chapter) ||
+        waitOf(note)(chapter);
+    case 'frozen':
+      return (chapter) => mayFollowFault(chapter, [note.process]);
+    case 'cut':
+      return (chapter) => chapter.type === 'unreached' || mayFollowFault(chapter, [...note.from, ...note.to]);
+    case 'restarted':
+    case 'thawed':
+    case 'healed':
+      return ({ type }) => type === 'resumed' || effects.includes(type) || beliefs.includes(type);
+    case 'pfail':
+    case '+sdown':
+      return (chapter) =>
+        those(note.about, 'cleared')(chapter) ||
+        (those(note.about, 'replaced')(chapter) && has(chapter, 'demoted'));
+    case 'pfailCleared':
+    case '-sdown':
+      return those(note.about, ...doubts);
+    case 'failCleared':
+      return (chapter) =>
+        those(note.about, ...doubts)(chapter) ||
+        ((isWait(chapter) || those(note.process, 'election')(chapter)) &&
+          chapter.notes[0].context?.master === note.about);
+    case 'clusterDown':
+      return ({ type }) => type === 'resumed';
+    case 'clusterUp':
+      return ({ type }) => type === 'minority' || type === 'uncovered';
+    case 'electionRefused':
+    case 'electionScheduled':
+      return those(note.process, 'election');
+    case 'manualFailoverStarted':
+      return waitOf(note);
+    case 'electionAbandoned':
+    case 'electionExpired':
+    case 'replicates':
+    case 'nodeReset':
+    case 'leftShard':
+    case 'replicaMigrated':
+      return electionOf(note);
+    case 'manualFailoverTimedOut':
+      return note.context?.isMasterFailed ? null : electionOf(note);
+    case 'promoted':
+    case 'becameMaster':
+      return those(note.process, ...untilPromotion);
+    case 'becameReplica':
+      return those(note.process, 'replaced', 'converted');
+    case '+try-failover':
+      return those(note.process, note.context?.isManual ? 'lead' : 'forced', 'chosen');
+    default:
+      return endsAttempt.has(note.type) ? those(note.process, 'lead') : null;
+  }
+}
+
+/** The same action on several processes is one chapter, as long as the time beside it is that of each. */
+function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
+  const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
+  if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
+  if (chapter.type === 'moved') return !isAnotherMove(chapter, note, byHand);
+  return chapter.type !== 'forgotten' || !note.causes.some((n) => byHand.has(n)) || isSameTime();
+}
+
+function keepOpen({ open }: Known, chapter: Gathered): void {
+  const before = open.get(keyOf(chapter));
+  if (before) before.isOpen = false;
+  open.delete(keyOf(chapter));
+  open.set(keyOf(chapter), chapter);
+}
+
+/** Returns false if the note needs an open chapter there and finds none. */
+function add(chapters: Gathered[], note: Note, place: ChapterPlace, known: Known): boolean {
+  const { type, about, how, renames } = place;
+  const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
+  const fitting = chapter && mayJoin(chapters, chapter, note, known) ? chapter : undefined;
+  const home = fitting && (toldIn(fitting, note) ?? (isLate(fitting, note) ? undefined : fitting));
+  if (chapter && home) {
+    home.notes.push(note);
+    if (renames === undefined) return true;
+    known.open.delete(keyOf(chapter));
+    chapter.about = renames;
+    keepOpen(known, chapter);
+    return true;
+  }
+  if (how === 'joins') return false;
+  const begun: Gathered = {
+    type,
+    about,
+    notes: [note],
+    isOpen: true,
+    ...(fitting && { continues: fitting }),
+  };
+  chapters.push(begun);
+  keepOpen(known, begun);
+  return true;
+}
+
+/** A failure of redis-cli --cluster, and any end of its fix, is told with the command, also if it ends the chapter of a move. */
+function addOutcome(chapters: readonly Gathered[], end: NoteOf<'operatorDone'>): void {
+  const isItsCommand = ({ type, notes: [first] }: Gathered): boolean =>
+    type === 'did' &&
+    first.type === 'command' &&
+    (first.argv.includes('fix') || !end.ok) &&
+    end.causes.includes(first.n);
+  chapters.findLast(isItsCommand)?.notes.push(end);
+}
+
+/** A slot that a person assigns is not moved by a redis-cli --cluster that happens to run. */
+const withoutBystander = (note: Note, { byHand }: Known): Note =>
+  note.type === 'slotsAssigned' && note.context?.isOperating && note.causes.some((n) => byHand.has(n))
+    ? { ...note, context: { ...note.context, isOperating: false } }
+    : note;
+
+/** A heal where nothing is cut changes nothing, so the story goes on as without it. */
+export const isIdleHeal = (note: Note): boolean => note.type === 'healed' && note.idle === true;
+
+export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
+  let known = beginning(scripted);
+  const chapters: Gathered[] = [];
+  for (const given of notes) {
+    if (isIdleHeal(given)) continue;
+    if (isConversion(given)) known = { ...beginning(scripted), asked: known.asked, open: known.open };
+    const note = withoutBystander(given, known);
+    if (isSetUp(known, note)) known.setUp.add(note.n);
+    else placesOf(note, known).some((place) => add(chapters, note, place, known));
+    if (note.type === 'operatorDone') addOutcome(chapters, note);
+    learn(known, note);
+    const ends = endedByOperator(note) ?? endedBy(note);
+    if (!ends) continue;
+    for (const [key, chapter] of known.open) {
+      if (!ends(chapter)) continue;
+      if (stopsOperator(note) && isOperatorsWork(chapter, known)) chapter.isStopped = true;
+      chapter.isOpen = false;
+      known.open.delete(key);
+    }
+  }
+  return chapters;
+}

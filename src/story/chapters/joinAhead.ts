@@ -1,0 +1,28 @@
+// What a new master waits for before it can take slots. It is promised only in a cluster that has no other trouble. Pure.
+import { newcomerIn } from '../../worker/director/situation';
+import { isPrompt } from '../offers/offer';
+import { isAllWritable } from '../../scene/run';
+import type { ServerView } from '../../scene/run';
+import { serversOf, stepsFor } from './coming';
+import type { Coming, Now } from './coming';
+
+/** A forgotten node is not learned by gossip for a minute, µs. */
+const BLACKLISTED = 61_000_000;
+
+const isWell = (node: ServerView): boolean =>
+  isPrompt(node) &&
+  node.state === 'up' &&
+  !node.relations.addressUnknown &&
+  !node.relations.listsStaleId &&
+  node.relations.slowTo.length + node.relations.resendsTo.length === 0;
+
+export function afterJoin({ nodes, notes, cuts, ring, outlook }: Now): Coming | null {
+  const members = serversOf(nodes).filter(({ knows, relations }) => knows > 1 || relations.stillListed);
+  const newcomer = newcomerIn(members);
+  if (!newcomer || cuts.length + outlook.length > 0 || !isAllWritable({ ring })) return null;
+  const { name, isKnown } = newcomer;
+  const met = notes.findLast(({ type, process }) => type === 'met' && process === name);
+  const mayBeBarred = notes.some(({ type, at }) => type === 'forgotten' && at > (met?.at ?? 0) - BLACKLISTED);
+  if (!met || mayBeBarred || !members.every((node) => isWell(node) && node.knows > 1)) return null;
+  return stepsFor(name, isKnown ? 'newcomerReady' : 'gossip');
+}

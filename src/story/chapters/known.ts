@@ -1,0 +1,186 @@
+// What decides the chapter of the next note. Boundary: it only sorts notes; no sentence takes a name or a number from here.
+import { isAction, isProcessEnd } from '../../engine/actions/notes';
+import { hasSeat } from '../../engine/names';
+import type { Note } from '../../scene/run';
+import type { Gathered, NotedType } from './chapter';
+
+export interface Known {
+  /** The chapters that notes may still join, by `keyOf`, the oldest first. */
+  readonly open: Map<string, Gathered>;
+  /** Dead or frozen. */
+  readonly stopped: Set<string>;
+  /** Cut off from more than half of all nodes. */
+  readonly isolated: Set<string>;
+  /** The nodes whose cluster state last became `fail` for lack of a majority. */
+  readonly outnumbered: Set<string>;
+  /** A chapter has told that they refuse requests because a slot lacks a master, and none that this has ended. */
+  readonly refusing: Set<string>;
+  /** The story has told that others suspect them. */
+  readonly doubted: Set<string>;
+  /** Declared failed, and stopped ever since. */
+  readonly declared: Set<string>;
+  /** The story has told that the masters agree on their failure, and nothing has taken that back. */
+  readonly agreed: Set<string>;
+  /** Whether a person has acted, and whether slots have changed hands by command. */
+  readonly past: Set<'acted' | 'resharded'>;
+  /** The nodes that have taken over since the last new fault, and the masters that sentinels have replaced. */
+  readonly successors: Set<string>;
+  readonly replaced: Set<string>;
+  /** The replica that each leader has promoted, until its own switch. */
+  readonly announced: Map<string, string>;
+  /** Numbers of the notes of a person's commands. */
+  readonly asked: Set<number>;
+  /** Those among them that do not start redis-cli --cluster. */
+  readonly byHand: Set<number>;
+  /** Numbers of the notes that set up the preset, and of those that followed from them. */
+  readonly setUp: Set<number>;
+  readonly scripted: ReadonlySet<number>;
+}
+
+export const beginning = (scripted: ReadonlySet<number>): Known => ({
+  open: new Map(),
+  stopped: new Set(),
+  isolated: new Set(),
+  outnumbered: new Set(),
+  refusing: new Set(),
+  doubted: new Set(),
+  declared: new Set(),
+  agreed: new Set(),
+  past: new Set(),
+  successors: new Set(),
+  replaced: new Set(),
+  announced: new Map(),
+  asked: new Set(),
+  byHand: new Set(),
+  setUp: new Set(),
+  scripted,
+});
+
+export const keyOf = ({ type, about }: Pick<Gathered, 'type' | 'about'>): string => `${type} ${about}`;
+
+/** The latest open chapter of a kind. */
+export const latest = (
+  { open }: Known,
+  type: NotedType,
+  fits: (chapter: Gathered) => boolean = () => true,
+): Gathered | undefined => [...open.values()].findLast((chapter) => chapter.type === type && fits(chapter));
+
+/** The preset's settings are told when it opens; its faults are part of the story. */
+const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
+
+/** So are its failovers, its moves of slots, and the reads that meet them. */
+const isTold = (note: Note): boolean =>
+  note.type === 'command' &&
+  /^(?:M?GET|move-slots|scale-out|scale-in|make-cluster|CLUSTER (?:MIGRATION|FAILOVER))\b/.test(
+    note.argv.join(' '),
+  );
+
+export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
+  (settings.has(note.type) && scripted.has(note.at) && !isTold(note)) ||
+  note.causes.some((cause) => setUp.has(cause));
+
+export const isCalm = ({ stopped, isolated }: Known): boolean => stopped.size === 0 && isolated.size === 0;
+
+function shutOff({ from, to, context }: Note & { readonly type: 'cut' }): readonly string[] {
+  const isMost = (side: readonly string[]): boolean =>
+    2 * side.filter(hasSeat).length > (context?.nodes ?? Infinity);
+  return (isMost(to) ? from : isMost(from) ? to : []).filter(hasSeat);
+}
+
+function learnMajority(outnumbered: Set<string>, note: Note): void {
+  if (note.type === 'clusterDown' && note.why === 'minority') outnumbered.add(note.process);
+  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
+}
+
+function learnRefusal(known: Known, note: Note): void {
+  if (note.type === 'clusterDown' && latest(known, 'uncovered')?.notes.at(-1) === note)
+    known.refusing.add(note.process);
+  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) known.refusing.delete(note.process);
+}
+
+function learnLeader(announced: Map<string, string>, { type, process, context }: Note): void {
+  if (type === '+failover-state-reconf-slaves' && context?.master) announced.set(process, context.master);
+  else if (['+switch-master', '+reset-master', '-monitor', 'restarted'].includes(type))
+    announced.delete(process);
+}
+
+function learnAgreement(agreed: Set<string>, note: Note): void {
+  if (note.type === 'fail') agreed.add(note.about);
+  else if (note.type === 'failCleared' || note.type === 'pfailCleared') agreed.delete(note.about);
+  else if (note.type === 'restarted' || note.type === 'thawed') agreed.delete(note.process);
+}
+
+function learnPast({ past, scripted }: Known, note: Note): void {
+  if (['slotOpened', 'slotsAssigned', 'slotsTakenOver'].includes(note.type)) past.add('resharded');
+  else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
+}
+
+/** After a new fault, clients that find an earlier successor would seem to belong to the next failover. */
+function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): void {
+  const isStop = isProcessEnd(note) || note.type === 'frozen';
+  const hit = note.type === 'cut' ? shutOff(note) : isStop ? [note.process] : [];
+  const isNew = hit.some((name) => hasSeat(name) && !doubted.has(name) && !stopped.has(name));
+  if (isNew || note.type === 'manualFailoverStarted') successors.clear();
+  else if (isStop) successors.delete(note.process);
+}
+
+export function learn(known: Known, note: Note): void {
+  const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
+  forgetSuccessors(known, note);
+  learnMajority(outnumbered, note);
+  learnRefusal(known, note);
+  learnAgreement(known.agreed, note);
+  learnPast(known, note);
+  learnLeader(known.announced, note);
+  switch (note.type) {
+    case 'killed':
+    case 'unplugged':
+    case 'frozen':
+    case 'exited':
+      if (hasSeat(note.process)) stopped.add(note.process);
+      break;
+    case 'restarted':
+    case 'thawed':
+      stopped.delete(note.process);
+      declared.delete(note.process);
+      break;
+    case 'fail':
+      if (stopped.has(note.about)) declared.add(note.about);
+      break;
+    case 'cut':
+      for (const name of shutOff(note)) isolated.add(name);
+      break;
+    case 'healed':
+      if (note.from.length === 0) isolated.clear();
+      for (const name of [...note.from, ...note.to]) isolated.delete(name);
+      break;
+    case 'pfail':
+    case '+sdown':
+      if (!isolated.has(note.process)) doubted.add(note.about);
+      break;
+    case 'pfailCleared':
+    case 'failCleared':
+    case '-sdown':
+      doubted.delete(note.about);
+      break;
+    case 'command':
+    case 'typed':
+      asked.add(note.n);
+      if (note.type === 'typed' ? !note.line.includes('--cluster') : note.process !== 'op')
+        byHand.add(note.n);
+      break;
+    case 'promoted':
+    case 'becameMaster':
+      successors.add(note.process);
+      break;
+    case '+switch-master':
+      replaced.add(note.from);
+      break;
+    case 'demoted':
+    case 'becameReplica':
+      replaced.delete(note.process);
+      successors.delete(note.process);
+      break;
+    default:
+  }
+}

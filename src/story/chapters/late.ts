@@ -1,0 +1,58 @@
+// A chapter has one time. A process that does the same much later, as with a longer timeout, begins a new chapter. Pure.
+import type { NoteOf } from '../../i18n/catalogue';
+import type { Note } from '../../scene/run';
+import { all } from './chapter';
+import type { Gathered, NotedType } from './chapter';
+
+/** Sentinels tell each other their news every two seconds. A process that is later than this was held up, µs. */
+const SPREADS_WITHIN = 3_000_000;
+
+/** The notes whose processes a chapter names, or that it counts. */
+const deeds: { readonly [K in NotedType]?: readonly Note['type'][] } = {
+  suspected: ['pfail'],
+  oldAddress: ['pfail', '+sdown'],
+  cleared: ['pfailCleared', 'failCleared', '-sdown'],
+  minority: ['clusterDown'],
+  uncovered: ['clusterDown'],
+  resumed: ['clusterUp'],
+  stranded: ['slotsUpdated'],
+  forgotten: ['forgotten'],
+  missed: ['+sdown'],
+  unreached: ['+sdown'],
+  told: ['+switch-master', '+failover-state-reconf-slaves'],
+  lost: ['writeLost'],
+};
+
+const isDeed = ({ type }: Gathered, note: Note): boolean =>
+  deeds[type]?.includes(note.type) === true && (type !== 'suspected' || note.context?.isMaster === true);
+
+export function isLate(chapter: Gathered, note: Note): boolean {
+  const first = isDeed(chapter, note) && chapter.notes.find((each) => isDeed(chapter, each));
+  return first ? note.at - first.at > SPREADS_WITHIN : false;
+}
+
+const routeOf = (note: NoteOf<'slotOpened'>): string =>
+  note.how === 'migrating' ? `${note.process} ${note.with}` : `${note.with} ${note.process}`;
+
+/** A person opens a slot between two other nodes, long after the move that they began by hand. */
+export function isAnotherMove(chapter: Gathered, note: Note, byHand: ReadonlySet<number>): boolean {
+  if (note.type !== 'slotOpened' || note.at - chapter.notes[0].at <= SPREADS_WITHIN) return false;
+  const opened = all(chapter, 'slotOpened');
+  return (
+    [note, ...opened, ...all(chapter, 'slotsAssigned')].every(({ causes }) =>
+      causes.some((n) => byHand.has(n)),
+    ) && !opened.some((each) => routeOf(each) === routeOf(note))
+  );
+}
+
+const aboutOf = (note: Note): unknown => ('about' in note ? note.about : null);
+
+/** The chapter, or one that it continues, to which the note would add no name. */
+export function toldIn(chapter: Gathered, note: Note): Gathered | undefined {
+  if (chapter.type === 'lost' || !isDeed(chapter, note)) return undefined;
+  const told = chapter.notes.filter((each) => isDeed(chapter, each));
+  const isTold =
+    told.some(({ process }) => process === note.process) &&
+    (chapter.type !== 'unreached' || told.some((each) => aboutOf(each) === aboutOf(note)));
+  return isTold ? chapter : chapter.continues && toldIn(chapter.continues, note);
+}

@@ -1,0 +1,138 @@
+// The chapters about load and memory: a change of traffic, a strain, a remedy with all its steps, and the relief. Pure.
+import { inOrder } from '../../engine/names';
+import { wavesOf } from '../../worker/frames/waves';
+import type { SummaryOf } from '../../i18n/chapters';
+import type { Note, RunInfo, ServerView } from '../../scene/run';
+import { remedyIn } from '../headline/remedies';
+import { distinct } from './chapter';
+import type { Chapter } from './chapter';
+import { byWhom } from './scripted';
+
+interface Told {
+  readonly notes: readonly Note[];
+  readonly config: RunInfo['config'] | undefined;
+  readonly scripted: ReadonlySet<number>;
+}
+
+/** Changes of the rate that follow each other so soon are one drag. So soon after a remedy, its last steps are over, µs. */
+const SOON = 2_000_000;
+
+function trafficIn(
+  chapter: Chapter,
+  last: Chapter | undefined,
+  { notes, config, scripted }: Told,
+): Chapter | null {
+  const [note] = chapter.notes;
+  if (note?.type !== 'workloadChanged') return null;
+  const { rate, keys, reads, distribution, readFrom } = note;
+  if ([rate, keys, reads, distribution, readFrom].filter((value) => value !== undefined).length > 1)
+    return null;
+  const told = { type: 'traffic', by: byWhom(note, scripted) } as const;
+  if (rate === undefined) {
+    if (distribution === 'hot') return { ...chapter, summary: { ...told, change: 'hot' } };
+    if (!note.context?.shortage) return null;
+    return keys === undefined ? null : { ...chapter, summary: { ...told, change: 'keys', amount: keys } };
+  }
+  const previous =
+    last?.summary.type === 'traffic' && last.summary.by === told.by ? last.notes.at(-1) : undefined;
+  const drag = last && previous && 'rate' in previous && note.at - previous.at <= SOON ? last : null;
+  const first = drag?.notes[0] ?? note;
+  const earlier = notes.findLast(
+    (each) => each.n < first.n && each.type === note.type && each.rate !== undefined,
+  );
+  const before = (earlier?.type === 'workloadChanged' ? earlier.rate : config?.rate) ?? 0;
+  const summary = { ...told, change: rate < before ? 'less' : 'more', amount: rate } as const;
+  return drag ? { ...drag, notes: [...drag.notes, note], summary } : { ...chapter, summary };
+}
+
+const hasFailed = ({ notes }: Chapter): boolean =>
+  notes.some(
+    (note) =>
+      note.type === 'gaveUp' ||
+      (note.type === 'reply' && note.reply.type === 'error') ||
+      (note.type === 'operatorDone' && !note.ok),
+  );
+
+/** A step of a new server that goes as planned. */
+function isStepOf({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter): boolean {
+  if (remedy === 'replicas' || summary.type === 'joined')
+    return (
+      ['joined', 'follows', 'copied'].includes(summary.type) &&
+      'node' in summary &&
+      nodes.includes(summary.node ?? '') &&
+      !(summary.type === 'copied' && summary.attempts > 1)
+    );
+  if (remedy !== 'master') return false;
+  if (summary.type === 'migration') return summary.step !== 'stopped';
+  if (summary.type === 'moved') return !summary.hasFailed && !summary.isStopped;
+  return summary.type === 'redirected' && summary.isWorkload;
+}
+
+/** The chapter takes the place of the others of the same press, which `told` loses. */
+function remedyOf(chapter: Chapter, told: Chapter[], { notes, config }: Told): Chapter | null {
+  const [note] = chapter.notes;
+  const tried = note && !hasFailed(chapter) ? remedyIn(note, notes, config) : null;
+  if (!note || !tried) return null;
+  const isNew = tried.remedy === 'master' || tried.remedy === 'replicas';
+  const addedAt = told.findLastIndex(({ at, summary }) => at === chapter.at && summary.type === 'added');
+  const last = told.at(-1);
+  const isSame =
+    last?.at === chapter.at && last.summary.type === 'remedy' && last.summary.remedy === tried.remedy;
+  const others = told.splice(isNew && addedAt >= 0 ? addedAt : isSame ? -1 : told.length);
+  const before = others.flatMap(({ summary }) => (summary.type === 'remedy' ? summary : []));
+  const nodes = [
+    ...before.flatMap((summary) => summary.nodes),
+    ...others.flatMap(({ summary }) => (summary.type === 'added' ? summary.node : [])),
+    ...(isNew ? [] : [note.process]),
+  ];
+  const isDone = notes.some(
+    (each) => each.type === 'operatorDone' && each.ok && each.causes.includes(note.n),
+  );
+  const amount = before.every((summary) => summary.amount === tried.amount) ? tried.amount : 0;
+  return {
+    ...(others[0] ?? chapter),
+    notes: [...others, chapter].flatMap((each) => each.notes),
+    summary: { type: 'remedy', ...tried, nodes: distinct(nodes), amount, ...(isDone && { isDone }) },
+  };
+}
+
+/** Retells the chapters of actions that change the load or answer it. */
+export function withRemedies(chapters: readonly Chapter[], run: Told): readonly Chapter[] {
+  const told: Chapter[] = [];
+  for (const chapter of chapters) {
+    const last = told.at(-1);
+    const traffic = trafficIn(chapter, last, run);
+    if (traffic && traffic.key === last?.key) told.pop();
+    const own = traffic ?? remedyOf(chapter, told, run);
+    const at = own
+      ? -1
+      : told.findLastIndex(({ summary }) => summary.type === 'remedy' && isStepOf(summary, chapter));
+    const remedy = told[at];
+    const end =
+      remedy && run.notes.find(({ type, at: when }) => type === 'operatorDone' && when >= remedy.at);
+    const isOperated = remedy?.notes.some(({ process }) => process === 'op');
+    if (remedy && chapter.at <= (isOperated ? (end?.at ?? Infinity) : remedy.at) + SOON)
+      told[at] = { ...remedy, notes: [...remedy.notes, ...chapter.notes] };
+    else told.push(own ?? chapter);
+  }
+  return told;
+}
+
+/** Strains make no notes. The relief comes when the last server is cured. */
+export function strainChapters(servers: readonly ServerView[]): readonly Chapter[] {
+  const all = servers.flatMap(({ strains = [] }) => strains);
+  const reliefs = all.flatMap(({ kind, to: at, isCured }): [string, Chapter][] => {
+    if (at === null || !isCured) return [];
+    if (all.some((other) => other.kind === kind && other.from <= at && (other.to ?? Infinity) > at))
+      return [];
+    const key = `relief ${kind} ${at}`;
+    return [[key, { key, at, notes: [], summary: { type: 'relief', kind } }]];
+  });
+  const waves = wavesOf(servers).map(({ kind, from: at, hotKey, nodes }): Chapter => ({
+    key: `strain ${kind} ${at} ${nodes[0]}`,
+    at,
+    notes: [],
+    summary: { type: 'strain', kind, hotKey, nodes: nodes.toSorted(inOrder) },
+  }));
+  return [...waves, ...new Map(reliefs).values()];
+}

@@ -1,0 +1,348 @@
+// The chapter of each note: its kind, and the process that it is about. Null is for routine, which is in no chapter.
+// The compiler asks for the place of every new type of note.
+import { failureIn, isAftermath } from '../../engine';
+import type { NoteOf } from '../../i18n/catalogue';
+import type { ActionNote } from '../../engine/record';
+import { OPERATOR } from '../../i18n/wire';
+import type { Note, NoteType } from '../../scene/run';
+import { all } from './chapter';
+import type { Gathered, NotedType } from './chapter';
+import { isCalm, keyOf, latest } from './known';
+import type { Known } from './known';
+import { decides } from './slotClaim';
+import { migrationPlace } from './migration';
+import { unplaced } from './unplaced';
+
+export interface ChapterPlace {
+  readonly type: NotedType;
+  readonly about: string;
+  /** `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes one if there is none. */
+  readonly how: 'joins' | 'opens' | 'begins';
+  /** What the chapter is about from this note on. */
+  readonly renames?: string;
+}
+
+/** Of several places, the note takes the first that works. */
+type Choice = ChapterPlace | null | readonly (ChapterPlace | null)[];
+
+const opens = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
+const joins = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
+const begins = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
+const into = (chapter: Gathered | undefined): ChapterPlace | null =>
+  chapter ? joins(chapter.type, chapter.about) : null;
+
+const commandOf = ({ causes }: Note, { asked }: Known): string =>
+  `${causes.find((cause) => asked.has(cause)) ?? ''}`;
+
+/** All redirects of a person's command are told; those of a workload only if they matter to the story. */
+function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: Known): Choice {
+  const place = note.type === 'redirected' ? opens : joins;
+  const command = commandOf(note, known);
+  if (command !== '') return place('redirected', command);
+  if (note.how === 'MOVED' && known.successors.has(note.to)) return place('followed', note.to);
+  if (!isCalm(known) || note.context?.isRetry) return null;
+  // A client that only fills its empty table has nothing to do with what a person did.
+  const isUnrelated = known.past.has('acted') && !known.past.has('resharded');
+  return (isUnrelated ? joins : place)('redirected');
+}
+
+/** A chapter of its own would seem to belong to the later command. */
+const ifOvertaken = (command: string, { asked }: Known): ChapterPlace | null =>
+  `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
+
+/** The answer is told with its command, unless a redirect and no other command came between them. */
+function replyPlace(note: Note, known: Known): Choice {
+  const command = commandOf(note, known);
+  return [
+    known.open.has(keyOf(joins('redirected', command)))
+      ? ifOvertaken(command, known)
+      : joins('asked', command),
+    begins('answered'),
+  ];
+}
+
+/** So is the end without an answer. That of a workload's request is in no chapter. */
+function gaveUpPlace(note: Note, known: Known): Choice {
+  const command = commandOf(note, known);
+  const isRedirected = command !== '' && known.open.has(keyOf(joins('redirected', command)));
+  return isRedirected ? [ifOvertaken(command, known), begins('abandoned')] : joins('asked', command);
+}
+
+/** Actions of the same kind by the same person, or by chaos, are told together. */
+const action = (note: Note, { scripted }: Known): ChapterPlace =>
+  opens(
+    'action',
+    [
+      note.type,
+      'by' in note ? note.by : scripted.has(note.at),
+      'disk' in note,
+      'address' in note,
+      'version' in note && note.version,
+    ].join(' '),
+  );
+
+/** A node that returns finds out by itself about a master whose failure and replacement have been told. */
+const isOldNews = ({ about, context }: NoteOf<'pfail' | 'fail'>, { declared }: Known): boolean =>
+  context?.isReplaced === true && declared.has(about);
+
+/** A node that is cut off from most others suspects them all. Its story is told when it loses the majority. */
+function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: Known): ChapterPlace {
+  if (context?.symptom === 'oldAddress') return opens('oldAddress');
+  return isolated.has(process) && !isolated.has(about) ? joins('minority') : opens('suspected', about);
+}
+
+function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced, doubted }: Known): Choice {
+  if (context?.symptom === 'oldAddress') return opens('oldAddress');
+  // Only its master matters to a sentinel. All else that a cut hides is told once.
+  // A replaced master is missed anew as a replica, which is no news.
+  const isTold = replaced.has(about) && open.has(keyOf(joins('missed', about)));
+  if (context?.isCutOff && context.quorum === undefined) return (isTold ? joins : opens)('unreached');
+  const told = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
+  if (replaced.has(about) && doubted.has(about) && context?.quorum === undefined)
+    return told === context?.symptom ? joins('missed', about) : null;
+  return (told === context?.symptom ? opens : begins)('missed', about);
+}
+
+const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doubted }: Known): Choice => [
+  joins('cleared', about),
+  joins('replaced', about),
+  type === 'failCleared' || doubted.has(about) ? begins('cleared', about) : null,
+];
+
+/** A node without any master has been reset. That the cluster is down after a FAIL is part of that chapter. */
+function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, known: Known): Choice {
+  if (context?.masters === 0) return joins('reset', process);
+  return [why === 'uncovered' && causes.length > 0 ? into(latest(known, 'failed')) : null, opens(why)];
+}
+
+/** "Clients follow" reads as the end of an outage. A master that refuses for longer gets a chapter for its own end, as does a node whose refusal had one. */
+function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choice {
+  if (known.refusing.has(process)) return opens('resumed', 'uncovered');
+  if (context?.isMaster && known.outnumbered.has(process) && latest(known, 'followed'))
+    return opens('resumed');
+  return [joins('minority'), into(latest(known, 'promoted'))];
+}
+
+/** The replicas of a master wait together. The chapter goes to the first that asks for votes. */
+const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
+
+/** The chapter of the sentinel whose command has caused the note. */
+const orderedIn = (type: NotedType, { causes }: Note, known: Known): ChapterPlace | null =>
+  into(latest(known, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
+
+/** A sentinel's order reaches a replica within this time, µs. After that it is not named as the cause. */
+const ORDER_ARRIVES = 1_000_000;
+
+/** The chapter of a sentinel's correction that has yet to take effect. */
+const correction = (node: string, { at }: Note, known: Known): ChapterPlace | null =>
+  into(
+    latest(
+      known,
+      'follows',
+      ({ about, notes }) =>
+        about === node &&
+        at - notes[0].at < ORDER_ARRIVES &&
+        notes.every(({ type }) => type === '+fix-slave-config'),
+    ),
+  );
+
+function replicaPlace(note: Note, known: Known): Choice {
+  const isConverted = note.context?.isMaster && commandOf(note, known) === '';
+  const converted = isConverted ? [joins('replaced', note.process), joins('converted', note.process)] : [];
+  const corrected = commandOf(note, known) === '' ? correction(note.process, note, known) : null;
+  return [...converted, orderedIn('chosen', note, known), corrected, begins('follows', note.process)];
+}
+
+const claimPlace = (note: Note, known: Known): ChapterPlace | null =>
+  into(latest(known, 'claimed', (chapter) => decides(note, chapter)));
+
+function assignedPlace(note: NoteOf<'slotsAssigned'>, known: Known): Choice {
+  const { owner, process, context } = note;
+  if (owner !== process || context?.previousOwner === owner) return [claimPlace(note, known), joins('moved')];
+  if (context?.rival && !context.isOperating) return begins('claimed', `${process} ${note.slots}`);
+  return opens('moved', context?.previousOwner ? '' : 'unowned');
+}
+
+/** The end of redis-cli --cluster says nothing about a slot that is moved by hand. */
+function operatorEndPlace(_: Note, { open, byHand }: Known): ChapterPlace | null {
+  const chapter = open.get(keyOf(joins('moved')));
+  const steps = chapter ? all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
+  return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
+}
+
+/** A leader has named the new master since the promotion, so its own switch is no news. */
+function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, open }: Known): Choice {
+  if (announced.get(process) !== to) return opens('told', to);
+  const place = joins('told', to);
+  return open.get(keyOf(place))?.notes.some((note) => note.process === process) ? place : null;
+}
+
+/** The writes that are lost in one instant are one chapter, whatever their reasons. */
+const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, known: Known): Choice => [
+  into(latest(known, 'lost', ({ notes }) => notes[0].at === at)),
+  opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),
+];
+
+/** While nodes are missing, these errors only repeat what the story has told. */
+const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
+
+const errorPlace = (error: string, known: Known): Choice =>
+  isCalm(known) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null;
+
+const did = (): ChapterPlace => begins('did');
+const choosing = ({ process }: Note): ChapterPlace => joins('chosen', process);
+
+type Placed = Exclude<NoteType, ActionNote['type']> | 'repointed';
+type Places = { readonly [K in Placed]: ((note: NoteOf<K>, known: Known) => Choice) | null };
+
+const places: Places = {
+  ...unplaced,
+  killed: (note, known) => (note.process === OPERATOR ? did() : action(note, known)),
+  unplugged: action,
+  frozen: action,
+  thawed: action,
+  restarted: action,
+  cut: () => begins('cut'),
+  healed: () => begins('healed'),
+  repointed: (note) => begins('repointed', note.process),
+  linkChanged: did,
+  cpuChanged: did,
+  tampered: did,
+  chaosChanged: did,
+  failoverStarted: did,
+  failoverAborted: did,
+  handoverSkipped: did,
+  simulatedFailure: did,
+  slotsReleased: did,
+  command: (note) => ([OPERATOR, '*'].includes(note.process) ? did() : begins('asked', `${note.n}`)),
+  operatorDone: operatorEndPlace,
+  loaded: (note) => begins('loaded', note.process),
+  exited: (note) => begins('ended', note.process),
+  pfail: (note, known) => (isOldNews(note, known) ? null : pfailPlace(note, known)),
+  failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
+  pfailCleared: clearedPlace,
+  fail: (note, known) =>
+    (note.by !== 'message' && !isOldNews(note, known) && !known.agreed.has(note.about) ? opens : joins)(
+      'failed',
+      note.about,
+    ),
+  failCleared: clearedPlace,
+  electionScheduled: (note) => opens('election', waitOf(note)),
+  electionStarted: (note) => [
+    { ...joins('election', waitOf(note)), renames: note.process },
+    begins('election', note.process),
+  ],
+  electionPostponed: (note, known) => orderedIn('election', note, known),
+  electionAdvanced: (note, known) => orderedIn('election', note, known),
+  electionAbandoned: (note) => joins('election', note.process),
+  voteCounted: (note) => joins('election', note.process),
+  electionExpired: (note) => joins('election', note.process),
+  voted: (note) => joins('election', note.for),
+  voteRefused: (note) => joins('election', note.for),
+  electionRefused: (note) => begins('standsNot', note.process),
+  promoted: (note) => begins('promoted', note.process),
+  slotsUpdated: (note, known) =>
+    note.context?.master && orderedIn('promoted', note, known)
+      ? opens('stranded', note.context.master)
+      : [claimPlace(note, known), joins('promoted', note.owner)],
+  updateSent: (note) => joins('promoted', note.owner),
+  demoted: (note) => begins('replaced', note.process),
+  clusterDown: downPlace,
+  clusterUp: upPlace,
+  manualFailoverStarted: (note) => begins('ordered', note.process),
+  writesPaused: (note) => joins('ordered', note.for),
+  manualFailoverReady: (note) => joins('ordered', note.process),
+  manualFailoverTimedOut: (note) => joins('ordered', note.process),
+  '+sdown': sdownPlace,
+  downReported: (note) => joins('missed', note.about),
+  '+odown': (note) => opens('down', note.about),
+  '-sdown': (note, known) => (note.context?.symptom ? null : clearedPlace(note, known)),
+  '+try-failover': (note) => begins(note.context?.isManual ? 'forced' : 'lead', note.process),
+  '+vote-for-leader': (note) => joins('lead', note.for),
+  leaderVoteReceived: (note) => joins('lead', note.process),
+  '+elected-leader': (note) => [joins('forced', note.process), joins('lead', note.process)],
+  '-failover-abort-not-elected': (note) => joins('lead', note.process),
+  '+selected-slave': (note) => begins('chosen', note.process),
+  '+failover-state-send-slaveof-noone': choosing,
+  '+failover-state-wait-promotion': choosing,
+  '+promoted-slave': choosing,
+  // Q10. From here on the leader answers with the promoted replica, long before its own +switch-master.
+  '+failover-state-reconf-slaves': (note) =>
+    note.context?.master ? opens('told', note.context.master) : choosing(note),
+  '+slave-reconf-sent': choosing,
+  '+slave-reconf-inprog': choosing,
+  '+slave-reconf-done': choosing,
+  '-slave-reconf-sent-timeout': choosing,
+  '+slave-reconf-sent-be': choosing,
+  '-failover-abort-master-timeout': choosing,
+  '-failover-abort-slave-timeout': choosing,
+  '-failover-abort-no-good-slave': (note) => begins('noneChosen', note.process),
+  '+switch-master': switchPlace,
+  '+convert-to-slave': ({ about }, { replaced }) => [
+    joins('replaced', about),
+    opens(replaced.has(about) ? 'replaced' : 'converted', about),
+  ],
+  '+fix-slave-config': (note, known) => [correction(note.about, note, known), begins('follows', note.about)],
+  '+tilt': (note) => begins('tilt', note.process),
+  '-tilt': (note) => joins('tilt', note.process),
+  becameMaster: (note, known) => [orderedIn('chosen', note, known), begins('master', note.process)],
+  becameReplica: replicaPlace,
+  replicaMigrated: (note) => begins('follows', note.process),
+  replicates: (note) => [
+    note.why === 'followed' ? joins('promoted', note.master) : null,
+    begins('follows', note.process),
+  ],
+  fullResync: ({ process, context }) => ((context?.attempt ?? 1) > 1 ? opens : begins)('copied', process),
+  partialResync: (note, known) =>
+    orderedIn('follows', note, known) ?? (note.context?.isRenamed ? null : begins('continued', note.process)),
+  replicaLinkUp: (note) => joins('copied', note.process),
+  copyUnreadable: (note) => joins('copied', note.process),
+  outputLimitReached: (note) => joins('copied', note.replica),
+  writeLost: lostPlace,
+  slotOpened: () => opens('moved'),
+  slotsAssigned: assignedPlace,
+  keyMigrated: () => joins('moved'),
+  migrationFailed: () => joins('moved'),
+  slotClosed: () => joins('moved'),
+  keysDeleted: ({ process, context }) => (context?.keysLoaded ? joins('loaded', process) : joins('moved')),
+  slotMigrationStarted: migrationPlace,
+  slotSnapshotBegun: migrationPlace,
+  slotMigrationPaused: migrationPlace,
+  slotsTakenOver: migrationPlace,
+  slotMigrationFailed: migrationPlace,
+  slotsTrimmed: migrationPlace,
+  added: (note) => begins('added', note.process),
+  meetStarted: (note) => joins('added', note.process),
+  met: (note) => (note.context?.isNewcomer ? opens : joins)('joined', note.process),
+  nodeLearned: (note) => joins('joined', note.about),
+  forgotten: (note) => opens('forgotten', note.about),
+  leftShard: (note) => begins('leftShard', note.process),
+  openSlotInherited: (note) => joins('promoted', note.with),
+  nodeReset: (note) => begins('reset', note.process),
+  redirected: redirectPlace,
+  redirectFollowed: redirectPlace,
+  slotTableUpdated({ context }, { successors }) {
+    const found = [...successors].findLast((name) => context?.owners?.includes(name));
+    return found === undefined || context?.isOnlooker ? null : opens('followed', found);
+  },
+  foundMaster: ({ master, context }, { successors }) =>
+    successors.has(master) && !context?.isOnlooker
+      ? (context?.isIdle ? joins : opens)('followed', master)
+      : null,
+  reply: replyPlace,
+  gaveUp: gaveUpPlace,
+  clientError: ({ error }, known) => errorPlace(error, known),
+  staleRead: ({ from, context }) => (context?.hasEvicted ? null : opens('stale', from)),
+  violation: (note) => opens('fault', note.rule),
+  socketReply({ reply }, known) {
+    const error = failureIn(reply);
+    return error === null || isAftermath(error) ? null : errorPlace(error, known);
+  },
+};
+
+/** A note without an entry in the table belongs to an action. The compiler cannot follow that each type has its own function. */
+export function placesOf(note: Note, known: Known): readonly ChapterPlace[] {
+  if (!Object.hasOwn(places, note.type)) return [did()];
+  const choose = places[note.type as keyof Places] as ((note: Note, known: Known) => Choice) | null;
+  return [choose?.(note, known) ?? null].flat().filter((place) => place !== null);
+}

@@ -1,0 +1,46 @@
+// What looks like a fault, but belongs to taking a server out of the cluster. Pure.
+import type { Note } from '../../scene/run';
+import type { Chapter } from './chapter';
+
+const isRefusedEnd = ({ type, context }: Note): boolean =>
+  type === 'operatorDone' && context?.isRefusedByReplica === true;
+
+/** redis-cli goes on sending SETSLOT to a master that it has emptied, and ends when that one, now a replica, refuses. */
+function emptiedIn({ notes: own }: Chapter, notes: readonly Note[]): string | undefined {
+  const end = own.find(isRefusedEnd);
+  if (!end) return undefined;
+  const [start = end.n] = end.causes;
+  return notes.findLast(
+    ({ type, n, context }) => type === 'demoted' && context?.isDrained && n > start && n < end.n,
+  )?.process;
+}
+
+/** redis-cli --cluster del-node has reset the node by the time of that note, and it has met nobody since. */
+function isRemoved(node: string, until: number, notes: readonly Note[]): boolean {
+  const last = notes.findLast(
+    (note) =>
+      note.n <= until &&
+      ((note.type === 'nodeReset' && note.process === node) ||
+        (note.type === 'met' && [note.process, note.with].includes(node))),
+  );
+  return (
+    last?.type === 'nodeReset' &&
+    notes.some(
+      (note) => note.type === 'command' && last.causes.includes(note.n) && note.argv.includes('del-node'),
+    )
+  );
+}
+
+export function withRemoval(chapter: Chapter, notes: readonly Note[]): Chapter {
+  const { summary } = chapter;
+  if (summary.type === 'reset' || (summary.type === 'ended' && summary.how === 'shutdown'))
+    return isRemoved(summary.node, chapter.notes[0]?.n ?? 0, notes)
+      ? { ...chapter, summary: { ...summary, isPlanned: true } }
+      : chapter;
+  if (summary.type !== 'did' && summary.type !== 'moved') return chapter;
+  const emptied = emptiedIn(chapter, notes);
+  if (emptied === undefined) return chapter;
+  if (summary.type === 'did') return { ...chapter, summary: { ...summary, outcome: 'harmless' } };
+  const uneven = chapter.notes.find(isRefusedEnd)?.context?.uneven;
+  return { ...chapter, summary: { ...summary, emptied, ...(uneven && { uneven }) } };
+}

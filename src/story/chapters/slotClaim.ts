@@ -1,0 +1,28 @@
+// The chapter of a slot that a node is given by hand while another master still has it. Its second note decides it. Pure.
+import type { Note } from '../../scene/run';
+import type { Gathered, Summarize } from './chapter';
+
+const covers = (slots: string, slot: number): boolean =>
+  (slots.match(/\d+(?:-\d+)?/g) ?? []).some((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return first <= slot && slot <= last;
+  });
+
+/** The claimant hears of a better owner, or its rival gives the slot up to it. */
+export function decides(note: Note, { notes: [claim, decision] }: Gathered): boolean {
+  if (decision || claim.type !== 'slotsAssigned') return false;
+  if (note.type !== 'slotsUpdated' && note.type !== 'slotsAssigned') return false;
+  if (!covers(note.slots, Number.parseInt(claim.slots, 10))) return false;
+  return note.process === claim.process
+    ? note.type === 'slotsUpdated' && note.context?.isOutranked === true
+    : note.process === claim.context?.rival && note.owner === claim.process;
+}
+
+export const claimed: Summarize<'claimed'> = ({ notes: [claim, decision] }) => {
+  if (claim.type !== 'slotsAssigned' || !claim.context?.rival) return null;
+  const told = { node: claim.process, slot: Number.parseInt(claim.slots, 10), rival: claim.context.rival };
+  if (!decision) return { ...told, step: 'claims' };
+  return decision.type === 'slotsUpdated' && decision.process === claim.process
+    ? { ...told, rival: decision.owner, step: 'rejected' }
+    : { ...told, step: 'accepted' };
+};

@@ -1,0 +1,133 @@
+// What is still to come without a cluster: by the sentinels' outlook, or by the reader's hand. Pure.
+import { isClientName, isTrafficName } from '../../engine/names';
+import type { SentinelOutlook } from '../../engine/survey/view';
+import type { Never } from '../../i18n/chapters';
+import type { OutageCause, ServerView } from '../../scene/run';
+import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
+import type { Coming, Now } from './coming';
+
+function neverOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): Never | null {
+  switch (obstacle?.type) {
+    case 'answers':
+      // Before SDOWN it is open whether reports about the previous master will count.
+      return step === 'sdown' && missedBy.length > 0
+        ? { why: 'belowQuorum', node, have: obstacle.have, need: obstacle.need }
+        : null;
+    case 'tooFew':
+      if (obstacle.isTooLate) return { why: 'replicaStale', node, have: 0, need: 1 };
+      return {
+        why: obstacle.why === 'stopped' ? 'tooFewSentinels' : 'sentinelsApart',
+        node,
+        have: obstacle.have,
+        need: obstacle.need,
+      };
+    case 'noReplica':
+      return { why: unsuitable[obstacle.why], node, have: 0, need: 1 };
+    default:
+      return null;
+  }
+}
+
+const unsuitable = {
+  priority: 'priorityZero',
+  stale: 'replicaStale',
+  unknown: 'replicaUnknown',
+  unreachable: 'replicaUnreachable',
+  stopped: 'noReplica',
+  none: 'noReplica',
+} as const;
+
+export function bySentinels({ nodes, notes }: Now): Coming {
+  const acting = serversOf(nodes).find(({ sentinelOutlook }) => sentinelOutlook !== null);
+  const outlook = acting?.sentinelOutlook;
+  if (!acting || !outlook?.certain || outlook.step === 'reconfiguration') return nothing;
+  const { step, obstacle, missedBy, delay, replica } = outlook;
+  const master = outlook.master ?? acting.name;
+  const isEarly = step === 'unnoticed' || step === 'sdown';
+  // A master that has become a replica still answers. Until the sentinels hold it down, its replicas may go stale.
+  const isDemoted = isEarly && nodes.some(({ name, role }) => name === master && role === 'replica');
+  // With a master that has just come back, timing decides whether the leader finds a replica.
+  const isBack = missedBy.length === 0 && !outlook.forced && replica === null;
+  const succeeds = obstacle === null && !isDemoted && !isBack;
+  const agrees =
+    obstacle === null || obstacle.type === 'noReplica' || (obstacle.type === 'tooFew' && obstacle.agree);
+  const decidesAlone = nodes.some((node) => node.role === 'sentinel' && node.quorum === 1);
+  const steps = stepsFor(
+    master,
+    step === 'unnoticed' &&
+      missedBy.length > 0 &&
+      (missedBy.length === 1 ? 'sentinelMisses' : 'sentinelsMiss'),
+    isEarly && agrees && !decidesAlone && 'sentinelsAgree',
+    succeeds && (isEarly || step === 'odown') && 'sentinelLeads',
+    succeeds && replica === null && 'sentinelPromotes',
+    succeeds && 'clientsTold',
+  );
+  const running = nodes.filter((node) => node.role === 'sentinel').filter(({ process }) => process === 'up');
+  // A sentinel with an old configuration may still learn of this master, and miss it.
+  const isBehind = new Set(running.flatMap(({ follows }) => follows ?? [])).size > 1;
+  // A delayed hello may still introduce sentinels to each other.
+  const mayMeet =
+    obstacle?.type === 'tooFew' &&
+    obstacle.why === 'unknown' &&
+    notes.some(({ type }) => type === 'tampered');
+  const never = isBehind || mayMeet ? null : neverOf(master, outlook);
+  const differs = never?.why === 'belowQuorum' && running.some(({ quorum }) => quorum !== never.need);
+  // With different timeouts, the next sentinel may take much longer than the first.
+  const isUneven = step === 'sdown' && missedBy.length > 1 && outlook.timeout === null;
+  const isDelayed = delay !== null || isDemoted || isUneven || running.some(({ tilt }) => tilt);
+  return { ...steps, never: differs ? { ...never, differs } : never, isDelayed };
+}
+
+/** The causes that another master would end. */
+const gone: ReadonlySet<OutageCause> = new Set([
+  'dead',
+  'frozen',
+  'unreachable',
+  'oldAddress',
+  'readOnly',
+] as const);
+
+/** R18. During FAILOVER there is no master for a moment, and the old one refuses REPLICAOF. */
+function isHandingOver({ notes }: Now): boolean {
+  const begun = notes.findLast(({ type }) => type === 'failoverStarted');
+  const ends = ['failoverAborted', 'partialResync', 'fullResync', 'killed', 'unplugged', 'exited'];
+  return (
+    begun !== undefined &&
+    !notes.some(({ n, process, type }) => n > begun.n && process === begun.process && ends.includes(type))
+  );
+}
+
+export function byHand(now: Now): Coming {
+  const blocker = now.ring[0]?.blocker;
+  if (!blocker || !gone.has(blocker.cause)) return nothing;
+  const servers = serversOf(now.nodes).filter(({ spare }) => !spare);
+  if (isHandingOver(now)) return nothing;
+  const hidden = cutFromClients(now, (name) => isTrafficName(name) || isClientName(name));
+  const isUsable = ({ name, process, cutOff }: ServerView): boolean =>
+    process === 'up' && !(blocker.client === null ? cutOff : hidden.includes(name));
+  const usable = servers.filter(isUsable).toSorted((a, b) => b.slots.length - a.slots.length);
+  const master = usable.find(({ role, isEndpoint }) => role === 'master' && !isEndpoint);
+  if (master) return stepsFor(master.name, 'repoint');
+  const replica = usable.find(({ role }) => role === 'replica');
+  // Only the master that is gone has all acknowledged writes.
+  const holder = servers.find(({ name }) => name === blocker.node);
+  // A master that still feeds a replica is healthy: it is the clients' network that needs the repair.
+  const isFed = (one: ServerView): boolean =>
+    one.process === 'up' && one.master === blocker.node && one.linkUp && one.prospects?.feed !== 'blocked';
+  if (blocker.cause === 'unreachable' && holder?.role === 'master' && servers.some(isFed)) return nothing;
+  const isBehind = ({ relations }: ServerView): boolean =>
+    relations.lacksWritesOf.includes(blocker.node ?? '');
+  if (
+    replica &&
+    holder?.process === 'dead' &&
+    holder.relations.lacksWritesOf.length === 0 &&
+    usable.every(isBehind)
+  )
+    return blocker.cause === 'dead' && holder.role === 'master' ? stepsFor(holder.name, 'restart') : nothing;
+  // The replica answers REPLICAOF with -LOADING.
+  if (replica?.condition === 'loading') return nothing;
+  if (replica) return stepsFor(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');
+  // A master that returns empty would wipe a replica that is only frozen or cut off.
+  if (servers.some(({ role, process }) => role === 'replica' && process !== 'dead')) return nothing;
+  return blocker.cause === 'dead' && blocker.node !== null ? stepsFor(blocker.node, 'restart') : nothing;
+}

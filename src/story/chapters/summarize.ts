@@ -1,0 +1,268 @@
+// What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
+// The page gets only some notes of a kind (worker/frames/story.ts), so totals come from a note's context, never from counting.
+import { isRefusal } from '../../runs/rediscli/scriptError';
+import { failureIn } from '../../engine';
+import type { ChapterSummary } from '../../i18n/chapters';
+import type { Side } from '../../i18n/cut';
+import { commandText, replyText } from '../../i18n/wire';
+import type { Note } from '../../scene/run';
+import { all, distinct, has, processesOf } from './chapter';
+import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
+import { failovers } from './failovers';
+import { claimed } from './slotClaim';
+import { timeOf } from './time';
+import { CLIENTS, hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../engine/names';
+import { isVersion, versionName } from '../../engine/versions';
+import { migration } from './migration';
+import { byWhom, isOfScenario } from './scripted';
+
+const action: Summarize<'action'> = (chapter, scripted) => {
+  const [note] = all(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
+  if (!note) return null;
+  const did = note.type === 'restarted' && note.disk === 'empty' ? 'emptied' : note.type;
+  return {
+    did,
+    who: processesOf(chapter.notes),
+    by: byWhom(note, scripted),
+    hasMoved: 'address' in note,
+    ...(note.type === 'restarted' && isVersion(note.version) && { version: versionName(note.version) }),
+    isAlone: note.context?.nodes === 1,
+  };
+};
+
+/** Terminals and the like, and simulated clients beside real programs, are named only on a side that has nothing else. */
+function sideOf(names: readonly string[], other: readonly string[], { context }: Note): Side {
+  const nodes = distinct(names.filter(hasSeat));
+  const clients = context?.hasPrograms
+    ? 0
+    : names.filter((name) => isClientName(name) || isWorkloadName(name)).length;
+  const opposite = other.filter(hasSeat).length;
+  return {
+    nodes: nodes.length + clients === 0 ? names : nodes,
+    isRest: nodes.length + opposite === context?.nodes && opposite > 0,
+    clients: clients > 0 && clients === context?.clients ? 'all' : clients,
+  };
+}
+
+const cut: Summarize<'cut'> = (chapter, scripted) => {
+  const [note] = all(chapter, 'cut');
+  if (!note) return null;
+  const sides = [sideOf(note.from, note.to, note), sideOf(note.to, note.from, note)] as const;
+  const [from, to] =
+    note.oneWay || sides[0].nodes.length <= sides[1].nodes.length ? sides : [sides[1], sides[0]];
+  const lost = note.from.includes(CLIENTS) ? sides[1] : note.to.includes(CLIENTS) ? sides[0] : null;
+  const programsLose = lost === null ? 'none' : lost === from ? 'from' : 'to';
+  const programs = note.context?.hasPrograms && ({ programsLose } as const);
+  return { from, to, oneWay: note.oneWay, ...programs, by: byWhom(note, scripted) };
+};
+
+/** A shorter move seems to happen at one time, µs. */
+const LASTING = 500_000;
+
+/** The moves of redis-cli, and slots that no other master still has. The page gets such a note for each pair of nodes. */
+const moved: Summarize<'moved'> = (chapter) => {
+  const taken = all(chapter, 'slotsAssigned').filter(
+    ({ owner, process, context }) => owner === process && context?.previousOwner !== owner,
+  );
+  const [end] = all(chapter, 'operatorDone');
+  const outcome = {
+    hasFailed: end?.ok === false,
+    ...(chapter.isStopped && { isStopped: chapter.isStopped }),
+  };
+  if (taken.length > 0) {
+    const from = distinct(taken.flatMap(({ context }) => context?.previousOwner || []));
+    const told = {
+      from,
+      to: processesOf(taken),
+      step: chapter.isOpen && taken.some(({ context }) => context?.isOperating) ? 'moving' : 'done',
+      ...outcome,
+    } as const;
+    const took = end ? end.at - timeOf(chapter, { type: 'moved', ...told }) : 0;
+    return from.length > 0 && took >= LASTING ? { ...told, took } : told;
+  }
+  const ends = (how: string): string[] =>
+    distinct(all(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)));
+  return { from: ends('migrating'), to: ends('importing'), step: 'opened', ...outcome };
+};
+
+const copied: Summarize<'copied'> = (chapter) => {
+  const last = all(chapter, 'fullResync').at(-1);
+  if (!last) return null;
+  const done = all(chapter, 'replicaLinkUp').some(({ causes }) => causes.includes(last.n));
+  const drops = all(chapter, 'outputLimitReached').filter(({ process }) => process === last.master).length;
+  const refused = done ? undefined : all(chapter, 'copyUnreadable').at(-1);
+  return {
+    node: last.process,
+    master: last.master,
+    done,
+    attempts: last.context?.attempt ?? 1,
+    drops,
+    ...(last.context?.isPastBacklog && last.context.attempt === 1 && { isPastBacklog: true }),
+    ...(refused && { unreadable: { format: refused.format, dropped: refused.dropped } }),
+  };
+};
+
+const asked: Summarize<'asked'> = (chapter, scripted) => {
+  const [note] = all(chapter, 'command');
+  if (!note) return null;
+  const reply = all(chapter, 'reply').at(-1);
+  const [end] = all(chapter, 'gaveUp');
+  const answer = reply ? replyText(reply.reply) : null;
+  const hasOneSlot = isClientName(note.process) && !answer?.includes('CROSSSLOT');
+  return {
+    who: withoutConnection(note.process),
+    command: commandText(note.argv),
+    isLocal: note.context?.isCutOff === true,
+    slot: hasOneSlot ? (note.context?.slot ?? null) : null,
+    reply: answer,
+    by: byWhom(note, scripted),
+    gaveUp:
+      reply || !end || end.why === 'hops'
+        ? null
+        : end.why === 'timeout'
+          ? end.why
+          : (end.context?.connection ?? end.why),
+  };
+};
+
+/** A workload always remembers. A person's command may have come from a client that does not follow redirects. */
+const redirected: Summarize<'redirected'> = (chapter) => {
+  const [note] = all(chapter, 'redirected');
+  if (!note) return null;
+  const remembers = note.causes.length === 0 || has(chapter, 'redirectFollowed');
+  return {
+    by: note.process,
+    to: note.to,
+    how: note.how,
+    slot: note.slot,
+    isOwner: note.context?.isOwner === true,
+    remembers,
+    isWorkload: chapter.about === '',
+    ...(note.context?.isProgram && { isProgram: true }),
+  };
+};
+
+const followed: Summarize<'followed'> = (chapter) => {
+  const [note] = all(chapter, 'redirected', 'foundMaster', 'slotTableUpdated');
+  if (!note) return null;
+  const isRedirect = note.type === 'redirected';
+  const isBarred = note.context?.barred?.includes(chapter.about) === true;
+  return {
+    by: isRedirect ? note.process : note.from,
+    to: chapter.about,
+    isRedirect,
+    isBarred,
+    isWaiting: note.context?.isWaiting === true,
+    isRefused: note.context?.refusing?.includes(chapter.about) === true,
+  };
+};
+
+const summarizers: Summarizers<NotedType> = {
+  ...failovers,
+  action,
+  cut,
+  moved,
+  migration,
+  claimed,
+  copied,
+  continued: ({ notes: [note] }) =>
+    note.type === 'partialResync' ? { node: note.process, master: note.master } : null,
+  asked,
+  redirected,
+  followed,
+  did: (chapter, scripted) => {
+    const [end] = all(chapter, 'operatorDone');
+    const [note] = chapter.notes;
+    const isScripted = isOfScenario(note, scripted);
+    return { outcome: end ? (end.ok ? 'finished' : 'failed') : null, ...(isScripted && { isScripted }) };
+  },
+  loaded: (chapter) => {
+    const note = all(chapter, 'loaded')[0];
+    const deleted = all(chapter, 'keysDeleted')[0]?.keys;
+    return note && note.keys > 0
+      ? { node: note.process, from: note.from, keys: note.keys, ...(deleted && { deleted }) }
+      : null;
+  },
+  ended: (chapter) => {
+    const note = all(chapter, 'exited')[0];
+    return note ? { node: note.process, how: note.how } : null;
+  },
+  healed: ({ notes: [note] }, scripted) => ({
+    by: byWhom(note, scripted),
+    isWhole: note.context?.isWhole === true,
+  }),
+  repointed: ({ about }) => ({ node: about }),
+  follows: (chapter) => {
+    const note = all(chapter, 'becameReplica', 'replicates', 'replicaMigrated')[0];
+    if (!note) return null;
+    const from = note.type === 'replicaMigrated' ? note.from : null;
+    const [order] = all(chapter, '+fix-slave-config');
+    return { node: note.process, from, master: note.master, ...(order && { by: order.process }) };
+  },
+  lost: (chapter) => {
+    const notes = all(chapter, 'writeLost').filter(({ at }) => at === chapter.notes[0].at);
+    // A replica that ends with the last copy had received the write.
+    const reasons = notes.map(({ why, process, by }) =>
+      why === 'unreplicated' && process !== by ? 'memoryOnly' : why,
+    );
+    const [copier = null, other] = processesOf(chapter.notes);
+    const losses = all(chapter, 'writeLost');
+    const master = losses[0]?.context?.master ?? null;
+    const isDropped =
+      other === undefined &&
+      master !== null &&
+      losses.every(({ why, context }) => why === 'unsynced' && context?.master === master);
+    // One resync drops the writes from before a cut together with those taken during it.
+    const resyncs = new Set(losses.flatMap(({ why, at }) => (why === 'copiedOver' ? at : [])));
+    const isCopied =
+      other === undefined &&
+      losses.every(({ why, at }) => why === 'copiedOver' || (why === 'minority' && resyncs.has(at)));
+    return {
+      reasons: [...new Set(reasons)],
+      copier: isCopied || isDropped ? copier : null,
+      restarted: isDropped ? master : null,
+      masterUntil: null,
+      before: notes[0]?.context?.lostBefore ?? 0,
+      writes: 0,
+    };
+  },
+  added: ({ about }) => ({ node: about }),
+  joined: ({ about }) => ({ node: about }),
+  forgotten: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
+  leftShard: (chapter) => {
+    const note = all(chapter, 'leftShard')[0];
+    return note ? { node: note.process, master: note.master } : null;
+  },
+  reset: (chapter) => {
+    const note = all(chapter, 'nodeReset')[0];
+    return note ? { node: note.process, how: note.how } : null;
+  },
+  answered: (chapter) => {
+    const note = all(chapter, 'reply')[0];
+    return note
+      ? { from: note.from, text: replyText(note.reply), isError: note.reply.type === 'error' }
+      : null;
+  },
+  abandoned: (chapter) => {
+    const [note] = all(chapter, 'gaveUp');
+    return note ? { isLoop: note.why === 'hops' } : null;
+  },
+  stale: (chapter) => {
+    const note = all(chapter, 'staleRead')[0];
+    return note ? { from: note.from, key: note.key, behind: note.behind } : null;
+  },
+  refused: (chapter) => {
+    const note = all(chapter, 'clientError', 'socketReply')[0];
+    if (note?.type !== 'socketReply') return note ? { from: note.from, error: note.error } : null;
+    const error = failureIn(note.reply) ?? '';
+    return { from: note.from, error, ...(!isRefusal(error) && { mayHaveRun: true as const }) };
+  },
+  fault: ({ about }) => ({ rule: about }),
+};
+
+/** The table has a function for each type, but the compiler cannot follow that. */
+export function summarize(chapter: Gathered, scripted: ReadonlySet<number>): ChapterSummary | null {
+  const { type } = chapter;
+  const told = (summarizers[type] as Summarize<typeof type>)(chapter, scripted);
+  return told && ({ type, ...told } as ChapterSummary);
+}

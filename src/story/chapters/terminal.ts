@@ -1,0 +1,27 @@
+// A command from the terminal is told as one from the key field is. Pure.
+import { commandText, replyText } from '../../i18n/wire';
+import type { Note } from '../../scene/run';
+import type { Chapter } from './chapter';
+import { byWhom } from './scripted';
+
+/** Only the answer says which command a line has sent. */
+export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<number>): Chapter[] {
+  const unanswered = new Map<string, Note>();
+  return notes.flatMap((note): Chapter[] => {
+    if (note.type === 'typed') unanswered.set(note.process, note);
+    const typed = unanswered.get(note.process);
+    if (note.type !== 'answered' || !typed || !note.causes.includes(typed.n)) return [];
+    unanswered.delete(note.process);
+    const summary = {
+      type: 'asked',
+      who: note.process,
+      command: commandText(note.argv),
+      reply: replyText(note.reply),
+      by: byWhom(typed, scripted),
+      isLocal: false,
+      slot: note.reply.type === 'error' ? null : (note.context?.slot ?? null),
+      gaveUp: null,
+    } as const;
+    return [{ key: `asked ${typed.n}`, at: typed.at, notes: [typed, note], summary }];
+  });
+}

@@ -1,0 +1,35 @@
+// The time of a chapter: when the first process that it names did what its title says. Earlier notes may lead up to that. Pure.
+import type { ChapterSummary } from '../../i18n/chapters';
+import type { Note } from '../../scene/run';
+import type { Gathered } from './chapter';
+
+function isDeed(note: Note, summary: ChapterSummary): boolean {
+  const { type, process } = note;
+  switch (summary.type) {
+    case 'suspected':
+      return type === 'pfail' && summary.by.includes(process);
+    case 'election':
+      return (
+        process === summary.node &&
+        type === (summary.step === 'waits' ? 'electionScheduled' : 'electionStarted')
+      );
+    case 'replaced':
+      return type === 'demoted' || type === 'becameReplica';
+    case 'follows':
+      return type !== '+fix-slave-config';
+    case 'chosen':
+      return summary.step !== 'done' || type === 'becameMaster' || type === '+promoted-slave';
+    case 'claimed':
+      return summary.step === 'claims' || type === 'slotsUpdated' || process !== summary.node;
+    case 'moved':
+      return (
+        summary.step !== 'done' ||
+        (note.type === 'slotsAssigned' && note.owner === process && summary.to.includes(process))
+      );
+    default:
+      return true;
+  }
+}
+
+export const timeOf = ({ notes }: Gathered, summary: ChapterSummary): Note['at'] =>
+  (notes.find((note) => isDeed(note, summary)) ?? notes[0]).at;

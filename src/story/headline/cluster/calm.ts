@@ -1,0 +1,211 @@
+// Situations in which clients can read and write every key: smaller trouble, and none. Pure.
+import { isLoss } from '../../../engine/actions/notes';
+import type { Situation } from '../../../i18n';
+import type { SituationOf } from '../../../i18n/situation';
+import { isUp, namesOf } from '../../../scene/run';
+import type { ServerView } from '../../../scene/run';
+import { awaitedCopyOf } from '../firstCopy';
+import { clusterKinds } from '../kinds';
+import { newLoss } from '../lossFirst';
+import { copyingOf, resyncedOf } from '../resync';
+import { awayOf, costOf, cutLine, isSlow, latest } from '../facts';
+import type { Known } from '../facts';
+import { claimsSlots, isIsolated, isOwner, named, newsIn, reachesMaster } from './nodes';
+import { redirected } from './operations';
+
+/** The server of the latest fault is back, and data are lost. That is the news, and not a server that stopped before. */
+function isOutdone(known: Known): boolean {
+  const fault = known.notes.findLast(isLoss);
+  const node = named(known, fault?.process);
+  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && newLoss(known) !== null;
+}
+
+export function trouble(known: Known): Situation | null {
+  const isCutNews = newsIn(known)[0]?.type === 'cut';
+  const stopped = (): Situation | null =>
+    isOutdone(known) ? null : (orphaned(known) ?? away((node) => !isUp(node), known));
+  const network = (): Situation | null =>
+    away((node) => isUp(node) && node.failed && isIsolated(known, node.name), known) ??
+    unfed(known) ??
+    cutLine(known);
+  return (
+    twoMasters(known) ??
+    (isCutNews ? (network() ?? stopped()) : (stopped() ?? network())) ??
+    unsettled(known) ??
+    separate(known)
+  );
+}
+
+function separate({ nodes, notes }: Known): Situation | null {
+  const candidates = nodes.filter(({ relations }) => relations.isSeparate);
+  const node = candidates.find(isUp) ?? candidates[0];
+  return node ? { type: 'separate', node: node.name, away: isUp(node) ? null : awayOf(node, notes) } : null;
+}
+
+/** `among` are the owners in question. */
+export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation | null {
+  for (const old of nodes.filter((node) => isUp(node) && !isOwner(node) && claimsSlots(node))) {
+    const slot = old.claims?.[0]?.[0] ?? -1;
+    const owner = among.find(
+      (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
+    );
+    if (owner && old.movesSlotsTo === null && !old.relations.isSeparate)
+      return {
+        type: 'twoMasters',
+        node: old.name,
+        master: owner.name,
+        isReplaced: old.relations.replaced,
+        takesWrites: owner.clusterState === 'fail' && old.clusterState === 'ok' && old.condition === null,
+        atRisk,
+      };
+  }
+  return null;
+}
+
+/** The only stopped server was its master's last replica, the others miss it, and another master has several. */
+function orphaned({ nodes }: Known): Situation | null {
+  const [lost, another] = nodes.filter((one) => !isUp(one));
+  if (!lost || another || (!lost.failed && lost.suspicions === 0)) return null;
+  const replicasOf = ({ name }: ServerView) => nodes.filter((one) => isUp(one) && one.master === name);
+  const owners = nodes.filter(isOwner);
+  const node = owners.find((one) => one.name === lost.master && replicasOf(one).length === 0)?.name;
+  if (!node) return null;
+  const [spares = []] = owners.map(replicasOf).toSorted((a, b) => b.length - a.length);
+  const master = spares[1]?.master;
+  const isDue = spares.some(({ relations }) => relations.spareFor === node);
+  return master ? { type: 'orphaned', node, master, count: spares.length, isDue } : null;
+}
+
+function away(isGone: (node: ServerView) => boolean, known: Known): Situation | null {
+  const { nodes, notes } = known;
+  const gone = nodes.filter((node) => !isOwner(node) && !node.relations.isSeparate && isGone(node));
+  const last = newsIn(known)[0]?.process;
+  const first = gone.find(({ name }) => name === last) ?? gone[0];
+  if (!first) return null;
+  const owners = new Set(namesOf(nodes.filter((node) => isOwner(node) && isUp(node))));
+  const isReplica = ({ master }: ServerView): boolean => owners.has(master ?? '');
+  const how = awayOf(first, notes);
+  const alike = gone.filter((node) => awayOf(node, notes) === how && isReplica(node) === isReplica(first));
+  const masters = [...new Set(alike.filter(isReplica).flatMap(({ master }) => master ?? []))];
+  const alone = !nodes.some(
+    (node) => isUp(node) && !alike.includes(node) && masters.includes(node.master ?? ''),
+  );
+  return { type: 'replicaAway', nodes: namesOf(alike), away: how, masters, alone, atRisk: known.atRisk };
+}
+
+/** From then on it is worth a word, µs. */
+const UNFED_US = 1_000_000;
+
+/** The only cut is between a replica and its master, and the replica lacks writes. */
+function unfed(known: Known): Situation | null {
+  const cut = cutLine(known);
+  if (!cut || cut.more || cut.oneWay || cut.from.length !== 1 || cut.to.length !== 1) return null;
+  const ends = known.nodes.filter((node) => isUp(node) && [...cut.from, ...cut.to].includes(node.name));
+  const master = ends.find(isOwner)?.name;
+  const node = ends.find((one) => one.master === master && (one.behind ?? 0) >= UNFED_US);
+  return node && master ? { type: 'unfed', node: node.name, master } : null;
+}
+
+/** Nothing has happened since redis-cli gave the masters their replicas. */
+const isCreated = (known: Known): boolean => newsIn(known).some(({ context }) => context?.isCreating);
+
+const SECOND = 1_000_000;
+
+function lagging({ nodes, notes }: Known): SituationOf<'lagging'> | null {
+  const slow = latest(notes, 'linkChanged')
+    ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
+    : [];
+  const seconds = ({ behind, unmeasured }: ServerView): number =>
+    unmeasured ? 0 : Math.floor((behind ?? 0) / SECOND);
+  const [worst] = slow.toSorted((a, b) => seconds(b) - seconds(a));
+  if (!worst) return null;
+  const masters = [...new Set(slow.map(({ master }) => master ?? ''))];
+  const last = { node: worst.name, master: worst.master ?? '', behind: seconds(worst) * SECOND };
+  return { type: 'lagging', replicas: namesOf(slow), masters, ...last };
+}
+
+/** If the ends of bad links only suspect each other, the links are still the news. */
+function doubted(suspects: readonly ServerView[], known: Known): Situation {
+  const slow = lagging(known);
+  const isEnd = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
+  return slow &&
+    suspects.every(({ name, failed, suspectedBy }) => !failed && [name, ...suspectedBy].every(isEnd))
+    ? slow
+    : { type: 'doubted', nodes: namesOf(suspects) };
+}
+
+function unsettled(known: Known): Situation | null {
+  const { nodes } = known;
+  const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
+  if (suspects.length > 0) return doubted(suspects, known);
+  // What an incident has cost matters more than the copy that follows it.
+  if (known.lost + known.keysLost + known.atRisk > 0) return null;
+  const unlinked = nodes.filter((one) => one.role === 'replica' && !one.linkUp && reachesMaster(known, one));
+  if (isCreated(known) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
+  const node = unlinked.find(({ awaitsCopy }) => !awaitsCopy);
+  if (!node) return awaitedCopyOf(unlinked);
+  const { name, master, copying } = node;
+  if (!master) return null;
+  return copying === null ? { type: 'unsynced', node: name, master } : copyingOf(name, master, known);
+}
+
+/** The first sentence of a run needs so long to be read: twelve real seconds at the director's calm pace, µs. */
+const OPENING_US = 3_000_000;
+
+function isJustRepaired({ notes, recentFrom }: Known): boolean {
+  return (latest(notes, 'restarted', 'thawed', 'healed')?.n ?? -1) >= recentFrom;
+}
+
+/** A redirect of the workload is routine: the first sentence, a recovery and writes at risk matter more. */
+export function passing(known: Known): Situation | null {
+  const { notes, justFrom, atRisk } = known;
+  if (atRisk > 0 || isJustRepaired(known)) return null;
+  const note = latest(notes, 'redirected');
+  if (!note || note.n < justFrom || note.at < OPENING_US || note.context?.isRetry) return null;
+  const isByPerson = notes.some(
+    ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
+  );
+  return isByPerson ? null : redirected(known, note, true);
+}
+
+/** Writes that clients will not find matter more than a cluster that works. */
+export function unlessAstray(situation: Situation, known: Known): Situation {
+  const { notes, lost, atRisk } = known;
+  const last = latest(notes, 'writeLost', 'slotOpened');
+  const wentWithSlot =
+    situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
+  return wentWithSlot || (atRisk > 0 && clusterKinds[situation.type].yieldsToRisk)
+    ? { type: 'astray', ...costOf(known) }
+    : situation;
+}
+
+export function calm(known: Known): Situation {
+  const { nodes, notes, unserved, lost, keysLost, atRisk } = known;
+  // After a move of slots, an earlier outage would read as its cost.
+  const move = newsIn(known).find(({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun');
+  const hasMovedOn = move !== undefined && move.at > (known.lastOutageFrom ?? Infinity);
+  const hasRecovered =
+    known.earlierLoss ||
+    lost + keysLost + atRisk > 0 ||
+    (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && known.run.config.formed)));
+  const slow = lagging(known);
+  if (slow && (!hasRecovered || newsIn(known)[0]?.type === 'linkChanged')) return slow;
+  const resynced = resyncedOf(known);
+  if (resynced) return resynced;
+  if (hasRecovered) return { type: 'recovered', ...costOf(known) };
+  const counts = new Map(nodes.filter(isOwner).map(({ name }) => [name, 0]));
+  const followed = nodes.flatMap(({ master }) => (master !== null && counts.has(master) ? master : []));
+  for (const master of followed) counts.set(master, (counts.get(master) ?? 0) + 1);
+  const each = new Set(counts.values()).size === 1 ? followed.length / counts.size : null;
+  const size = { masters: counts.size, replicas: followed.length };
+  if (!isCreated(known) || followed.length === 0)
+    return { type: 'quiet', ...size, each, stops: stopsAmong(nodes.filter(isOwner)) };
+  const waiting = nodes.filter(({ master, linkUp }) => counts.has(master ?? '') && !linkUp).length;
+  return { type: 'ready', ...size, waiting };
+}
+
+/** S7 to S10. The other masters stop, too, if they require full coverage, or are no majority. */
+function stopsAmong(owners: readonly ServerView[]): SituationOf<'quiet'>['stops'] {
+  const strict = owners.filter(({ needsCoverage }) => needsCoverage).length;
+  return owners.length < 3 || strict === owners.length ? 'all' : strict === 0 ? 'own' : 'some';
+}

@@ -1,0 +1,193 @@
+// Situations in which the others miss a master: how far its replacement has come, or why none comes. Pure.
+import { wasNever } from '../../../i18n';
+import type { Situation } from '../../../i18n';
+import { isAllServed, isUp, namesOf } from '../../../scene/run';
+import type { Outlook, ServerView } from '../../../scene/run';
+import { awayOf } from '../facts';
+import type { Known } from '../facts';
+import { twoMasters } from './calm';
+import { claimsSlots, isIsolated, isOwner, named } from './nodes';
+import { heirOf } from './outcome';
+import { refusedBy } from './service';
+
+export function withoutCluster({ nodes, run }: Known): Situation | null {
+  const isMember = (node: ServerView): boolean => node.knows > 1 || claimsSlots(node);
+  if (nodes.some((node) => isUp(node) && isMember(node))) return null;
+  const hasStopped = nodes.some((node) => !isUp(node) && (run.config.formed || isMember(node)));
+  if (hasStopped || !nodes.some(isUp)) return { type: 'nobodyLeft' };
+  return nodes.length > 1 ? { type: 'unformed', nodes: nodes.length, allRun: nodes.every(isUp) } : null;
+}
+
+/** The order in which failovers are shown: the furthest first, then those that will never come, then those that may. */
+const urgency: Readonly<Record<Outlook['state'], number>> = {
+  waitingVotes: 0,
+  waitingElection: 1,
+  nobodyLeft: 2,
+  newAddresses: 3,
+  noQuorum: 4,
+  noReplica: 5,
+  replicaCutOff: 6,
+  dataTooOld: 7,
+  forbidden: 8,
+  retry: 9,
+  suspected: 10,
+  unnoticed: 11,
+  uncertain: 12,
+  minority: 13,
+};
+
+/** A busy master comes back by itself, so its command is the news until a failover is under way. */
+const isTold = ({ silence, state }: Outlook): boolean =>
+  silence !== 'busy' || state === 'suspected' || urgency[state] <= urgency.waitingElection;
+
+export function failover(known: Known): Situation | null {
+  const told = known.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
+  for (const first of told) {
+    const master = named(known, first.master);
+    // The replica has taken over behind a cut. The others miss a replica, and still have their master.
+    const split = master && isUp(master) && first.state === 'uncertain' && twoMasters(known, [master]);
+    if (split && isAllServed(known)) return split;
+    if (split) continue;
+    const alike = told.filter(({ state }) => state === first.state);
+    const found =
+      master &&
+      (stranded(first, master, known) ??
+        forgotten(first, master, known) ??
+        underWay(first, master, alike, known) ??
+        ruledOut(first, alike, known));
+    if (found) return found;
+  }
+  return null;
+}
+
+/** A replica has taken over, but only the slots of which it had heard. No election for the rest is in sight. */
+function stranded({ state }: Outlook, master: ServerView, known: Known): Situation | null {
+  if (!master.failed || !isOwner(master) || (state !== 'uncertain' && state !== 'noReplica')) return null;
+  const heir = heirOf(master, known);
+  if (!heir || !isOwner(heir)) return null;
+  const count = master.slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+  return {
+    type: 'stranded',
+    node: master.name,
+    heir: heir.name,
+    count,
+    refused: refusedBy([master.name], known),
+  };
+}
+
+/** E6. A master gives no vote to the replica of a node that it does not know. */
+function forgotten({ state }: Outlook, master: ServerView, known: Known): Situation | null {
+  const { nodes, notes } = known;
+  const { name: node, needed } = master;
+  // Votes that were given before may still be on their way.
+  if (isUp(master) || !isOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
+  const voters = nodes.filter((one) => isUp(one) && isOwner(one));
+  const unaware = namesOf(voters.filter(({ relations }) => relations.lacks.includes(node)));
+  const by = unaware.filter((name) =>
+    notes.some((note) => note.type === 'forgotten' && note.process === name && note.about === node),
+  );
+  if (voters.length < needed || voters.length - by.length >= needed) return null;
+  return { type: 'forgotten', node, away: awayOf(master, notes), by, refused: refusedBy([node], known) };
+}
+
+const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ master }) => master);
+
+/** `alike` are all masters in the same state. */
+function underWay(
+  first: Outlook,
+  master: ServerView,
+  alike: readonly Outlook[],
+  known: Known,
+): Situation | null {
+  const { master: node, replica, have, need, state, silence } = first;
+  switch (state) {
+    case 'unnoticed':
+    case 'suspected':
+    case 'uncertain':
+      if (!first.willFail) return null;
+      if (master.failed)
+        return heirOf(master, known) ? null : { type: 'undecided', node, refused: refusedBy([node], known) };
+      return master.state === 'suspected' ? suspected(first, master, known) : unnoticed(first, master, known);
+    case 'waitingElection': {
+      const rivals = known.nodes.filter((one) => one.master === node && isUp(one));
+      const candidate = alike.length === 1 && rivals.length === 1 ? replica : null;
+      const unaware = alike.flatMap((one) => (one.isUnaware ? (one.replica ?? []) : []));
+      return {
+        type: 'failed',
+        ...(unaware.length > 0 && { unaware }),
+        nodes: mastersIn(alike),
+        candidate,
+        busy: alike.length === 1 && silence === 'busy' && !master.ending,
+      };
+    }
+    case 'waitingVotes': {
+      const nodes = alike.flatMap((one) => one.replica ?? []);
+      const masters = mastersIn(alike);
+      const yes = named(known, replica)?.election?.voters ?? [];
+      return { type: 'asksVotes', nodes, masters, need, yes, refused: refusedBy(masters, known) };
+    }
+    case 'retry':
+      return replica !== null && have < need ? { type: 'retry', node, replica, have, need } : null;
+    default:
+      return null;
+  }
+}
+
+function ruledOut(first: Outlook, alike: readonly Outlook[], known: Known): Situation | null {
+  const { master: node, have, need, state } = first;
+  const replica = first.replica ?? '';
+  const group = (some: readonly Outlook[]) => ({
+    nodes: mastersIn(some),
+    refused: refusedBy(mastersIn(some), known),
+  });
+  const { refused } = group([first]);
+  switch (state) {
+    case 'newAddresses': {
+      const moved = known.nodes.filter((one) => isUp(one) && one.relations.addressUnknown);
+      return moved.length > 1 ? { type: state, nodes: namesOf(moved), refused: refusedBy([], known) } : null;
+    }
+    case 'noQuorum':
+      return { type: state, ...group(alike.filter((one) => one.have === have)), have, need };
+    case 'minority':
+    case 'noReplica':
+      return { type: state, ...group(alike) };
+    case 'replicaCutOff':
+      return { type: state, node, replica, have, need, refused };
+    case 'dataTooOld':
+      return { type: state, node, replica, never: wasNever(have * 1000) };
+    case 'forbidden':
+      return { type: state, node, replica };
+    default:
+      return null;
+  }
+}
+
+/** With all masters that were taken away in the same way and are not missed yet. */
+function unnoticed({ silence }: Outlook, master: ServerView, known: Known): Situation | null {
+  const { nodes, notes, atRisk } = known;
+  if (isUp(master) && silence !== 'cut') return null;
+  const away = awayOf(master, notes);
+  const others = nodes.filter(
+    (one) => one !== master && !isUp(one) && one.process === one.state && awayOf(one, notes) === away,
+  );
+  const timeouts = new Set(
+    nodes.filter((one) => isUp(one) && one !== master).map(({ nodeTimeout }) => nodeTimeout),
+  );
+  return {
+    type: 'unnoticed',
+    nodes: namesOf([master, ...others.filter(isOwner)]),
+    away,
+    partly: isUp(master) && !isIsolated(known, master.name),
+    scripted: master.relations.scripted,
+    timeout: timeouts.size === 1 ? ([...timeouts][0] ?? null) : null,
+    atRisk: isUp(master) ? atRisk : 0,
+  };
+}
+
+function suspected({ silence, need }: Outlook, master: ServerView, known: Known): Situation {
+  const { name: node, suspicions: have, busyWith: command } = master;
+  const network = isIsolated(known, node) ? 'isolated' : 'partly';
+  const how = isUp(master) ? (silence === 'busy' ? 'busy' : network) : 'stopped';
+  const isReached = isOwner(master) && isUp(master) && isAllServed(known);
+  return { type: 'suspected', node, how, command, have, need, atRisk: isReached ? known.atRisk : 0 };
+}

@@ -1,0 +1,38 @@
+// Questions about the nodes of a cluster that several situations ask. Pure.
+import { isFault } from '../../../engine/actions/notes';
+import { isUp } from '../../../scene/run';
+import type { Note, ServerView } from '../../../scene/run';
+import type { Known } from '../facts';
+
+export const isOwner = ({ slots }: ServerView): boolean => slots.length > 0;
+/** The node has slots by its own table. */
+export const claimsSlots = ({ slots, claims }: ServerView): boolean => (claims ?? slots).length > 0;
+
+export const named = ({ nodes }: Known, name: string | null | undefined): ServerView | undefined =>
+  nodes.find((node) => node.name === name);
+
+/** The processes that a cut keeps this node from talking with, in either direction. */
+export const cutFrom = ({ cuts }: Known, name: string): ReadonlySet<string> =>
+  new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : [])));
+
+export function isIsolated(known: Known, name: string): boolean {
+  const apart = cutFrom(known, name);
+  return (
+    apart.size > 0 && known.nodes.every((node) => node.name === name || !isUp(node) || apart.has(node.name))
+  );
+}
+
+/** The node and its master run, and no cut is between them. */
+export function reachesMaster(known: Known, node: ServerView): boolean {
+  const master = named(known, node.master);
+  return master !== undefined && isUp(node) && isUp(master) && !cutFrom(known, node.name).has(master.name);
+}
+
+const isTurn = (note: Note): boolean => isFault(note) || note.type === 'exited' || note.type === 'nodeReset';
+
+/** The notes from the last fault or repair on. */
+export const newsIn = ({ notes }: Known): readonly Note[] =>
+  notes.slice(Math.max(0, notes.findLastIndex(isTurn)));
+
+export const owns = (node: ServerView | undefined, slot: number): boolean =>
+  node?.slots.some(([first, last]) => first <= slot && slot <= last) === true;

@@ -1,0 +1,167 @@
+// Situations that people have caused: a manual failover, slots that move, a node that forgets the others, a command to the wrong
+// server. Pure.
+import { isAction } from '../../../engine/actions/notes';
+import { isClientName } from '../../../engine/names';
+import type { Situation } from '../../../i18n';
+import { keyText } from '../../key/text';
+import { isUp } from '../../../scene/run';
+import type { Note, ServerView } from '../../../scene/run';
+import { latest } from '../facts';
+import type { Known } from '../facts';
+import { claimsSlots, isOwner, named, newsIn, owns } from './nodes';
+import { refusedBy } from './service';
+
+type Redirect = Extract<Note, { readonly type: 'redirected' }>;
+
+/** A CLUSTER FAILOVER, until it is done or has timed out. */
+export function manualFailover(known: Known): Situation | null {
+  const node = known.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
+  const master = named(known, node?.master);
+  if (!node || !master) return null;
+  const order = known.notes.findLast(
+    ({ type, process }) => type === 'manualFailoverStarted' && process === node.name,
+  );
+  if (order?.type !== 'manualFailoverStarted') return null;
+  const isPaused = isUp(master) && master.relations.manualFailover;
+  const step = order.how === 'FORCE' ? 'forced' : isPaused ? 'paused' : 'asked';
+  return {
+    type: 'manualFailover',
+    node: node.name,
+    master: master.name,
+    step,
+    refused: refusedBy([master.name], known),
+  };
+}
+
+/** A person has just asked the wrong server. */
+export function asked(known: Known): Situation | null {
+  const action = known.notes.findLast((note) => isAction(note) || note.type === 'promoted');
+  if (action?.type !== 'command' && action?.type !== 'typed') return null;
+  const note = known.notes.findLast(
+    (one): one is Redirect => one.type === 'redirected' && one.causes.includes(action.n),
+  );
+  return note && note.n >= known.recentFrom ? redirected(known, note, isClientName(action.process)) : null;
+}
+
+/** Null once the answer is out of date. `learns`: the client keeps a table of the slots. */
+export function redirected(
+  known: Known,
+  { process: by, to, how, slot, context }: Redirect,
+  learns: boolean,
+): Situation | null {
+  const target = named(known, to);
+  const holds = how === 'ASK' ? target?.relations.importing.includes(slot) : owns(target, slot);
+  const client = context?.isFollowed ? 'follows' : learns ? 'learns' : 'stops';
+  const [key] = (owns(named(known, by), slot) && context?.keys?.map(keyText)) || [];
+  return holds ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
+}
+
+/** Slots move only while redis-cli moves them. Any other open slot waits for a person. */
+export function moving({ nodes }: Known): Situation | null {
+  const sources = nodes.filter(({ name, movesSlotsTo }) => movesSlotsTo !== null && movesSlotsTo !== name);
+  const resharded = sources.filter(({ isResharded }) => isResharded);
+  const type = resharded.length > 0 ? 'moving' : 'openSlot';
+  const [first, second] = resharded.length > 0 ? resharded : sources;
+  if (!first) return null;
+  return second ? { type, from: null, to: null } : { type, from: first.name, to: first.movesSlotsTo };
+}
+
+/** An atomic migration, as long as its source owns the slots. */
+export function migrating(known: Known): Situation | null {
+  for (const node of known.nodes.filter(isUp))
+    for (const { end, peer, step, slots } of node.migrations ?? []) {
+      if (step === 'retrying') return { type: 'migrating', from: peer, to: node.name, isRetrying: true };
+      const isOwned = slots.every(([first, last]) => node.slots.some(([a, b]) => a <= first && last <= b));
+      if (end === 'source' && step !== 'starting' && isOwned && node.movesSlotsTo === null)
+        return { type: 'migrating', from: node.name, to: peer, isRetrying: false };
+    }
+  return null;
+}
+
+const isStranger = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
+
+/** A master that has lost its table, by CLUSTER RESET or with its disk, while the others still count on it. */
+export function reset(known: Known): Situation | null {
+  const { nodes, notes, ring } = known;
+  const soft = nodes.find((node) => isStranger(node) && isOwner(node));
+  if (soft) return { type: 'reset', node: soft.name, how: 'soft', heir: heirOf(soft, soft.name, known) };
+  if (
+    ring.every(({ owner }) => owner !== null) ||
+    !nodes.some((node) => isUp(node) && node.knows > 1 && node.relations.freeSlots.length === 0)
+  )
+    return null;
+  const renewed = notes.filter(
+    (note) =>
+      (note.type === 'nodeReset' && note.how === 'hard') ||
+      (note.type === 'restarted' && note.disk === 'empty'),
+  );
+  const [hard, another] = nodes.filter(({ name }) => renewed.some(({ process }) => process === name));
+  return hard && !another && isStranger(hard)
+    ? { type: 'reset', node: hard.name, how: 'hard', heir: heirOf(hard, null, known) }
+    : null;
+}
+
+/** The replica that a forced failover would promote, in a cluster that has no other trouble. */
+function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known): string | null {
+  const others = nodes.filter((node) => node !== old && (isOwner(node) || node.role === 'replica'));
+  const isWell = ({
+    relations: { takesCommands, slowTo, lacks, addressUnknown, mustWait, freeSlots },
+    knows,
+  }: ServerView): boolean =>
+    takesCommands &&
+    knows > 1 &&
+    !addressUnknown &&
+    !mustWait &&
+    slowTo.length + lacks.length + freeSlots.length === 0;
+  if (cuts.length > 0 || !others.every(isWell) || others.filter(isOwner).length < 2) return null;
+  return others.find(({ role, master }) => role === 'replica' && master === follows)?.name ?? null;
+}
+
+/** A server without slots that was just added, or has just left. */
+/** The node was reset, and the others have forgotten it. */
+const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): boolean =>
+  scaling?.hasLeft === true &&
+  !relations.stillListed &&
+  notes.some((note) => note.type === 'forgotten' && note.about === name);
+
+/** The server that has joined after all other changes, however long ago it was started. */
+function lastJoined(news: readonly Note[], known: Known): ServerView | undefined {
+  const last = latest(news, 'met', 'promoted', 'demoted', 'replicates', 'replicaMigrated', 'slotOpened');
+  if (last?.type !== 'met' || latest(news, 'demoted') === undefined) return undefined;
+  return known.nodes.find(
+    (node) =>
+      [last.process, last.with].includes(node.name) &&
+      isUp(node) &&
+      node.role === 'master' &&
+      !claimsSlots(node) &&
+      node.knows > 1,
+  );
+}
+
+export function newcomer(known: Known): Situation | null {
+  const news = newsIn(known);
+  const joined = lastJoined(news, known);
+  if (joined) return { type: 'newcomer', node: joined.name, step: 'joined' };
+  const [turn] = news;
+  if (turn?.type !== 'added' && turn?.type !== 'nodeReset' && turn?.type !== 'restarted') return null;
+  const node = named(known, turn.process);
+  if (!node || !isUp(node) || node.role !== 'master' || claimsSlots(node)) return null;
+  if (news.some(({ type }) => type === 'promoted')) return null;
+  if (node.knows === 1)
+    return { type: 'newcomer', node: node.name, step: hasLeft(node, known) ? 'left' : 'alone' };
+  const hasMet = news.some((note) => note.type === 'met' && [note.process, note.with].includes(node.name));
+  if (hasMet) return { type: 'newcomer', node: node.name, step: 'joined' };
+  return turn.type === 'restarted' ? null : { type: 'newcomer', node: node.name, step: 'meeting' };
+}
+
+export function unowned(known: Known): Situation | null {
+  const free = known.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
+  if (free.length === 0) return null;
+  const count = free.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const [only] = free.length === 1 ? free : [];
+  const range = only ? ([only.first, only.last] as const) : null;
+  const refusing = known.ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
+  const down = [...new Set(refusing.flatMap(({ blocker }) => blocker?.node ?? []))];
+  const reads = refusing.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
+  return { type: 'unowned', count, range, down, reads, refused: refusedBy([], known) };
+}

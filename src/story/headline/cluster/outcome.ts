@@ -1,0 +1,172 @@
+// What a fault, a repair or a command has led to. Each is told only while the nodes still show it. Pure.
+import { isAction } from '../../../engine/actions/notes';
+import type { Situation } from '../../../i18n';
+import type { LongCommand } from '../../../i18n/situation';
+import { isUp, namesOf } from '../../../scene/run';
+import type { Note, ServerView } from '../../../scene/run';
+import { costOf, failoverCostOf, latest, smallerSide, wasShutOff } from '../facts';
+import type { Known } from '../facts';
+import { claimsSlots, isOwner, named, newsIn, reachesMaster } from './nodes';
+import { refusedBy } from './service';
+
+/** The nodes promoted since the last fault that are still masters. */
+function newMasters(known: Known): ServerView[] {
+  const names = new Set(newsIn(known).flatMap(({ type, process }) => (type === 'promoted' ? process : [])));
+  return known.nodes.filter(
+    (node) => names.has(node.name) && isUp(node) && isOwner(node) && claimsSlots(node),
+  );
+}
+
+/** A replica is promoted, and requests fail only because others have not followed. */
+export function switchover(known: Known): Situation | null {
+  const masters = newMasters(known);
+  if (masters.length === 0) return null;
+  const nodes = namesOf(masters);
+  const places = [...new Set(known.ring.flatMap(({ blocker }) => (blocker ? [blocker.node] : [])))].map(
+    (name) => named(known, name),
+  );
+  const old = places.find((node) => node && node.relations.replaced && !isOwner(node));
+  const isUnaware = (node: ServerView | undefined): boolean =>
+    node?.downBecause === 'uncovered' && !node.relations.agrees && node.relations.freeSlots.length === 0;
+  if (!places.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
+  const isFresh = (latest(known.notes, 'promoted')?.n ?? 0) >= known.justFrom;
+  if (places.some((node) => node !== old)) return isFresh ? { type: 'switchover', nodes, old: null } : null;
+  return old ? { type: 'switchover', nodes, old: old.name } : null;
+}
+
+/** What came before a person's last move or repair of slots has had its headline, and does not get it again. */
+function lastOrderIn(news: readonly Note[]): number {
+  const move = latest(news, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
+  return news.findLast((note) => note.n < (move?.n ?? 0) && isAction(note))?.n ?? 0;
+}
+
+export function outcome(known: Known): Situation | null {
+  const news = newsIn(known);
+  const masters = newMasters(known);
+  const from = lastOrderIn(news);
+  for (const note of news.filter(({ n }) => n > from).toReversed()) {
+    const found =
+      note.type === 'promoted' ? promotion(note, masters, known) : changeOfMaster(note, masters, known);
+    if (found) return found;
+  }
+  return null;
+}
+
+/** The note with which the node's last promotion began: a command, or an election of its own accord. */
+function originOf(name: string, { notes }: Known): Note | undefined {
+  const promoted = notes.findLast(({ type, process }) => type === 'promoted' && process === name)?.n ?? 0;
+  return notes.findLast(
+    (note) =>
+      note.n < promoted &&
+      note.process === name &&
+      ((note.type === 'manualFailoverStarted' && note.how === 'TAKEOVER') || note.type === 'electionStarted'),
+  );
+}
+
+/** The master whose place the node has last taken. */
+export function predecessorOf(name: string, known: Known): string | null | undefined {
+  const origin = originOf(name, known);
+  return origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
+}
+
+/** The running replica that has taken over since the others agreed that the master has failed. */
+export function heirOf({ name }: ServerView, known: Known): ServerView | undefined {
+  const { notes } = known;
+  const cleared = notes.findLast((note) => note.type === 'failCleared' && note.about === name)?.n ?? 0;
+  const failure = notes.find((note) => note.n > cleared && note.type === 'fail' && note.about === name);
+  const promoted = notes.filter(({ type, n }) => type === 'promoted' && n > (failure?.n ?? Infinity));
+  return promoted
+    .flatMap(({ process }) => named(known, process) ?? [])
+    .findLast((node) => predecessorOf(node.name, known) === name && isUp(node) && claimsSlots(node));
+}
+
+function promotion({ process: node }: Note, masters: readonly ServerView[], known: Known): Situation | null {
+  if (!namesOf(masters).includes(node)) return null;
+  const origin = originOf(node, known);
+  const master = predecessorOf(node, known);
+  const bystanders = known.nodes.filter((one) => isOwner(one) && !masters.includes(one));
+  const cost = failoverCostOf(known, bystanders);
+  if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
+    return { type: 'handedOver', node, master, ...cost };
+  const busy = longCommandOf(named(known, master), origin?.n ?? 0, known);
+  return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...cost };
+}
+
+/** What the master was doing when the others last agreed that it had failed, before that note. */
+function longCommandOf(master: ServerView | undefined, before: number, { notes }: Known): LongCommand | null {
+  if (!master || !isUp(master) || master.cutOff) return null;
+  const failedAt =
+    notes.findLast((note) => note.n < before && note.type === 'fail' && note.about === master.name)?.at ?? -1;
+  const period = master.history?.findLast(({ from }) => from <= failedAt);
+  if (
+    period?.condition !== 'busy' ||
+    (period.overAt ?? (master.condition === 'busy' ? Infinity : 0)) < failedAt
+  )
+    return null;
+  const hasRestarted = notes.some(
+    ({ type, process, at }) => type === 'restarted' && process === master.name && at >= period.from,
+  );
+  return hasRestarted ? null : { node: master.name, command: period.command };
+}
+
+function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Known): Situation | null {
+  const { type, process: node } = note;
+  if (
+    type !== 'demoted' &&
+    type !== 'replicates' &&
+    type !== 'replicaMigrated' &&
+    type !== 'manualFailoverTimedOut'
+  )
+    return null;
+  const view = named(known, node);
+  if (!view?.master || !isUp(view)) return null;
+  const { master } = view;
+  if (type === 'manualFailoverTimedOut') return { type: 'notHandedOver', node, master };
+  if (note.master !== master || !reachesMaster(known, view)) return null;
+  if (type === 'replicaMigrated') return { type: 'follows', node, master, left: note.from };
+  if (type === 'replicates')
+    return note.why === 'told' && !note.context?.isCreating
+      ? { type: 'follows', node, master, left: null }
+      : null;
+  if (note.context?.isDrained) return { type: 'drained', node, master };
+  if (namesOf(promoted).includes(master) || !originOf(master, known)) return null;
+  if (known.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
+  return { type: 'rejoined', node, master, ...costOf(known) };
+}
+
+/** The nodes that the last repair has brought back. */
+function returned(known: Known): readonly string[] {
+  const [turn] = newsIn(known);
+  if (turn?.type === 'restarted' || turn?.type === 'thawed') return [turn.process];
+  const cut = latest(known.notes, 'cut');
+  return turn?.type === 'healed' && cut
+    ? smallerSide(cut).filter((name) => wasShutOff(name, turn.n, known))
+    : [];
+}
+
+/** F6. A master with slots has come back before the others may clear its FAIL. */
+function isKeptFailed(node: ServerView, known: Known): boolean {
+  const backAt = newsIn(known)[0]?.at ?? Infinity;
+  return (
+    node.failed &&
+    isOwner(node) &&
+    known.notes.some(
+      (note) => note.type === 'fail' && note.about === node.name && (note.context?.keptUntil ?? 0) > backAt,
+    )
+  );
+}
+
+/** A node runs and can be reached again, but something is not settled yet. */
+export function returning(known: Known): Situation | null {
+  const names = new Set(returned(known));
+  for (const node of known.nodes) {
+    if (!names.has(node.name) || !isUp(node) || node.cutOff || node.condition !== null) continue;
+    const refused = refusedBy([], known);
+    const waits = node.downBecause === 'waiting' ? 'waits' : null;
+    const doubt = isKeptFailed(node, known) ? 'kept' : 'doubted';
+    const how = claimsSlots(node) && !isOwner(node) ? 'claims' : node.state === 'up' ? waits : doubt;
+    if (how && (refused === 'none' || claimsSlots(node)))
+      return { type: 'returning', node: node.name, how, refused };
+  }
+  return null;
+}

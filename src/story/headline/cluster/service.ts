@@ -1,0 +1,42 @@
+// What the clients of a cluster get, as sentences need it. Pure.
+import type { Refused, Situation } from '../../../i18n';
+import { isAllServed, isUp, namesOf } from '../../../scene/run';
+import type { Known } from '../facts';
+import { claimsSlots } from './nodes';
+
+export function refusedBy(masters: readonly string[], known: Known): Refused {
+  const { ring, nodes } = known;
+  const down = ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
+  const isDown = nodes.every(
+    (node) =>
+      !isUp(node) || !claimsSlots(node) || node.clusterState === 'fail' || masters.includes(node.name),
+  );
+  if (ring.every(({ served }) => !served)) {
+    const refuses = down.length > 0 && isDown;
+    if (ring.every(({ readBlocker }) => readBlocker)) return refuses ? 'all' : 'everyRequest';
+    if (ring.some(({ readBlocker }) => readBlocker)) return 'someReads';
+    return refuses ? 'writes' : 'everyKey';
+  }
+  const own = ring.filter(({ owner }) => masters.includes(owner ?? ''));
+  const failing = ring.filter(({ served }) => !served);
+  if (
+    own.length > 0 &&
+    own.length === failing.length &&
+    own.every(({ blocker, readBlocker }) => blocker && readBlocker)
+  )
+    return 'own';
+  return isAllServed(known) ? 'none' : 'some';
+}
+
+export function clusterDown(known: Known): Situation | null {
+  const { nodes, ring } = known;
+  const why = (['minority', 'uncovered', 'openImport', 'waiting'] as const).find((one) =>
+    nodes.some(({ downBecause }) => downBecause === one),
+  );
+  if (!why) return null;
+  const down = namesOf(nodes.filter(({ downBecause }) => downBecause === why));
+  const hit = ring.filter(({ blocker }) => down.includes(blocker?.node ?? ''));
+  if (hit.length === 0) return null;
+  const reads = hit.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
+  return { type: 'clusterDown', why, nodes: down, everywhere: hit.length === ring.length, reads };
+}

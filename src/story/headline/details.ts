@@ -1,0 +1,70 @@
+// What the details of a link, a client and a range of slots say. Boundary: pure; the panels ask the questions and lay it out.
+import type { SeenLink, SlotMap } from '../../engine';
+import { slotsText } from '../../i18n';
+import { readSlots } from '../../scene/diagram/picked';
+import type { Blocker, Range, RunInfo, RunView, Segment } from '../../scene/run';
+
+interface Selected extends Pick<RunView, 'ring'> {
+  readonly run: Pick<RunInfo, 'config'> | null;
+  readonly selection: string | null;
+}
+
+/** What the details are about. Only a cluster has slots; elsewhere the ring stands for the master. */
+export const subjectOf = ({ run, ring, selection }: Selected): string | null =>
+  run?.config.deployment !== 'cluster' && readSlots(selection ?? '') ? (ring[0]?.owner ?? null) : selection;
+
+export type LinkCut = 'none' | 'oneWay' | 'both';
+
+export const cutOf = ({ ways: [there, back] }: SeenLink): LinkCut =>
+  there.cut && back.cut ? 'both' : there.cut || back.cut ? 'oneWay' : 'none';
+
+export const rangesText = (ranges: readonly Range[]): string =>
+  slotsText(ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(','));
+
+/** A client's slot table by node; null for the slots of which it knows no node. */
+export function slotTableOf(ring: readonly Segment[]): ReadonlyMap<string | null, readonly Range[]> {
+  const owned = new Map<string | null, Range[]>();
+  for (const { owner } of ring) owned.set(owner, []);
+  for (const { first, last, owner } of ring) owned.get(owner)?.push([first, last]);
+  return owned;
+}
+
+export interface Stretch {
+  readonly slots: Range;
+  readonly owner: string | null;
+  readonly blocker: Blocker | null;
+  readonly readsFail: boolean;
+  readonly replicas: readonly string[];
+  /** In the owner's memory; null if no owner has any, or they are not counted yet. */
+  readonly keys: number | null;
+}
+
+function keysIn({ keys }: SlotMap, [first, last]: Range): number {
+  let sum = 0;
+  for (let at = 0; at < keys.length; at += 2) {
+    const slot = keys[at] ?? 0;
+    if (slot >= first && slot <= last) sum += keys[at + 1] ?? 0;
+  }
+  return sum;
+}
+
+export function stretchOf(
+  [first, end]: Range,
+  { ring, nodes }: Pick<RunView, 'ring' | 'nodes'>,
+  map: SlotMap | null,
+): Stretch {
+  const segment = ring.find((each) => each.first <= first && each.last >= first);
+  const slots = [first, Math.min(end, segment?.last ?? end)] as const; // the piece may have been split since it was selected
+  const owner = segment?.owner ?? null;
+  const hasMemory = nodes.some(({ name, process }) => name === owner && process !== 'dead');
+  return {
+    slots,
+    owner,
+    blocker: segment?.blocker ?? null,
+    readsFail: segment?.readBlocker !== undefined,
+    replicas: nodes.flatMap((node) =>
+      node.role === 'replica' && owner !== null && node.master === owner ? node.name : [],
+    ),
+    keys: map && hasMemory ? keysIn(map, slots) : null,
+  };
+}

@@ -1,0 +1,207 @@
+// Why the same faults have ended differently on two versions. Pure; i18n has the words.
+// Boundary: a rule is named only if the notes show it at work in one run and not in the other. Chance gets no sentence.
+import { isFault, isLoss } from '../../engine/actions/notes';
+import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
+import type { Traits } from '../../engine/versions';
+import type { Difference } from '../../i18n/compare';
+import type { NodeView, Note } from '../../scene/run';
+import { isTooFarBehind } from './facts';
+import { failoverTime } from './failoverTime';
+
+export interface Compared {
+  readonly notes: readonly Note[];
+  readonly nodes: readonly NodeView[];
+  /** Acknowledged writes and initial keys. */
+  readonly lost: number;
+  /** The time without service, µs. */
+  readonly unserved: number;
+}
+
+interface Side extends Compared {
+  readonly name: string;
+  readonly traits: Traits;
+}
+
+type Rule = (has: Side, lacks: Side) => Difference | null;
+
+const names = (has: Side, lacks: Side) => ({ has: has.name, lacks: lacks.name });
+const promotionIn = ({ notes }: Side): Note | undefined =>
+  notes.find(({ type }) => type === 'promoted' || type === 'becameMaster');
+
+/** The first failover, if the masters agreed on the failure and one election settled it. */
+function failoverIn(side: Side) {
+  const promoted = promotionIn(side);
+  if (!promoted) return null;
+  const before = side.notes.filter(({ n }) => n < promoted.n);
+  const [election, second] = before.filter(({ type }) => type === 'electionStarted');
+  const node = election?.context?.master;
+  if (!election || !node || second || election.context?.isManual) return null;
+  const failed = before.findLast(
+    (note) => note.type === 'fail' && note.about === node && note.by !== 'message',
+  );
+  const first = before.find((note) => note.type === 'fail' && note.about === node);
+  if (!first || failed?.type !== 'fail' || before.some(({ type }) => type === 'failCleared')) return null;
+  const suspicions = before.filter(
+    (note) => note.type === 'pfail' && note.about === node && note.context?.isMaster && note.n < first.n,
+  );
+  const isStranger = failed.by === 'stranger';
+  const took = failoverTime(side.notes, 0) ?? 0;
+  return { node, took, at: promoted.at, waited: election.at - first.at, suspicions, isStranger };
+}
+
+/** The least difference that the figures show, and the least part of it that is more than the phase of a cron; µs. */
+const VISIBLE = 100_000;
+const NOTICEABLE = 300_000;
+
+/** The two runs are not drawn at quite the same instant, µs. */
+const SLACK = 1_000_000;
+
+/** The worlds differ in more than the time of one failover, `by` µs: in what they have lost, or in their time without service. */
+const isOutweighed = (a: Side, b: Side, by: number): boolean =>
+  2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
+  Math.abs(a.unserved - b.unserved) > 2 * by + SLACK;
+
+/** A rule must account for half of the difference in time. The rest is the phase of the heartbeats. */
+const timing: Rule = (has, lacks) => {
+  const own = failoverIn(has);
+  const other = failoverIn(lacks);
+  if (!own || own.node !== other?.node || own.isStranger || other.isStranger) return null;
+  if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
+  const by = Math.abs(own.at - other.at);
+  if (isOutweighed(has, lacks, by)) return null;
+  const told = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
+    by >= VISIBLE && part >= NOTICEABLE && 2 * part >= by
+      ? { rule, ...names(has, lacks), node: own.node, part }
+      : null;
+  if (own.at < other.at)
+    return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
+      ? told('electionDelay', other.waited - own.waited)
+      : null;
+  // The same number of masters, since more may suspect it while the reports travel.
+  const count = Math.min(own.suspicions.length, other.suspicions.length);
+  const late = own.suspicions[count - 1];
+  const early = other.suspicions[count - 1];
+  return late?.context?.retryPause !== undefined && early && !lacks.traits.limitsReconnects
+    ? told('limitsReconnects', late.at - early.at)
+    : null;
+};
+
+/** A master came back with another ID, at any time of the run. Only one version has failed it, and so elected its replica. */
+function strangersIn(has: Side, lacks: Side): Difference[] {
+  if (lacks.traits.strangerFails) return [];
+  return has.notes.flatMap((failed): Difference[] => {
+    if (failed.type !== 'fail' || failed.by !== 'stranger') return [];
+    const node = failed.about;
+    const end = has.notes.findLast((note) => note.n < failed.n && note.process === node && isLoss(note));
+    const since = ({ notes }: Side) => notes.filter(({ at }) => at >= (end?.at ?? 0));
+    const own = since(has);
+    const other = since(lacks);
+    const heir = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
+    const isAbout = (note: Note): boolean => note.type === 'fail' && note.about === node;
+    const promoted = own.find(({ type, process }) => type === 'promoted' && process === heir?.process);
+    if (!promoted || heir?.context?.isManual || other.some(isAbout)) return [];
+    const next = other.find(
+      ({ type, process }) => process === promoted.process && (type === 'fullResync' || type === 'promoted'),
+    );
+    const isEmptied = next?.type === 'fullResync' && lacks.lost > has.lost;
+    return [{ rule: 'strangerFails', ...names(has, lacks), node, isEmptied }];
+  });
+}
+
+const emptied: Rule = (has, lacks) =>
+  strangersIn(has, lacks).findLast((each) => each.rule === 'strangerFails' && each.isEmptied) ?? null;
+const stranger: Rule = (has, lacks) => strangersIn(has, lacks).at(-1) ?? null;
+
+/** Q7. SENTINEL FAILOVER has found all replicas too far behind in one run, and has promoted one in the other. */
+const lateOrder: Rule = (has, lacks) => {
+  if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
+  const aborted = has.notes.find(isTooFarBehind);
+  const isOrder = (note: Note): boolean =>
+    note.type === 'command' &&
+    note.process === aborted?.process &&
+    /^SENTINEL FAILOVER /i.test(note.argv.join(' '));
+  const ordered = aborted && has.notes.findLast((note) => note.n < aborted.n && isOrder(note));
+  if (!ordered) return null;
+  const after = lacks.notes.filter(({ at }) => at >= ordered.at);
+  const choice = after.find(({ type }) => type === '+selected-slave' || type.startsWith('-failover-abort'));
+  const promoted = after.find(({ type }) => type === 'becameMaster');
+  return promoted &&
+    choice?.type === '+selected-slave' &&
+    choice.process === ordered.process &&
+    'about' in aborted
+    ? { rule: 'failoverMarksDown', ...names(has, lacks), node: aborted.about, heir: promoted.process }
+    : null;
+};
+
+const retry: Rule = (has, lacks) => {
+  const failure = has.notes.find((note) => note.type === 'slotMigrationFailed' && note.retries);
+  if (failure?.type !== 'slotMigrationFailed' || lacks.traits.retriesMigration) return null;
+  const lastIn = ({ notes }: Side) =>
+    notes.findLast(
+      (note) =>
+        (note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed') &&
+        note.slots === failure.slots,
+    )?.type;
+  const starts = has.notes.filter(({ type }) => type === 'slotMigrationStarted');
+  // Where the command goes to the source, a dead source leaves no note of a migration: only the command fails.
+  const ended = lacks.notes.findLast((note) => note.type === 'operatorDone');
+  const isOrderLost = ended?.type === 'operatorDone' && !ended.ok;
+  const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : isOrderLost;
+  return starts.length === 1 && lastIn(has) === 'slotsTakenOver' && hasFailed
+    ? { rule: 'retriesMigration', ...names(has, lacks) }
+    : null;
+};
+
+/** A slot was open when the heir took over without a mark. Only the notes know of a mark that the dead master alone had. */
+function wasLeftOpen({ notes }: Side, promoted: Note, slot: number): boolean {
+  const last = notes.findLast(
+    (note) =>
+      note.n < promoted.n && (note.type === 'slotOpened' || note.type === 'slotClosed') && note.slot === slot,
+  );
+  return promoted.context?.missesOpenSlot ?? last?.type === 'slotOpened';
+}
+
+const openSlot: Rule = (has, lacks) => {
+  const own = has.notes.find(({ type, context }) => type === 'promoted' && context?.inherited);
+  const other = lacks.notes.find(({ type, process }) => type === 'promoted' && process === own?.process);
+  if (!own?.context?.inherited || !other || lacks.traits.replicatesOpenSlots) return null;
+  return wasLeftOpen(lacks, other, own.context.inherited.slot)
+    ? { rule: 'replicatesOpenSlots', ...names(has, lacks), node: own.process }
+    : null;
+};
+
+/** Null unless all servers have had one version all the time. */
+function sideOf(run: Compared): Side | null {
+  const [version, second] = versionsAmong(run.nodes);
+  if (!version || second || run.notes.some((note) => note.type === 'restarted' && note.version)) return null;
+  return { ...run, name: versionName(version), traits: traitsOf({ version }) };
+}
+
+const faultsIn = ({ notes }: Side): string =>
+  notes.flatMap((note) => (isFault(note) ? `${note.at} ${note.type} ${note.process}` : [])).join();
+
+/** Null unless they have two versions and the same faults. */
+function sidesOf(first: Compared, second: Compared): readonly [Side, Side] | null {
+  const a = sideOf(first);
+  const b = sideOf(second);
+  return a && b && a.name !== b.name && faultsIn(a) === faultsIn(b) ? [a, b] : null;
+}
+
+/** Both versions promoted a replica less than a tenth of a second apart, and nothing larger sets them apart. */
+export function isSameFailover(first: Compared, second: Compared): boolean {
+  const sides = sidesOf(first, second);
+  const [a, b] = sides?.map(promotionIn) ?? [];
+  if (!sides || !a || !b) return false;
+  return Math.abs(a.at - b.at) < VISIBLE && !isOutweighed(...sides, 0);
+}
+
+/** Both runs must have the same world and seed, but for the version. Lost data comes first, then lost service, then time. */
+export function differenceOf(first: Compared, second: Compared): Difference | null {
+  const [a, b] = sidesOf(first, second) ?? [];
+  if (!a || !b) return null;
+  for (const rule of [emptied, lateOrder, stranger, openSlot, retry, timing]) {
+    const found = rule(a, b) ?? rule(b, a);
+    if (found) return found;
+  }
+  return null;
+}

@@ -1,0 +1,39 @@
+// What the store would hold of a run at this instant, where there is no page: for judges and tests.
+// Boundary: the caller lets time pass, and marks and collects the notes.
+import type { Note, Simulation } from '../../engine';
+import { ofPresentDeployment } from '../../worker/frames/story';
+import { markConditions, paint, printStrip } from '../../worker/frames/strip';
+import type { StripLog } from '../../worker/frames/strip';
+import type { RunView } from '../../scene/run';
+import { figuresOf, justFrom, recentFrom } from './facts';
+import type { Known } from './facts';
+
+export interface Look extends Known, Pick<RunView, 'strip'> {
+  readonly at: number;
+}
+
+type Watched = Pick<Simulation, 'config' | 'seed' | 'now' | 'survey' | 'service' | 'read'>;
+
+export function eyes(simulation: Watched, strip: StripLog, notes: readonly Note[]): () => Look {
+  const config = simulation.config;
+  const run = { number: 1, preset: null, config, seed: simulation.seed, processes: [] };
+  return () => {
+    const { totals, clients, outlook, cuts, nodes, sentinels, ring } = simulation.survey();
+    paint(strip, simulation.service(), simulation.now);
+    simulation.read((seen) => markConditions(strip, seen));
+    return {
+      run: simulation.config === config ? run : { ...run, config: simulation.config },
+      nodes,
+      sentinels,
+      outlook,
+      cuts,
+      ring,
+      notes: ofPresentDeployment(notes),
+      strip: printStrip(strip, []),
+      at: simulation.now,
+      ...figuresOf(totals, clients),
+      justFrom: justFrom(notes, simulation.now),
+      recentFrom: recentFrom(notes, simulation.now),
+    };
+  };
+}

@@ -1,0 +1,57 @@
+// The sentence with which a preset opens stays for three simulated seconds: twelve real ones at the calm pace.
+import { expect, test } from 'vitest';
+import { catalogue } from '../../i18n/en';
+import { presets } from '../../runs/share/presets';
+import { CALM_PACE } from '../../worker/director/director';
+import { isSentinel, isServer } from '../../scene/diagram/servers';
+import { justFrom, recentFrom } from './facts';
+import { headlineOf } from './headline';
+import { begin, kill, say } from '../testdata/played';
+import type { Played } from '../testdata/played';
+
+const READING_US = 12_000_000 * CALM_PACE;
+const costless = {
+  unserved: 0,
+  outages: 0,
+  lost: 0,
+  keysLost: 0,
+  atRisk: 0,
+  earlierOutage: false,
+  earlierLoss: false,
+  writesTo: null,
+};
+
+function headlineAt({ nodes, run, ...played }: Played, at: number): string {
+  const known = {
+    ...played,
+    ...costless,
+    run: { ...run, number: 1, seed: 7, processes: [] },
+    nodes: nodes.filter(isServer),
+    sentinels: nodes.filter(isSentinel),
+    justFrom: justFrom(played.notes, at),
+    recentFrom: recentFrom(played.notes, at),
+  };
+  return headlineOf(known, catalogue).headline.replace(/\d+ s\b/, ''); // a lag that grows makes no other sentence
+}
+
+test.each(presets)('$name keeps its first sentence, unless a fault comes', ({ name, from, timeline }) => {
+  const end = Math.min(from + READING_US, timeline.find(({ at }) => at > from)?.at ?? Infinity);
+  const playing = begin(name);
+  const seen = new Set<string>();
+  for (let at = from; at < end; at += 500_000) {
+    playing.run(at / 1e6);
+    seen.add(headlineAt(playing.look(), at));
+  }
+  expect([...seen]).toEqual([...seen].slice(0, 1));
+});
+
+test.each([
+  [say('n1', 'GET foo'), 'Wrong server: n1 sends the client to n3'],
+  [kill('n1'), 'n1 is dead'],
+])('an action replaces it at once: %o', (action, headline) => {
+  const playing = begin('three-masters');
+  playing.run(0.1);
+  playing.act(action);
+  playing.run(0.11);
+  expect(headlineAt(playing.look(), 110_000)).toBe(headline);
+});

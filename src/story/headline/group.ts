@@ -1,0 +1,55 @@
+// A world without slots as its situations see it: one acting master, and the servers around it. Pure.
+import type { OutageCause } from '../../engine/survey/view';
+import type { Away } from '../../i18n';
+import { isAllWritable, isUp, namesOf } from '../../scene/run';
+import type { NodeView, Note, ServerView } from '../../scene/run';
+import { awayOf } from './facts';
+import type { Known } from './facts';
+
+export interface MasterGroup extends Known {
+  readonly master: ServerView;
+  /** All running replicas, whichever server they copy. */
+  readonly replicas: readonly ServerView[];
+  /** Clients can write. */
+  readonly served: boolean;
+  readonly readable: boolean;
+}
+
+/** What a client meets at the old master, until it turns to the new one. */
+export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
+
+export function groupOf(known: Known): MasterGroup | null {
+  const { nodes, ring } = known;
+  const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
+  const replicas = nodes.filter((node) => isUp(node) && node.role === 'replica');
+  return master
+    ? {
+        ...known,
+        master,
+        replicas,
+        served: isAllWritable(known),
+        readable: ring.every(({ readBlocker }) => !readBlocker),
+      }
+    : null;
+}
+
+/** The running replicas from which no chain of fitting replicas leads to the master. */
+export function detached(
+  { nodes, master, replicas }: MasterGroup,
+  fits: (replica: ServerView) => boolean,
+): readonly string[] {
+  const attached = new Set([master.name]);
+  for (const name of attached)
+    for (const node of nodes) if (node.master === name && fits(node)) attached.add(node.name);
+  return namesOf(replicas).filter((name) => !attached.has(name));
+}
+
+/** The processes that went away in the same way as the first one that does not run. */
+export function alikeAway(
+  among: readonly NodeView[],
+  notes: readonly Note[],
+): { readonly nodes: readonly NodeView[]; readonly away: Away } | null {
+  const gone = among.filter((node) => !isUp(node));
+  const away = gone[0] && awayOf(gone[0], notes);
+  return away ? { nodes: gone.filter((node) => awayOf(node, notes) === away), away } : null;
+}

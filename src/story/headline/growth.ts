@@ -1,0 +1,115 @@
+// What the story and the headline say while a world gets sentinels or becomes a cluster. Pure; i18n has the words.
+import type { Note } from '../../engine';
+import { isAction } from '../../engine/actions/notes';
+import type { GrowthSummary } from '../../i18n/growth';
+import { SCALE_IN } from '../../runs/timeline/growth';
+import { isAllServed, isUp } from '../../scene/run';
+import type { Known } from './facts';
+
+type Step = Extract<Note, { readonly type: 'conversionStep' }>;
+
+export interface GrowthEvent {
+  readonly note: Note;
+  readonly summary: GrowthSummary;
+}
+
+export const isConversion = (note: Note): boolean =>
+  note.type === 'clientsReconfigured' && note.sentinels === 0;
+
+/** What happened to the servers before they were nodes explains nothing about the cluster. */
+export function sinceConversion<Seen extends Pick<Known, 'notes'>>(seen: Seen): Seen {
+  const at = seen.notes.findIndex(isConversion);
+  return at > 0 ? { ...seen, notes: seen.notes.slice(at) } : seen;
+}
+
+function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
+  const { step, node, slots = 0, isAtomic = false, context } = note;
+  const of = { type: 'growth', node } as const;
+  if (step === 'moving') return { ...of, step, slots, isAtomic };
+  if (step === 'joining' && earlier.at(-1)?.step !== 'stopping') return { ...of, step: 'resumed' };
+  if (step === 'joining') return { ...of, step, hadSentinels: Boolean(earlier.at(-1)?.context?.sentinels) };
+  if (step !== 'done') return { ...of, step };
+  const first = earlier.findLast((each) => each.step === 'stopping')?.context;
+  const since = (what: 'unserved' | 'lost'): number =>
+    (context?.cost?.[what] ?? 0) - (first?.cost?.[what] ?? 0);
+  return { ...of, step, unserved: since('unserved'), hasLost: since('lost') > 0 };
+}
+
+export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
+  const events = [] as GrowthEvent[];
+  const steps = [] as Step[];
+  for (const note of notes) {
+    const { type, process } = note;
+    if (type === 'clientsReconfigured' && note.sentinels > 0)
+      events.push({
+        note,
+        summary: { type: 'growth', step: 'watched', node: process, sentinels: note.sentinels },
+      });
+    if (type === 'conversionStep') {
+      events.push({ note, summary: summaryOf(note, steps) });
+      steps.push(note);
+    }
+    const last =
+      process === 'op' && (type === 'operatorDone' || type === 'killed') ? events.at(-1) : undefined;
+    if (last?.note.type === 'conversionStep' && last.note.step !== 'done')
+      events.push({ note, summary: { type: 'growth', step: 'stopped', node: last.note.node } });
+  }
+  return events;
+}
+
+const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
+
+const isStrained = ({ nodes }: Known): boolean =>
+  nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
+
+/** With a pool, the usual headline is about load, and would not mention the replica that has just been added. */
+function newReplicaIn(known: Known): GrowthSummary | null {
+  const last = known.run.config.connections > 0 ? known.notes.findLast(isAction) : undefined;
+  if (last?.type !== 'command' || last.argv[0] !== 'REPLICAOF') return null;
+  const {
+    name: replica = '',
+    master,
+    linkUp,
+    scaling,
+  } = known.nodes.find(({ name }) => name === last.process) ?? {};
+  const isWell =
+    isAllServed(known) &&
+    !isStrained(known) &&
+    known.nodes.every(isUp) &&
+    known.cuts.length + known.atRisk === 0;
+  return master && linkUp && scaling?.isAdded && isWell
+    ? { type: 'growth', step: 'replicated', node: master, replica }
+    : null;
+}
+
+function removedMasterIn(known: Known): GrowthSummary | null {
+  const last = known.notes.findLast(isAction);
+  if (last?.type !== 'command' || last.argv[0] !== SCALE_IN || !isAllServed(known) || isStrained(known))
+    return null;
+  const isDone = known.notes.some((note) => note.type === 'operatorDone' && note.ok && note.n > last.n);
+  return isDone ? { type: 'growth', step: 'left', node: last.argv[1] ?? '' } : null;
+}
+
+/** Null where the sentences of the deployment say what there is to say. */
+export const growthSituationOf = (known: Known): GrowthSummary | null =>
+  latestStepIn(known) ?? newReplicaIn(known) ?? removedMasterIn(known);
+
+function latestStepIn(known: Known): GrowthSummary | null {
+  const { notes, nodes, run, recentFrom } = known;
+  const growth = nodes.find((node) => node.growth)?.growth;
+  const last = growth?.step || run.config.atStart?.deployment ? growthEvents(notes).at(-1) : undefined;
+  if (!last) return null;
+  const { note, summary } = last;
+  const away = nodes.flatMap(({ name, process, cutOff }) => (process !== 'up' || cutOff ? name : []));
+  const later = notes.filter((each) => each.n > note.n && isAction(each));
+  const isServed = isAllServed(known);
+  if (growth?.step === 'stopping') return later.length === 0 ? summary : null;
+  if (growth?.isRunning && away.length === 0) return summary;
+  if (growth?.step)
+    return growth.isRunning || later.every(isRepair)
+      ? { type: 'growth', node: summary.node, step: 'stopped', away, isServed }
+      : null;
+  const isNews =
+    later.length === 0 && away.length === 0 && (note.n >= recentFrom || (isServed && !isStrained(known)));
+  return isNews && summary.step !== 'stopped' && known.atRisk === 0 ? summary : null;
+}

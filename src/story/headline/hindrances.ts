@@ -1,0 +1,63 @@
+// The actions that kept a lost write from its master's replicas: cuts, slow links and stopped replicas. Pure.
+// Boundary: the engine's causes name only what took a copy away. These are read from the notes, so they change no hash.
+import { isProcessEnd } from '../../engine/actions/notes';
+import type { NoteOf } from '../../i18n/catalogue';
+import type { NodeView, Note, RunInfo } from '../../scene/run';
+
+interface Told {
+  readonly notes: readonly Note[];
+  readonly nodes: readonly NodeView[];
+  readonly run: Pick<RunInfo, 'config'>;
+}
+
+type Loss = NoteOf<'writeLost'>;
+
+/** The losses that a copy on a replica would have prevented. */
+const uncopied: readonly Loss['why'][] = ['unreplicated', 'minority', 'copiedOver', 'memoryOnly', 'unsynced'];
+
+/** What a note does to the way from a master to a replica: it begins or ends a kind of hindrance. */
+function changeOf(note: Note, master: string, replica: string, usual: number): [string, boolean] | null {
+  const joins = (from: readonly string[], to: readonly string[]): boolean =>
+    [master, replica].some((name) => from.includes(name)) &&
+    [master, replica].some((name) => to.includes(name));
+  switch (note.type) {
+    case 'cut':
+      return joins(note.from, note.to) && (!note.oneWay || note.from.includes(master)) ? ['cut', true] : null;
+    case 'healed':
+      return note.from.length === 0 || joins(note.from, note.to) ? ['cut', false] : null;
+    case 'linkChanged':
+      return joins([note.from], [note.to])
+        ? ['link', note.latency + note.jitter > usual || note.loss > 0]
+        : null;
+    default:
+      if (note.process !== replica) return null;
+      if (isProcessEnd(note) || note.type === 'frozen') return ['process', true];
+      return note.type === 'thawed' || note.type === 'restarted' ? ['process', false] : null;
+  }
+}
+
+/** The hindrances that were in force between the acknowledgement (µs) and the end of the master or its replacement, the oldest first. */
+export function hindrancesOf(loss: Loss, ackedAt: number, { notes, nodes, run }: Told): readonly Note[] {
+  if (!uncopied.includes(loss.why)) return [];
+  const servers = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : node));
+  const shard = servers.find(({ name }) => name === loss.by)?.shard;
+  const holders = notes.filter(({ n }) => loss.causes.includes(n)).map(({ process }) => process);
+  const group = servers
+    .filter((node) => node.shard === shard || run.config.deployment !== 'cluster')
+    .map(({ name }) => name);
+  const isEnd = (note: Note): boolean =>
+    (isProcessEnd(note) && note.process === loss.by) ||
+    ((note.type === 'promoted' || note.type === 'becameMaster') && group.includes(note.process));
+  const end = Math.min(loss.n, notes.find((note) => note.at >= ackedAt && isEnd(note))?.n ?? Infinity);
+  const found = new Set<Note>();
+  for (const replica of group.filter((name) => name !== loss.by && !holders.includes(name))) {
+    const inForce = new Map<string, Note>();
+    for (const note of notes.filter(({ n }) => n < end)) {
+      const [kind, begins] = changeOf(note, loss.by, replica, run.config.latency + run.config.jitter) ?? [];
+      if (kind && begins && (note.at <= ackedAt || !inForce.has(kind))) inForce.set(kind, note);
+      else if (kind && !begins && note.at <= ackedAt) inForce.delete(kind);
+    }
+    for (const note of inForce.values()) found.add(note);
+  }
+  return [...found].toSorted((a, b) => a.n - b.n);
+}

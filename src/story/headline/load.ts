@@ -1,0 +1,102 @@
+// The headlines about load and memory, in any deployment. Pure; the engine says when a strain begins and ends.
+import { isLoss } from '../../engine/actions/notes';
+import type { Strain } from '../../engine/survey/view';
+import type { Situation, SlotlessSituation } from '../../i18n';
+import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
+import { hasPool, isAboutMemory, isUp, namesOf, strainOn } from '../../scene/run';
+import { latest } from './facts';
+import type { Known } from './facts';
+import { remedyIn } from './remedies';
+
+const helps: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
+  overload: ['faster', 'replicas', 'master', 'noSpeed', 'noWrites', 'oneKey'],
+  eviction: ['larger', 'master', 'noMemory', 'noRoom'],
+};
+
+export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): LoadSituation | null {
+  const all = nodes.filter((node) => strainOn(node, kind));
+  const strains = all.flatMap((node) => strainOn(node, kind) ?? []);
+  const [first] = strains;
+  if (!first) return null;
+  const hotKey = strains.every((strain) => strain.hotKey === first.hotKey) ? first.hotKey : null;
+  const since = Math.min(...strains.map(({ from }) => from));
+  const last = notes.findLast(({ context }) => context?.shortage);
+  const tried = last && last.at >= since ? remedyIn(last, notes, run.config) : null;
+  const futile = tried?.futile && helps[kind].includes(tried.futile) ? tried.futile : null;
+  const remedy = tried && helps[kind].includes(tried.remedy) ? tried.remedy : null;
+  return { type: 'strained', kind, nodes: namesOf(all), hotKey, remedy, futile };
+}
+
+/** Only while no fault and no remedy has come since. */
+function massEviction(known: Known): LoadSituation | null {
+  const situation = strained(known, 'eviction');
+  if (situation?.type !== 'strained') return null;
+  const since = known.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
+  for (const node of known.nodes) {
+    const found = strainOn(node, 'eviction')?.massEviction;
+    if (found && found.at >= since)
+      return { ...situation, nodes: [node.name], evicted: found.evicted, kept: found.kept };
+  }
+  return null;
+}
+
+export const overloaded = (known: Known): LoadSituation | null => strained(known, 'overload');
+
+function balanced({ nodes, notes, run, readFrom = 'master' }: Known): LoadSituation {
+  const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
+  const fed = nodes.filter((node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''));
+  const changedAt = notes.findLast((note) => note.type === 'workloadChanged' && !note.readFrom)?.at ?? 0;
+  const ended = nodes.flatMap(({ strains = [] }) => strains).toSorted((a, b) => (b.to ?? 0) - (a.to ?? 0))[0];
+  return {
+    type: 'balanced',
+    masters,
+    isAboutMemory: isAboutMemory(run.config, nodes),
+    readers: readFrom === 'master' ? 0 : fed.length,
+    cured: ended?.isCured && (ended.to ?? 0) > changedAt ? ended.kind : null,
+  };
+}
+
+type Kind = (Situation | SlotlessSituation)['type'];
+
+/** These say only that all is well, or tell of what load brings with it. */
+const calm: ReadonlySet<Kind> = new Set([
+  'quiet',
+  'redirected',
+  'alone',
+  'copied',
+  'watched',
+  'staleRead',
+  'resynced',
+] as const);
+/** The steps by which a server joins. */
+const joining: ReadonlySet<Kind> = new Set([
+  'newcomer',
+  'moving',
+  'migrating',
+  'spare',
+  'connecting',
+  'awaitsCopy',
+  'copying',
+  'unsynced',
+  'follows',
+] as const);
+
+/** Evictions matter more than routine, and a world with a pool is about load even while it is calm. */
+export function unlessAboutLoad<S extends Situation | SlotlessSituation>(
+  situation: S,
+  known: Known,
+): S | LoadSituation {
+  const { type } = situation;
+  const isCalm = calm.has(type);
+  const isJoining =
+    joining.has(type) ||
+    (situation.type === 'outage' && situation.cause === 'loading' && situation.fails === 'none');
+  const isPast = (type === 'recovered' || type === 'well') && latest(known.notes, 'writeLost') === undefined;
+  const isGoodNews = isCalm || isPast || type === 'promoted' || type === 'handedOver';
+  const dropped = isGoodNews && known.atRisk + known.keysLost + known.lost === 0 && massEviction(known);
+  if (dropped) return dropped;
+  if (known.atRisk + known.keysLost > 0 || !(isCalm || isPast || (isJoining && known.lost === 0)))
+    return situation;
+  const hasTraffic = hasPool(known.run.config) && (known.rate ?? 0) > 0;
+  return strained(known, 'eviction') ?? (isCalm && hasTraffic ? balanced(known) : situation);
+}

@@ -1,0 +1,26 @@
+// Names the zone when a headline is about a server that has stopped with its whole zone. Pure.
+import type { Catalogue } from '../../i18n';
+import { isUp, namesOf } from '../../scene/run';
+import type { Known } from './facts';
+import { about } from './subjects/shared';
+import type { Told } from './subjects/shared';
+
+/** The subject has the zone in any case. The headline begins with it only if `isNamed`. */
+export function withLostZone(
+  told: Told,
+  isNamed: boolean,
+  { nodes, sentinels }: Known,
+  words: Catalogue,
+): Told {
+  const all = [...nodes, ...sentinels];
+  const { subject } = told;
+  const zone = all.find(({ name, process }) => process === 'dead' && subject.nodes.includes(name))?.zone;
+  const members = zone ? all.filter((node) => node.zone === zone) : [];
+  if (!zone || members.some(({ process }) => process !== 'dead') || !all.some(isUp)) return told;
+  if (!isNamed) return { ...told, subject: { ...subject, place: zone } };
+  return {
+    ...told,
+    headline: words.inLostZone(zone.replace(/^zone-/, ''), told.headline),
+    subject: { ...subject, ...about(subject.nodes, namesOf(members)), place: zone },
+  };
+}

@@ -1,0 +1,85 @@
+// While initial keys are gone, keys are stranded by a move, or a start has just deleted keys,
+// no sentence may say that all is well with the data. Pure.
+// Boundary: a sentence with a cost tells the loss itself; this amends the others.
+import { isLoss } from '../../engine/actions/notes';
+import type { Said, Situation, SlotlessSituation } from '../../i18n';
+import type { InitialKeysTexts } from '../../i18n/initialKeys';
+import { hasLoss } from '../../i18n/loss';
+import type { Note } from '../../scene/run';
+import { costOf, isPromotion } from './facts';
+import type { Known } from './facts';
+import type { HeadlineRow } from './kinds';
+import { about } from './subjects/shared';
+import type { Told } from './subjects/shared';
+
+type Any = Situation | SlotlessSituation;
+type Amendment = Said & Partial<Pick<Told, 'subject'>>;
+
+/** The replica has come from another shard. Its keys are those of its former master, and this one has its own. */
+const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolean =>
+  run.config.deployment === 'cluster' &&
+  nodes.some(
+    (node) =>
+      node.name === name &&
+      node.role === 'replica' &&
+      !node.relations.outlivedMaster &&
+      node.relations.lacksWritesOf.includes(master),
+  );
+
+/** A serving master lacks data that is not lost yet. Acknowledged writes among it would count as at risk. */
+function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string | null {
+  const { run, nodes } = known;
+  if (run.config.preload === 0) return null;
+  if (situation.type === 'back' && situation.keepers[0])
+    return texts.willLose(situation.node, situation.keepers[0]);
+  for (const { name, process, slots, relations } of nodes) {
+    if (process !== 'up' || slots.length === 0) continue;
+    const holder = relations.lacksWritesOf.find((other) => !isNewcomer(other, name, known));
+    if (holder) return texts.lacks(name, holder);
+  }
+  const last = nodes.find(({ process, relations }) => process === 'up' && relations.rewritesLastCopy);
+  return last?.master ? texts.lacks(last.master, last.name) : null;
+}
+
+const isIncident = (note: Note): boolean =>
+  isLoss(note) || isPromotion(note) || note.type === 'restarted' || note.type === 'slotOpened';
+
+/** Tells that a master has deleted keys at its start. Null if that is no longer the latest event, or the node is no master. */
+function deletionAtStart(known: Known, texts: InitialKeysTexts): Amendment | null {
+  const note = known.notes.findLast((each) => each.context?.keysLoaded !== undefined || isIncident(each));
+  const loaded = note?.context?.keysLoaded;
+  if (note?.type !== 'keysDeleted' || loaded === undefined) return null;
+  const { process: node, keys: deleted } = note;
+  if (!known.nodes.some(({ name, role }) => name === node && role === 'master')) return null;
+  const cost = costOf(known);
+  const { headline, line } = texts.deletedAtStart({ node, deleted, loaded });
+  return { headline, line: hasLoss(cost) ? `${line} ${texts.lost(cost)}` : line, subject: about(node) };
+}
+
+/** Null if the sentence stands as it is. */
+export function withMissingKeys(
+  said: Said,
+  { situation, reassures }: { readonly situation: Any; readonly reassures: HeadlineRow['reassures'] },
+  known: Known,
+  texts: InitialKeysTexts,
+): Amendment | null {
+  if (!reassures && situation.type !== 'astray') return null;
+  const cost = costOf(known);
+  // While redis-cli runs, it may be about to move them.
+  const holder = known.nodes.find(({ relations }) => relations.stranded && !relations.operated);
+  if (holder?.relations.stranded && !cost.ongoing) {
+    const line = texts.stranded(holder.name, holder.relations.stranded);
+    const loss = cost.lost + cost.keysLost > 0 ? ` ${texts.lost({ ...cost, atRisk: 0 })}` : '';
+    return { headline: texts.incomplete, line: line + loss };
+  }
+  if (situation.type === 'astray') return null;
+  const deletion = (reassures === 'headline' || cost.keysLost > 0) && deletionAtStart(known, texts);
+  if (deletion) return deletion;
+  const gap = lackIn(situation, known, texts);
+  if (gap === null && cost.keysLost === 0) return null;
+  const isTold = 'keysLost' in situation && hasLoss(cost);
+  return {
+    headline: reassures === 'headline' || 'overlaps' in situation ? texts.incomplete : said.headline,
+    line: isTold ? said.line : hasLoss(cost) || gap === null ? texts.lost(cost) : gap,
+  };
+}

@@ -1,0 +1,88 @@
+// Why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the causes, and i18n the words.
+import type { Blocker } from '../../engine/survey/view';
+import type { Outage } from '../../i18n';
+import { chainedTo } from '../../scene/diagram/servers';
+import { hasPool } from '../../scene/run';
+import { awayOf, isCutTowards } from './facts';
+import type { Known } from './facts';
+
+/** The first cause that fits for which writes fail, or else reads. */
+export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
+  const { ring } = known;
+  for (const side of ['blocker', 'readBlocker'] as const) {
+    const first = ring.flatMap((segment) => segment[side] ?? []).find(fits);
+    if (!first) continue;
+    const hit = ring.filter((one) => isSame(one[side], first));
+    const both = hit.filter(({ blocker, readBlocker }) => blocker && readBlocker);
+    const fails = both.length > 0 ? 'both' : side === 'blocker' ? 'writes' : 'reads';
+    const allKeys = ring.every(
+      ({ blocker, readBlocker }) => !blocker === (fails === 'reads') && !readBlocker === (fails === 'writes'),
+    );
+    const lost = new Set(
+      ring.flatMap(({ blocker: one }) =>
+        one?.cause === 'unreachable' && one.client === first.client && one.node !== first.node
+          ? [one.node]
+          : [],
+      ),
+    );
+    const others = both.flatMap((one) => one[side === 'blocker' ? 'readBlocker' : 'blocker'] ?? []);
+    const [second] = others.some((one) => isSame(one, first)) ? [] : others;
+    const found: Outage = {
+      ...detailsOf(first, known),
+      fails,
+      allKeys,
+      alsoUnreachable: lost.size,
+      ...(second && {
+        also: { ...detailsOf(second, known), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
+      }),
+    };
+    const onlyAnswers = side === 'blocker' && lost.size === 0 && losesOnlyAnswers(first, known);
+    return onlyAnswers ? { ...found, onlyAnswers } : found;
+  }
+  return null;
+}
+
+const isSame = (a: Blocker | null | undefined, b: Blocker): boolean =>
+  a?.cause === b.cause && a.node === b.node;
+
+const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): boolean =>
+  cause === 'unreachable' &&
+  client !== null &&
+  node !== null &&
+  isCutTowards(cuts, node, client) &&
+  !isCutTowards(cuts, client, node);
+
+/** A server that is busy, overloaded, loading or has a stalled disk. It says nothing of requests: ask `outageOf` first. load.ts tells of a pool's queues. */
+export function strainOf(known: Known): Outage | null {
+  for (const { name: node, process, condition, diskStalled } of known.nodes) {
+    const isStrain =
+      condition === 'busy' ||
+      (condition === 'overloaded' && !hasPool(known.run.config)) ||
+      condition === 'loading';
+    const cause = isStrain ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
+    if (cause) return { ...detailsOf({ cause, node }, known), fails: 'none', allKeys: false };
+  }
+  return null;
+}
+
+function detailsOf(
+  { cause, node }: Pick<Blocker, 'cause' | 'node'>,
+  { nodes, sentinels, notes }: Known,
+): Omit<Outage, 'fails' | 'allKeys'> {
+  const server = nodes.find(({ name }) => name === node);
+  const process = server ?? sentinels.find(({ name }) => name === node);
+  const [chained] = cause === 'noReplicas' && server ? chainedTo(server, nodes) : [];
+  return {
+    ...(chained?.master ? { chained: { node: chained.name, master: chained.master } } : {}),
+    type: 'outage',
+    cause,
+    node: node ?? '',
+    away: cause === 'dead' && process ? awayOf(process, notes) : null,
+    command: server?.busyWith ?? null,
+    key: server?.hotKey ?? null,
+    ...(server?.ending && (cause === 'busy' || cause === 'loading') && { ending: server.ending }),
+    ...(cause === 'outOfMemory' && server?.maxmemoryPolicy && { policy: server.maxmemoryPolicy }),
+    pausedBy: server?.pausedBy ?? null,
+    onlyWrites: cause === 'paused' && server?.relations.pausesOnlyWrites === true,
+  };
+}

@@ -1,0 +1,58 @@
+// The sentence above the scene, on the page and in a figure: the answer to a command, news of the followed key, or the headline.
+import type { Catalogue } from '../../i18n';
+import type { KeyView } from '../../worker/key/keyView';
+import { answerOf, answerText } from '../key/answer';
+import { lostKeysHeadline } from '../key/lostKeys';
+import { keyHeadlineOf, withKey } from '../key/news';
+import { routingOf } from '../key/routing';
+import { keySubjects, routingSubject } from '../key/subjects';
+import { showIn } from '../key/text';
+import { wholeWorld } from '../../scene/subject';
+import { asked } from './cluster/operations';
+import type { Known } from './facts';
+import { headlineKindOf, headlineOf } from './headline';
+import { withLossFirst } from './lossFirst';
+import { authoredSubject } from './subjects/authored';
+import { about, request, subjectFrom } from './subjects/shared';
+import type { Told } from './subjects/shared';
+
+interface Besides {
+  readonly keyView: KeyView | null;
+  /** The headline of a lesson's step. It is shown while there is no news. */
+  readonly ofStep: string | null;
+  /** A lesson has written the key, and the reader has done nothing yet. */
+  readonly isScripted?: boolean;
+  /** Beside another world. There may be no room for the quiet line, nor for the labels of the picture. */
+  readonly isCompared?: boolean;
+}
+
+/** That the key has moved before its slot says more than its value. */
+function isAsk(known: Known): boolean {
+  const redirect = asked(known);
+  return redirect?.type === 'redirected' && redirect.key !== undefined;
+}
+
+export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Told {
+  const { keyView, ofStep, isScripted, isCompared } = besides;
+  const tellsReply = keyView !== null || ofStep === null;
+  const routing = tellsReply ? routingOf(known, keyView?.key ?? null) : null;
+  if (routing)
+    return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, known) };
+  const answer = tellsReply ? answerOf(keyView, known) : null;
+  if (answer) return { ...answerText(answer, words), subject: request(answer.node) };
+  const lostKeys =
+    keyView && ofStep === null && !isScripted && !isCompared && lostKeysHeadline(keyView, known, words);
+  if (lostKeys) return lostKeys;
+  const say = (of: Known): Told =>
+    ofStep !== null && headlineKindOf(of).isNoNews
+      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, of, wholeWorld) }
+      : headlineOf(of, words);
+  const usual = isCompared ? withLossFirst(known, say, words) : say(known);
+  const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
+  if (!found || isAsk(known)) return usual;
+  const news =
+    isScripted && found.news.type === 'set' ? { ...found.news, type: 'holds' as const } : found.news;
+  const ofKey = subjectFrom(keySubjects, news, known);
+  const subject = found.isAside ? { ...usual.subject, ...about(usual.subject.nodes, ofKey.nodes) } : ofKey;
+  return { ...withKey(usual, { ...found, news }, words), subject: { ...subject, key: keyView.key } };
+}

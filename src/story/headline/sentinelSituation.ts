@@ -1,0 +1,217 @@
+// What the sentinels do about their master, or why they cannot, from the engine's outlook. Pure; i18n has the words.
+import { isFault } from '../../engine/actions/notes';
+import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
+import type { SlotlessSituation } from '../../i18n';
+import { isUp, namesOf } from '../../scene/run';
+import type { SentinelView } from '../../scene/run';
+import { awayOf, isTooFarBehind } from './facts';
+import { alikeAway, leftBehind } from './group';
+import type { MasterGroup } from './group';
+import { outageOf } from './outage';
+
+const watching = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
+  sentinels.filter((one) => isUp(one) && one.follows !== null);
+
+const areAllTilted = (group: MasterGroup): boolean =>
+  watching(group).length > 0 && watching(group).every(({ tilt }) => tilt);
+
+/** Null unless enough sentinels miss the master, or one of them replaces it. */
+export function failover(group: MasterGroup): SlotlessSituation | null {
+  const { master, served, readable } = group;
+  const outlook = master.sentinelOutlook;
+  if (!outlook) return null;
+  const { step, obstacle, delay } = outlook;
+  if (outlook.coordinated && step !== 'reconfiguration') return coordinated(group, outlook);
+  if (outlook.leader !== null && step !== 'election' && obstacle?.type !== 'noReplica')
+    return led(group, outlook);
+  const node = outlook.master;
+  if (node !== master.name || master.role === 'replica')
+    return group.sentinels.some(isUp) ? { type: 'misdirected', node, served, readable } : null;
+  const isEarly = step === 'unnoticed' || step === 'sdown';
+  if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
+  const shutOut = noPassword(group, outlook);
+  if (shutOut) return shutOut;
+  // What keeps a running master from answering its clients says more than the sentinels' doubts.
+  const cause = outageOf(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
+  if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
+  const never = obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
+  if (never) return ignored(group) ?? never;
+  const waits = step === 'sdown' ? delay !== null : delay?.why === 'tilt' && !areAllTilted(group);
+  if (isEarly && !waits) return missed(group, outlook);
+  if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
+  const sure = watching(group).filter(({ verdicts }) =>
+    verdicts.some((one) => one.about === node && one.odown),
+  );
+  const single = sure.find(({ name }) => name === outlook.leader) ?? sure[0];
+  const alone = single && sure.every(({ quorum }) => quorum === 1) ? single.name : null;
+  const { leader: sentinel, have, need, certain } = outlook;
+  return sentinel === null
+    ? { type: 'odown', node, alone, soon: certain }
+    : { type: 'leader', node, alone, sentinel, have, need, agreed: sure.length > 0 };
+}
+
+/** Sentinels that never got in know no replica and no other sentinel, so that is only a consequence. */
+function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
+  const { master, served, atRisk } = group;
+  const all = watching(group);
+  const isShutOut = ({ name, relations, knownReplicas }: SentinelView): boolean =>
+    relations.lacksAuthPass && knownReplicas === 0 && missedBy.includes(name);
+  return obstacle && isUp(master) && served && atRisk === 0 && all.length > 0 && all.every(isShutOut)
+    ? { type: 'noPassword', node: master.name, by: namesOf(all) }
+    : null;
+}
+
+function ignored({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
+  const rival = nodes.find((node) => isUp(node) && node.claims !== null);
+  return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
+    ? { type: 'ignored', node: rival.name, master: master.name, readable }
+    : null;
+}
+
+function led(
+  group: MasterGroup,
+  { leader, step, replica, forced, obstacle }: SentinelOutlook,
+): SlotlessSituation {
+  // These steps can take minutes, and must not hide an outage that the failover does not explain.
+  const isLong = step === 'reconfiguration' || (forced && obstacle !== null);
+  const outage = isLong && outageOf(group, ({ node, cause }) => node === replica || !leftBehind.has(cause));
+  if (outage) return outage;
+  const shown = step === 'promotion' || step === 'reconfiguration' ? step : 'selection';
+  return {
+    type: 'leads',
+    sentinel: leader ?? '',
+    step: obstacle ? 'stuck' : shown,
+    replica: replica ?? '',
+    forced,
+    atRisk: group.atRisk,
+  };
+}
+
+/** The pause and the change of roles belong to it. Any other outage is the news. */
+function coordinated(
+  group: MasterGroup,
+  { leader, step, replica, have, need }: SentinelOutlook,
+): SlotlessSituation {
+  const ballot = step === 'election' && have < need ? { have, need } : null;
+  return (
+    outageOf(group, ({ cause }) => cause !== 'readOnly' && cause !== 'paused') ?? {
+      type: 'coordinated',
+      sentinel: leader ?? '',
+      replica,
+      ballot,
+    }
+  );
+}
+
+function missed(
+  group: MasterGroup,
+  { step, missedBy, timeout, have, need }: SentinelOutlook,
+): SlotlessSituation {
+  const { master, cuts, notes, atRisk } = group;
+  const node = master.name;
+  const by = missedBy.length < watching(group).length ? missedBy : null;
+  if (step === 'sdown') return { type: 'sdown', node, by, have, need, atRisk };
+  const severed = cuts.flatMap(({ from, to }) => (from.includes(node) ? to : to.includes(node) ? from : []));
+  const isAway = !isUp(master) || (by === null && missedBy.every((name) => severed.includes(name)));
+  return {
+    type: 'unnoticed',
+    node,
+    by,
+    away: isAway ? awayOf(master, notes) : null,
+    timeout: master.relations.scripted ? null : timeout,
+    tilt: areAllTilted(group),
+    atRisk,
+  };
+}
+
+/** Q7. Each sentinel has been ordered to fail over, and has found no replica. So more sentinels would not help. */
+function areOrdersInVain(group: MasterGroup): boolean {
+  const { notes, master, replicas } = group;
+  const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isTooFarBehind);
+  const all = watching(group);
+  return (
+    !isUp(master) &&
+    all.length > 0 &&
+    replicas.some((one) => one.master === master.name) &&
+    all.every(({ name }) => since.some(({ process }) => process === name))
+  );
+}
+
+function irreplaceable(
+  group: MasterGroup,
+  obstacle: SentinelObstacle | null,
+  wanted: boolean,
+): SlotlessSituation | null {
+  const { master, served, readable, notes } = group;
+  const reset = watching(group).some(
+    ({ name, knownReplicas, knownSentinels }) =>
+      (obstacle?.type === 'noReplica' ? knownReplicas : knownSentinels) === 0 &&
+      notes.some(({ type, process }) => type === '+reset-master' && process === name),
+  );
+  const about = { node: master.name, wanted, served, readable, reset };
+  if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
+  if (obstacle?.type !== 'tooFew') return null;
+  if (obstacle.isTooLate || (obstacle.why === 'stopped' && areOrdersInVain(group)))
+    return { type: 'noReplica', ...about, reset: false, unsuitable: 'stale' };
+  return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
+}
+
+/** Some sentinels miss the master or hold it down, but too few for a failover. */
+export function doubts(group: MasterGroup): SlotlessSituation | null {
+  const { name: node, sentinelOutlook: outlook, suspectedBy } = group.master;
+  if (outlook?.obstacle?.type !== 'answers' || suspectedBy.length === 0) return null;
+  const by = outlook.missedBy;
+  if (by.length === 0 || outlook.step !== 'sdown') return { type: 'doubted', node, by: suspectedBy };
+  const { need } = outlook.obstacle;
+  return {
+    type: 'noQuorum',
+    node,
+    by,
+    answered: watching(group).length - by.length,
+    need,
+    differs: watching(group).some(({ quorum }) => quorum < need),
+  };
+}
+
+export function sentinelTrouble(group: MasterGroup): SlotlessSituation | null {
+  const { sentinels, master, notes } = group;
+  const readiness = master.prospects?.readiness;
+  const gone = alikeAway(sentinels, notes);
+  if (gone && readiness) {
+    const { need, obstacle, delay, certain } = readiness;
+    const have = watching(group).length;
+    const enough = have < need ? false : obstacle || delay || !certain ? null : true;
+    return { type: 'sentinelAway', nodes: namesOf(gone.nodes), away: gone.away, have, need, enough };
+  }
+  const tilted = sentinels.find((node) => isUp(node) && node.tilt);
+  return tilted ? { type: 'tilt', sentinel: tilted.name } : null;
+}
+
+/** The master is well, but could not be replaced. */
+export function unready(group: MasterGroup): SlotlessSituation | null {
+  const { name: node, prospects } = group.master;
+  if (group.sentinels.length === 0) return null;
+  return prospects?.readiness
+    ? irreplaceable(group, prospects.readiness.obstacle, false)
+    : { type: 'unwatched', node };
+}
+
+/** That cuts leave too few sentinels for a failover says more than the cuts themselves. */
+export function sentinelsApart(group: MasterGroup): SlotlessSituation | null {
+  const isShort = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
+  return isShort && group.cuts.length > 0 && group.atRisk === 0 ? unready(group) : null;
+}
+
+export function watched(group: MasterGroup): SlotlessSituation | null {
+  const { name: node, prospects } = group.master;
+  if (!prospects?.readiness) return null;
+  const { delay, need, certain } = prospects.readiness;
+  if (delay) return { type: 'delayed', node, wanted: false, tilt: delay.why === 'tilt', until: delay.until };
+  return {
+    type: 'watched',
+    node,
+    sentinels: watching(group).filter(({ follows }) => follows === node).length,
+    need,
+    ready: certain,
+  };
+}

@@ -1,0 +1,263 @@
+// Finds the present situation of a world without slots. The first that holds is shown: a failover, what keeps clients from their
+// data, what has changed, smaller trouble, calm. The state decides; notes only say how it came about. Pure; i18n has the words.
+import { isLoss } from '../../engine/actions/notes';
+import type { SlotlessSituation } from '../../i18n';
+import { isUp, namesOf } from '../../scene/run';
+import type { Note, ServerView } from '../../scene/run';
+import { repeatedCopyOf } from './copyLoop';
+import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, latest, wasShutOff } from './facts';
+import type { Known } from './facts';
+import { awaitedCopyOf } from './firstCopy';
+import { alikeAway, detached, groupOf, leftBehind } from './group';
+import type { MasterGroup } from './group';
+import { slotlessKinds } from './kinds';
+import { overloaded, unlessAboutLoad } from './load';
+import { outageOf, strainOf } from './outage';
+import { copyingOf, resyncedOf } from './resync';
+import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
+import { wrongPasswordOf } from './wrongPassword';
+
+const byUrgency: readonly ((group: MasterGroup) => SlotlessSituation | null)[] = [
+  failover,
+  awaitsHeir,
+  masterless,
+  oldAddress,
+  rivals,
+  failing,
+  repeatedCopyOf,
+  overloaded,
+  strainOf,
+  doubts,
+  wrongPasswordOf,
+  aftermath,
+  awayWithRisk,
+  sentinelOrCut,
+  serverAway,
+  sentinelsApart,
+  cutLine,
+  replication,
+  unready,
+  resyncedOf,
+  recovered,
+  spare,
+  watched,
+];
+
+export function slotlessSituationOf(known: Known): SlotlessSituation {
+  const group = groupOf(known);
+  if (!group) return { type: 'well', afterCut: false, ...costOf(known) };
+  for (const find of byUrgency) {
+    const found = find(group);
+    if (found) return unlessAboutLoad(unlessEndangered(found, group), known);
+  }
+  return unlessAboutLoad(unlessEndangered(calm(group), group), known);
+}
+
+const unlessEndangered = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
+  atRisk > 0 && slotlessKinds[situation.type].yieldsToRisk ? { type: 'endangered', atRisk } : situation;
+
+/** The number of the last such note of a server, or 0. */
+const when = ({ notes }: MasterGroup, { name }: ServerView, ...types: readonly Note['type'][]): number =>
+  notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
+
+/** When the server was promoted in its present life, or 0. */
+function promotedAt(group: MasterGroup, node: ServerView): number {
+  const promoted = when(group, node, 'becameMaster');
+  return promoted > when(group, node, 'restarted') ? promoted : 0;
+}
+
+/** When the server was restarted or thawed, or when its last cut healed; or 0. */
+function returnedAt(group: MasterGroup, node: ServerView): number {
+  const { notes } = group;
+  const cut = notes.findLast((note) => note.type === 'cut' && [...note.from, ...note.to].includes(node.name));
+  const healed = cut && !node.cutOff ? latest(notes, 'healed') : undefined;
+  return Math.max(when(group, node, 'restarted', 'thawed'), healed?.n ?? 0);
+}
+
+// ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
+
+const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
+
+/** Until its FAILOVER is over, the server refuses REPLICAOF. */
+function awaitsHeir({ master, nodes, notes, cuts, served, readable }: MasterGroup): SlotlessSituation | null {
+  const { name: node, master: heir } = master;
+  if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
+  const target = nodes.find(({ name }) => name === heir);
+  const isApart = isCutTowards(cuts, node, heir) || isCutTowards(cuts, heir, node);
+  const away = target && (!isUp(target) || isApart) ? awayOf(target, notes) : null;
+  const isPromoted = target !== undefined && isActiveMaster(target);
+  return { type: 'awaitsHeir', node, heir, away, isPromoted, served, readable };
+}
+
+function masterless({
+  master,
+  nodes,
+  replicas,
+  sentinels,
+  notes,
+  served,
+  readable,
+  ring,
+}: MasterGroup): SlotlessSituation | null {
+  const node = master.name;
+  const isLast = !nodes.some(isActiveMaster);
+  if (isUp(master))
+    return master.role === 'replica' ? { type: 'noMaster', node, served, readable, isLast } : null;
+  const promoter = sentinels.length > 0 ? 'sentinel' : 'hand';
+  const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? promoter : 'none';
+  const away = awayOf(master, notes);
+  const areAllAway = nodes.length > 1 && nodes.every((one) => !isUp(one) && awayOf(one, notes) === away);
+  if (areAllAway) return { type: 'silent', node, away, hope, all: namesOf(nodes), awaited: null };
+  const used = nodes.find((one) => one !== master && !isUp(one) && one.name === ring[0]?.blocker?.node);
+  const awaited = used ? { node: used.name, away: awayOf(used, notes) } : null;
+  return { type: 'silent', node, away, hope, all: null, awaited };
+}
+
+function oldAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
+  const blocker = ring[0]?.blocker;
+  const isReplica = nodes.some(
+    (node) => node.name === blocker?.node && isUp(node) && node.role === 'replica',
+  );
+  return blocker?.cause === 'oldAddress' && blocker.node !== null && master.isEndpoint === false
+    ? { type: 'oldAddress', node: blocker.node, master: master.name, readable, isReplica }
+    : null;
+}
+
+/** The master that takes the writes of all clients. If the sentinels have replaced it, the split brain is the news. */
+function soleTarget({ served, writesTo, nodes, sentinels }: MasterGroup): string | null {
+  const [newest] = sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
+  const isTaking = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
+  return isTaking && (!newest || newest.follows === writesTo) ? writesTo : null;
+}
+
+function rivals(group: MasterGroup): SlotlessSituation | null {
+  const { master, nodes, notes, atRisk } = group;
+  const masters = nodes.filter(isActiveMaster);
+  const rival = masters.find((node) => node !== master);
+  const outage = outageOf(group);
+  if (!rival || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
+  if (outage || masters.length > 2 || !rival.prospects?.willFollow) {
+    const refusing = namesOf(masters.filter(({ refusesWrites }) => refusesWrites));
+    return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleTarget(group), atRisk };
+  }
+  const wasChosen = notes.some((note) => note.type === '+selected-slave' && note.about === rival.name);
+  const returned = returnedAt(group, rival);
+  const replaced = when(group, master, 'becameMaster');
+  const isBack =
+    when(group, rival, 'restarted', 'thawed') > replaced ||
+    (returned > replaced && wasShutOff(rival.name, returned, group));
+  const how = promotedAt(group, rival) > 0 && !wasChosen ? 'byHand' : isBack ? 'back' : 'replaced';
+  return { type: 'returning', node: rival.name, master: master.name, how, atRisk };
+}
+
+function failing(group: MasterGroup): SlotlessSituation | null {
+  const { master, nodes, served } = group;
+  const outage = outageOf(group);
+  if (!outage || served || !leftBehind.has(outage.cause)) return outage;
+  const change = nodes.some((node) => node !== master && node.name === outage.node) ? aftermath(group) : null;
+  return change?.type === 'promoted' ? { ...change, others: [] } : outage;
+}
+
+// ── What has changed since the last loss ───────────────────────────────────────────────────────────────────────
+
+function aftermath(group: MasterGroup): SlotlessSituation | null {
+  const { master, replicas, notes } = group;
+  const loss = notes.findLast(isLoss)?.n ?? 0;
+  const promoted = promotedAt(group, master);
+  const restarted = when(group, master, 'restarted');
+  const rejoined = replicas.find((node) => {
+    const returned = returnedAt(group, node);
+    const isNews =
+      returned > Math.max(loss, promoted, restarted) && when(group, node, 'becameReplica') > returned;
+    return isNews && node.master === master.name;
+  });
+  const cost = costOf(group);
+  if (rejoined)
+    return { type: 'follows', node: rejoined.name, master: master.name, linked: isFed(rejoined), ...cost };
+  if (promoted > loss) {
+    const others = master.prospects?.readiness ? [] : detached(group, () => true);
+    return { type: 'promoted', node: master.name, others, ...failoverCostOf(group) };
+  }
+  if (restarted <= loss) return null;
+  const node = master.name;
+  const keepers = namesOf(
+    replicas.filter((one) => one.master === node && one.relations.hasLastCopy && one.condition !== 'loading'),
+  );
+  const loaded = notes.find(({ n, type, process }) => n > restarted && type === 'loaded' && process === node);
+  if (loaded?.type === 'loaded')
+    return { type: 'back', node, keepers, from: loaded.from, keys: loaded.keys, ...cost };
+  return restarted >= group.justFrom
+    ? { type: 'starting', node, keepers }
+    : { type: 'back', node, keepers, from: null, keys: 0, ...cost };
+}
+
+// ── Smaller trouble, and calm ──────────────────────────────────────────────────────────────────────────────────
+
+const isFed = ({ linkUp, prospects }: ServerView): boolean => linkUp && prospects?.feed !== 'blocked';
+
+function serverAway(group: MasterGroup): SlotlessSituation | null {
+  const { nodes, master, replicas, notes } = group;
+  const gone = alikeAway(nodes, notes);
+  return (
+    gone && {
+      type: 'serverAway',
+      nodes: namesOf(gone.nodes),
+      areReplicas: gone.nodes.every(({ role }) => role === 'replica'),
+      away: gone.away,
+      master: master.name,
+      left: replicas.length,
+      behind: detached(group, isFed),
+      ...costOf(group),
+    }
+  );
+}
+
+/** Writes that only a stopped server may have matter more than a missing sentinel. */
+function awayWithRisk(group: MasterGroup): SlotlessSituation | null {
+  return group.atRisk > 0 ? serverAway(group) : null;
+}
+
+/** Writes that reach no replica matter more than a sentinel that the others can do without. */
+function sentinelOrCut(group: MasterGroup): SlotlessSituation | null {
+  const trouble = sentinelTrouble(group);
+  if (!trouble || (trouble.type === 'sentinelAway' && trouble.enough === false)) return trouble;
+  const cut = cutLine(group);
+  return cut?.unreplicated ? cut : trouble;
+}
+
+function replication(group: MasterGroup): SlotlessSituation | null {
+  const { replicas, master, notes } = group;
+  const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
+  if (copying?.master) return copyingOf(copying.name, copying.master, group);
+  const read = latest(notes, 'staleRead');
+  if (read && read.n >= group.justFrom && !read.context?.hasEvicted)
+    return { type: 'staleRead', node: read.from };
+  const unfed = detached(group, isFed);
+  const awaited = awaitedCopyOf(replicas);
+  const isSound = detached(group, (node) => node.awaitsCopy || node.connects || isFed(node)).length === 0;
+  if (awaited && isSound) return awaited;
+  const connecting = replicas.find(({ connects }) => connects);
+  if (connecting?.master && isSound)
+    return { type: 'connecting', node: connecting.name, master: connecting.master };
+  if (unfed.length > 0) return { type: 'unfed', nodes: unfed, master: master.name };
+  const slow = replicas.filter(({ prospects }) => prospects?.feed === 'slow');
+  return slow.length > 0 ? { type: 'lagging', nodes: namesOf(slow) } : null;
+}
+
+function recovered(group: MasterGroup): SlotlessSituation | null {
+  const loss = group.notes.findLast(isLoss);
+  return loss ? { type: 'well', afterCut: loss.type === 'cut', ...costOf(group) } : null;
+}
+
+function spare({ nodes }: MasterGroup): SlotlessSituation | null {
+  const added = nodes.findLast((node) => node.spare);
+  return added ? { type: 'spare', node: added.name } : null;
+}
+
+function calm({ master, replicas, run }: MasterGroup): SlotlessSituation {
+  const node = master.name;
+  if (run.config.deployment === 'standalone' && replicas.length === 0)
+    return { type: 'alone', node, keeps: master.prospects?.keeps ?? null };
+  const chained = replicas.filter(({ master: above }) => above !== node).length;
+  return { type: 'copied', node, replicas: replicas.length, chained };
+}

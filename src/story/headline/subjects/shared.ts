@@ -1,0 +1,99 @@
+// What the tables of subjects are made of, and their rows for the situations that all deployments share. Pure.
+import type { Said, Situation } from '../../../i18n';
+import type { Subject } from '../../../scene/subject';
+import type { Known } from '../facts';
+
+/** A sentence, and what it is about. */
+export interface Told extends Said {
+  readonly subject: Subject;
+}
+
+export type Subjects<S extends { readonly type: string }> = {
+  readonly [K in S['type']]: (of: Extract<S, { readonly type: K }>, known: Known) => Subject;
+};
+
+type Names = readonly (string | null | undefined | readonly string[])[];
+
+export const about = (...names: Names): Subject => ({
+  nodes: [...new Set(names.flatMap((name) => name ?? []))],
+});
+export const request = (...names: Names): Subject => ({ ...about(...names), message: 'request' });
+export const vote = (...names: Names): Subject => ({ ...about(...names), message: 'vote' });
+
+interface Pair {
+  readonly node: string;
+  readonly master: string;
+}
+
+/** A link leads from the master to its replica. */
+export const link = ({ node, master }: Pair): Subject => ({ ...about(node, master), link: [master, node] });
+export const sync = (pair: Pair): Subject => ({ ...link(pair), message: 'sync' });
+
+/** Replicas, their masters, and the link of the first. Too many replicas for a headline to name come last. */
+export function links(replicas: readonly string[], masters: readonly string[], { nodes }: Known): Subject {
+  const first = nodes.find(({ name }) => name === replicas[0]);
+  return {
+    ...(first?.master && link({ node: first.name, master: first.master })),
+    ...about(first?.name, replicas.length > 3 ? masters : [], replicas, masters, first?.master),
+  };
+}
+
+/** The servers with writes that a master lacks, and that master. */
+export const atRisk = (_: unknown, { nodes }: Known): Subject =>
+  about(
+    ...nodes.flatMap(({ name, slots, relations: { lacksWritesOf } }) =>
+      slots.length > 0 && lacksWritesOf.length > 0 ? [lacksWritesOf, name] : [],
+    ),
+  );
+
+export const sharedSubjects: Subjects<Extract<Situation, { type: Shared }>> = {
+  cutLine({ from, to }) {
+    const [here] = from;
+    const [there] = to;
+    return {
+      ...(from.length > 3 ? about(to, from) : about(from, to)),
+      ...(here && there && { link: [here, there] }),
+    };
+  },
+  outage: ({ node, also, chained, key, fails }) => ({
+    ...(fails === 'none' ? about : request)(node, also?.node, chained?.node),
+    ...(key !== null && { key }),
+  }),
+  awaitsCopy: ({ nodes, master }, known) => ({ ...links(nodes, [master], known), message: 'sync' }),
+  strained: ({ nodes, hotKey }) => ({ ...about(nodes), ...(hotKey !== null && { key: hotKey }) }),
+  balanced: ({ masters }) => (masters.length === 1 ? request(masters) : about()),
+  copying: sync,
+  resynced: sync,
+  repeatedCopy: sync,
+  unreadableCopy: sync,
+  wrongPassword: link,
+};
+
+type Shared =
+  | 'cutLine'
+  | 'outage'
+  | 'strained'
+  | 'balanced'
+  | 'awaitsCopy'
+  | 'copying'
+  | 'resynced'
+  | 'repeatedCopy'
+  | 'unreadableCopy'
+  | 'wrongPassword';
+
+/** A situation may name a client or an address. Those have no place in a subject. */
+export function subjectFrom<S extends { readonly type: string }>(
+  table: Subjects<S>,
+  of: S,
+  known: Known,
+): Subject {
+  const subject = (table[of.type as S['type']] as (of: S, known: Known) => Subject)(of, known);
+  const names = new Set([...known.nodes, ...known.sentinels].map(({ name }) => name));
+  const nodes = subject.nodes.filter((name) => names.has(name));
+  if (nodes.length === subject.nodes.length) return subject;
+  return {
+    ...subject,
+    nodes,
+    link: subject.link?.every((name) => names.has(name)) ? subject.link : undefined,
+  };
+}

@@ -1,0 +1,46 @@
+// The sentence under the field on the stage: how the typed command has ended. It comes from the notes, so it rewinds. Pure.
+import { isAction } from '../../engine/actions/notes';
+import type { Catalogue } from '../../i18n';
+import { replyText } from '../../i18n/wire';
+import type { Note } from '../../scene/run';
+import { endOf, redirectOf } from './news';
+import type { Typed } from './typed';
+
+export interface FieldReply {
+  readonly text: string;
+  readonly isError: boolean;
+  /** The text is data, of which the beginning is enough. */
+  readonly isValue?: boolean;
+}
+
+/** Null unless the command is the last thing that the person did. */
+export function commandReply(
+  argv: readonly string[],
+  notes: readonly Note[],
+  { key: { field } }: Catalogue,
+  isPaused: boolean,
+): FieldReply | null {
+  const command = notes.findLast(isAction);
+  if (command?.type !== 'command' || command.argv.join(' ') !== argv.join(' ')) return null;
+  const end = endOf(command, notes);
+  if (end?.type === 'reply') {
+    const isError = end.reply.type === 'error';
+    return { text: `${end.from}: ${replyText(end.reply)}`, isError, isValue: !isError };
+  }
+  if (!end) return { text: isPaused ? field.waitingPaused : field.waiting, isError: false };
+  const to = redirectOf(command, notes);
+  return { text: to === null ? field.noReply : field.noResult(to), isError: true };
+}
+
+export function replyTo(
+  typed: Typed,
+  notes: readonly Note[],
+  words: Catalogue,
+  isPaused: boolean,
+): FieldReply | null {
+  const { field } = words.key;
+  if (typed.type === 'quotes' || typed.type === 'curlyQuotes')
+    return { text: field[typed.type], isError: true };
+  if (typed.type === 'needsTerminal') return { text: field.needsTerminal(typed.command), isError: true };
+  return typed.type === 'command' ? commandReply(typed.argv, notes, words, isPaused) : null;
+}

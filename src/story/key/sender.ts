@@ -1,0 +1,37 @@
+// Who sends what is typed into the field on the stage. Pure.
+import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
+import type { ClientView } from '../../engine/survey/view';
+import { cutTest } from '../../scene/diagram/cuts';
+import type { Note, RunView } from '../../scene/run';
+
+/** This client follows redirects, and asks the sentinels. */
+const FIELD_CLIENT = 'c1';
+
+const ownClient = (notes: readonly Note[]): string =>
+  notes.findLast(
+    ({ type, process }) => type === 'command' && (process === FIELD_CLIENT || process === BESIDE_WORKLOAD),
+  )?.process ?? FIELD_CLIENT;
+
+/**
+ * A person keeps their client, with all that it has learned, as long as it gets where the workload gets: the picture has one
+ * place for clients. Else the command goes to the master to which the workload still writes, or through a client with its cuts.
+ */
+export function senderOf(
+  { nodes, cuts, notes }: Pick<RunView, 'nodes' | 'cuts'> & { readonly notes: readonly Note[] },
+  clients: readonly Pick<ClientView, 'name' | 'master'>[],
+): string {
+  const own = ownClient(notes);
+  const workload = clients.find(({ name }) => isWorkloadName(name));
+  if (!workload) return own;
+  const isCut = cutTest(cuts);
+  const barred = nodes.filter(({ name }) => isCut(workload.name, name) || isCut(name, workload.name));
+  if (barred.length === 0) return own;
+  const hasSameCuts = nodes.every(
+    ({ name }) =>
+      isCut(own, name) === isCut(workload.name, name) && isCut(name, own) === isCut(name, workload.name),
+  );
+  if (hasSameCuts && clients.some(({ name, master }) => name === own && master === workload.master))
+    return own;
+  const master = nodes.find(({ name }) => name === workload.master);
+  return master && !barred.includes(master) ? master.name : BESIDE_WORKLOAD;
+}

@@ -1,0 +1,246 @@
+// The offers in the menu of each thing that is no node, in a steady order. Pure. Boundary: offers/safety.ts says which may lose data.
+import { deploymentOffers, growthIn, replicaOffer, scaleInOffers } from '../offers/growth';
+import { nodeMenuOffers } from '../offers/nodeMenu';
+import { checkVolume } from '../../engine/actions/ranges';
+import { isClientName, isTrafficName } from '../../engine/names';
+import type { Action } from '../../engine/record';
+import { keySlot } from '../../engine/server/keyspace/slot';
+import { hasSlots } from '../../scene/diagram/servers';
+import type { Target } from '../../scene/diagram/targets';
+import { canReshard } from '../offers/clusterOffers';
+import { reshardOf, whyNoMove } from '../offers/gestures';
+import { recruit } from '../offers/loadOffers';
+import { healLink } from '../offers/networkOffers';
+import { nextOffers } from '../offers/next';
+import { isMaster, micros, obeys, offer, operate, replicasOf, say, serverNamed } from '../offers/offer';
+import type { Offer, OfferContext } from '../offers/offer';
+import { lifeOffers, offersFor, offersForAll, zoneOffers } from '../offers/offers';
+import { isUp } from '../../scene/run';
+import type { Range, ServerView } from '../../scene/run';
+
+export interface MenuContext extends OfferContext {
+  readonly preset: string | null;
+  readonly processes: readonly string[];
+  /** The actions up to this instant. */
+  readonly past: readonly Action[];
+}
+
+const SLOW_US = 500_000;
+const LOSS_PERCENT = 30;
+const LARGE_VALUE = 8192;
+const FAULTS_A_MINUTE = 6;
+/** Of one kind of entry that names a server. */
+const FEW = 3;
+const MOST_SLOTS = 1000;
+const clientNames = ['shop', 'billing', 'search'];
+
+const cut = (from: readonly string[], to: readonly string[]): Action => ({
+  type: 'cut',
+  from,
+  to,
+  oneWay: false,
+});
+const mastersIn = ({ servers }: OfferContext) =>
+  servers.filter((node) => isUp(node) && isMaster(node) && hasSlots(node));
+const ofKind = (offers: readonly Offer[], ...kinds: readonly Offer['kind'][]): Offer[] =>
+  kinds.flatMap((wanted) => offers.findLast(({ kind }) => kind === wanted) ?? []);
+
+function linkOffers(from: string, to: string, { isApart, config, past }: MenuContext): Offer[] {
+  if (!config) return [];
+  const ends = { who: from, whom: to };
+  const { latency, jitter, loss } = config;
+  const link = { type: 'link', from, to } as const;
+  const last = past.findLast(
+    (each) => each.type === 'link' && [from, to].every((end) => [each.from, each.to].includes(end)),
+  );
+  const isChanged = last?.type === 'link' && (last.latency !== latency || last.loss !== loss);
+  return [
+    ...(isChanged
+      ? [offer('restoreLink', ends, { ...link, latency, jitter, loss })]
+      : [
+          offer('slowLink', { ...ends, amount: SLOW_US }, { ...link, latency: micros(SLOW_US) }),
+          offer('lossyLink', { ...ends, amount: LOSS_PERCENT }, { ...link, loss: LOSS_PERCENT / 100 }),
+        ]),
+    isApart(from, to) ? healLink(from, to) : offer('cutLink', ends, cut([from], [to])),
+  ];
+}
+
+/** Each is a switch: its amount is 0 if it turns the thing off. */
+function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }: MenuContext): Offer[] {
+  if (!config || rate === 0) return [];
+  const spread = past.flatMap((each) => (each.type === 'workload' ? (each.distribution ?? []) : [])).at(-1);
+  const isHot = (spread ?? config.distribution) === 'hot';
+  const isShared = readFrom !== 'master';
+  const valueSize = config['value-size'] > 0 ? 0 : LARGE_VALUE;
+  const reading = { type: 'workload', readFrom: isShared ? 'master' : 'any' } as const;
+  return [
+    offer(
+      'hotKey',
+      { amount: Number(!isHot) },
+      { type: 'workload', distribution: isHot ? 'uniform' : 'hot' },
+    ),
+    ...(isShared || servers.some(({ linkUp }) => linkUp)
+      ? [offer('readFrom', { amount: Number(!isShared) }, reading)]
+      : []),
+    ...(checkVolume({ rate, keys }, valueSize)
+      ? []
+      : [offer('valueSize', { amount: valueSize }, { type: 'workload', valueSize })]),
+  ];
+}
+
+function clientOffers(who: string, context: MenuContext): Offer[] {
+  const { nodes, isApart, processes } = context;
+  if (!processes.includes(who)) return [];
+  const isCut = nodes.some(({ name }) => isApart(who, name));
+  return [
+    ...workloadOffers(context),
+    isCut
+      ? offer('healAll', {}, { type: 'heal' })
+      : offer(
+          'cutClient',
+          { who },
+          cut(
+            [who],
+            nodes.map(({ name }) => name),
+          ),
+        ),
+  ];
+}
+
+const ownerOf = (slot: number, context: OfferContext): ServerView | undefined =>
+  serverNamed(context, context.ring.find(({ last }) => slot <= last)?.owner ?? null);
+
+function moveOffers(from: ServerView, range: Range, context: OfferContext): Offer[] {
+  if (context.deployment !== 'cluster') return [];
+  const count = range[1] - range[0] + 1;
+  return context.servers
+    .filter((node) => node !== from && isUp(node) && isMaster(node) && node.knows > 1)
+    .slice(-FEW)
+    .filter(({ name }) => whyNoMove([from.name, name], context) === null)
+    .map(({ name: to }) =>
+      offer(
+        'moveSlots',
+        { who: from, whom: to, amount: count },
+        reshardOf({ from: from.name, to, count, ranges: [range] }, context),
+      ),
+    );
+}
+
+function slotOffers(first: number, last: number, context: OfferContext): Offer[] {
+  const owner = ownerOf(first, context);
+  if (!owner) return [];
+  if (owner.process === 'dead') return ofKind(lifeOffers(owner), 'restart');
+  const end = Math.min(last, context.ring.find((segment) => first <= segment.last)?.last ?? last);
+  const half = Math.min(MOST_SLOTS, Math.ceil((end - first + 1) / 2));
+  const shard = [owner, ...replicasOf(owner, context)].filter(({ process }) => process !== 'dead');
+  const kills = shard.map(({ name: id }): Action => ({ type: 'kill', id }));
+  return [
+    ...moveOffers(owner, [first, first + half - 1], context),
+    offer(shard.length > 1 ? 'killShard' : 'kill', { who: owner }, ...kills),
+  ];
+}
+
+function keyOffers(key: string, context: OfferContext): Offer[] {
+  const slot = keySlot(key);
+  const owner = ownerOf(slot, context);
+  return owner
+    ? [...moveOffers(owner, [slot, slot], context), ...ofKind(lifeOffers(owner), 'restart', 'kill')]
+    : [];
+}
+
+function diskOffers(name: string, context: OfferContext): Offer[] {
+  const node = serverNamed(context, name);
+  if (!node) return [];
+  return [
+    ...(obeys(node) ? [offer('snapshot', { who: node }, say(node, 'BGSAVE', 'SCHEDULE'))] : []),
+    ...ofKind(offersFor(node, context), 'restart', 'restartEmpty', 'keepAof', 'stallDisk', 'unplug'),
+  ];
+}
+
+function worldOffers(context: MenuContext): Offer[] {
+  const { past, servers, processes, cuts, blockers, preset } = context;
+  const last = past.findLast(({ type }) => type === 'chaos');
+  const rate = last?.type === 'chaos' && last.rate > 0 ? 0 : FAULTS_A_MINUTE;
+  const [master] = cuts.length === 0 && servers.length > 1 ? mastersIn(context) : [];
+  const clients = processes.filter(isTrafficName);
+  const running = servers.flatMap(({ name: id, process }): Action[] =>
+    process === 'dead' ? [] : [{ type: 'unplug', id }],
+  );
+  return [
+    ...(blockers.length > 0 ? nextOffers(context, preset).filter(({ kind }) => kind !== 'healAll') : []),
+    ...ofKind(offersForAll(context), 'healAll', 'rebalance'),
+    ...(master && clients.length > 0
+      ? [offer('cutShard', { who: master }, cut([master.name, ...clients], ['*']))]
+      : []),
+    ...zoneOffers(context)
+      .filter(({ kind }) => kind === 'kill')
+      .slice(0, FEW),
+    offer('chaos', { amount: rate }, { type: 'chaos', rate }),
+    ...(running.length > 0 ? [offer('unplugAll', {}, ...running)] : []),
+  ];
+}
+
+/** A server joins only a deployment that works. In the lab, its name is not known in advance. */
+function memberOffers(context: MenuContext): Offer[] {
+  const isCluster = context.deployment === 'cluster';
+  if (
+    context.config?.lab ||
+    growthIn(context)?.step ||
+    (isCluster && (context.blockers.length > 0 || !canReshard(context)))
+  )
+    return [];
+  const { name, start } = recruit(context);
+  const countOf = (node: ServerView): number => replicasOf(node, context).filter(isUp).length;
+  return [
+    ...mastersIn(context)
+      .filter(({ cutOff }) => !cutOff)
+      .toSorted((a, b) => countOf(a) - countOf(b))
+      .slice(0, FEW)
+      .map((master) => replicaOffer(master, context)),
+    ...(isCluster ? [offer('newMaster', { whom: name }, ...start, operate('scale-out', name))] : []),
+  ];
+}
+
+function addOffers(context: MenuContext): Offer[] {
+  // c1 is the client of the key field.
+  const number =
+    Math.max(1, ...context.processes.filter(isClientName).map((name) => Number(name.slice(1)))) + 1;
+  const id = `c${number}`;
+  const argv = ['CLIENT', 'SETNAME', clientNames[number - 2] ?? `app${number}`];
+  return [
+    ...memberOffers(context),
+    ...deploymentOffers(context),
+    ...scaleInOffers(context).slice(0, 1),
+    ...(context.blockers.length === 0
+      ? [offer('newClient', { who: id }, { type: 'command', id, argv })]
+      : []),
+    offer('add', {}, { type: 'add' }),
+  ];
+}
+
+export function menuOffers(target: Target, context: MenuContext): readonly Offer[] {
+  switch (target.kind) {
+    case 'node':
+      return context.nodes.flatMap((node) =>
+        node.name === target.name ? nodeMenuOffers(node, context, context.preset) : [],
+      );
+    case 'link':
+      return linkOffers(target.from, target.to, context);
+    case 'client':
+      return clientOffers(target.name, context);
+    case 'slots':
+      return slotOffers(target.first, target.last, context);
+    case 'key':
+      return keyOffers(target.name, context);
+    case 'disk':
+      return diskOffers(target.name, context);
+    case 'zone':
+      return zoneOffers(context).filter(({ who }) => who === target.name);
+    case 'cut':
+      return [offer('cutLink', {}, cut(target.names, ['*']))];
+    case 'world':
+      return worldOffers(context);
+    case 'add':
+      return addOffers(context);
+  }
+}

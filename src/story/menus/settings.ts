@@ -1,0 +1,96 @@
+// The settings of the whole world: which suit a deployment, their choices, and how a choice is carried out. Pure.
+import { configFields } from '../../engine/config';
+import type { Config } from '../../engine/config';
+import { ALL_SERVERS } from '../../engine/names';
+import type { Action } from '../../engine/record';
+import type { SettingName, SettingValues } from '../../i18n/menus';
+import { bytesText } from '../../scene/memorySize';
+import { micros } from '../offers/offer';
+import type { OfferContext } from '../offers/offer';
+import { groupIn } from '../offers/slotlessOffers';
+import { toAll } from '../offers/standing';
+import { isUp } from '../../scene/run';
+
+const MB = 1 << 20;
+const REAL_SPEED = '10';
+const POOL = 4;
+
+const suited: Readonly<Record<Config['deployment'], readonly SettingName[]>> = {
+  standalone: ['disk', 'fsync', 'memory', 'speed'],
+  replication: ['minReplicas', 'backlog', 'disk', 'fsync', 'memory', 'speed'],
+  sentinel: ['downAfter', 'quorum', 'minReplicas', 'disk', 'memory', 'speed'],
+  cluster: ['nodeTimeout', 'coverage', 'minReplicas', 'disk', 'memory', 'speed'],
+};
+
+export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[] => suited[deployment];
+
+const each = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
+  values.map((value) => ({ [parameter]: `${value}` }));
+
+/** The present limit. Without one: what the fullest server uses now, the backlog that it may still fill, and room for more keys. */
+function memoryChoices({ servers }: OfferContext): SettingValues[] {
+  const used = Math.max(0, ...servers.map(({ memory }) => memory));
+  const limit = Math.max(0, ...servers.map((server) => server.maxmemory));
+  const maxmemory = bytesText(limit || Math.ceil(used / MB + (servers.length > 1 ? 1.5 : 0.5)) * MB);
+  return [
+    { maxmemory: '0', 'maxmemory-policy': 'noeviction' },
+    { maxmemory, 'maxmemory-policy': 'allkeys-lru' },
+    { maxmemory, 'maxmemory-policy': 'noeviction' },
+  ];
+}
+
+const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingValues[]>> = {
+  nodeTimeout: () => each('cluster-node-timeout', 1000, 2000, 5000, 15_000),
+  coverage: () => each('cluster-require-full-coverage', 'yes', 'no'),
+  downAfter: () => each('down-after-milliseconds', 2000, 5000, 30_000),
+  quorum: ({ sentinels }) => each('quorum', ...sentinels.map((_, at) => at + 1)),
+  minReplicas: () => each('min-replicas-to-write', 0, 1, 2),
+  backlog: () => each('repl-backlog-size', '16kb', '1mb', '16mb'),
+  disk: () => [
+    { save: '', appendonly: 'no' },
+    { save: '3600 1 300 100 60 10000', appendonly: 'no' },
+    { save: '5 1', appendonly: 'no' },
+    { save: '', appendonly: 'yes' },
+  ],
+  fsync: () => each('appendfsync', 'always', 'everysec', 'no'),
+  memory: memoryChoices,
+  speed: () => each('command-time', REAL_SPEED, 5000, 10_000),
+};
+
+export const choicesOf = (name: SettingName, context: OfferContext): SettingValues[] =>
+  choices[name](context);
+
+/** Without a pool, a queue would form in the slowed server, and keep it from answering its peers. */
+const poolFor = (values: SettingValues): number => (values['command-time'] === REAL_SPEED ? 0 : POOL);
+
+export function settingActions(name: SettingName, values: SettingValues, context: OfferContext): Action[] {
+  const pairs = Object.entries(values).flat();
+  if (name === 'downAfter' || name === 'quorum')
+    return [toAll('SENTINEL', 'SET', groupIn(context), ...pairs)];
+  if (name !== 'speed') return [toAll('CONFIG', 'SET', ...pairs), toAll('CONFIG', 'REWRITE')];
+  const connections = poolFor(values);
+  return [
+    ...(connections === context.config?.connections ? [] : [{ type: 'workload', connections } as const]),
+    { type: 'cpu', id: ALL_SERVERS, commandTime: micros(Number(values['command-time'])) },
+  ];
+}
+
+/** While something is broken, any setting may let a doomed master take writes, or start a failover. */
+export const maySettingLoseData = ({ cuts, nodes }: OfferContext): boolean =>
+  cuts.length > 0 ||
+  nodes.some((node) => node.process === 'frozen' || (isUp(node) && node.relations.slowTo.length > 0));
+
+/** The same world with that setting from its beginning. */
+export function withSetting(config: Config, name: SettingName, values: SettingValues): Config {
+  const entries = Object.entries(values);
+  const fields = entries
+    .filter(([parameter]) => parameter in configFields)
+    .map(([field, value]) => [field, /^\d+$/.test(value) ? Number(value) : value === 'yes'] as const);
+  const parameters = Object.fromEntries(entries.filter(([parameter]) => !(parameter in configFields)));
+  return {
+    ...config,
+    ...Object.fromEntries(fields),
+    ...(name === 'speed' && { connections: poolFor(values) }),
+    parameters: { ...config.parameters, ...parameters },
+  };
+}

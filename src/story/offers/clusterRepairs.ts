@@ -1,0 +1,135 @@
+// Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
+import { canStartOn } from '../../engine/versions';
+import { hasSlots } from '../../scene/diagram/servers';
+import type { Range, ServerView } from '../../scene/run';
+import {
+  canMeet,
+  canTalk,
+  isMaster,
+  isPrompt,
+  isStranger,
+  obeys,
+  offer,
+  operate,
+  placeOf,
+  say,
+  serverNamed,
+} from './offer';
+import type { Offer, OfferContext } from './offer';
+import { unlockOffers } from './serverRepairs';
+import { MOVE_SLOTS } from './typed';
+
+/** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
+export function meetAllOffers(context: OfferContext): readonly Offer[] {
+  const members = context.servers.filter(
+    (node) => obeys(node) && (!isStranger(node) || hasSlots(node) || node.relations.stillListed),
+  );
+  const entry = members.find((node) => !isStranger(node)) ?? members[0];
+  const actions = members.flatMap((node) => {
+    const { lacks, unawarePeers } = node.relations;
+    const lacked = lacks.length > 0 ? members.filter(({ name }) => lacks.includes(name)) : [];
+    const unaware =
+      unawarePeers.length > 0 &&
+      members.find((peer) => unawarePeers.includes(peer.name) && canMeet(node, peer, context));
+    return [...lacked, ...(unaware ? [unaware] : []), ...(entry && isStranger(node) ? [entry] : [])]
+      .filter((whom) => canMeet(node, whom, context) && !whom.relations.isBanned)
+      .map((whom) => say(node, 'CLUSTER', 'MEET', ...placeOf(whom)));
+  });
+  return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
+}
+
+/** The node belongs to no cluster. With slots, it would be a cluster of its own. */
+export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
+
+/** `redis-cli --cluster create` takes at least three masters, and only empty servers. */
+export function createOffers(context: OfferContext): readonly Offer[] {
+  const { servers } = context;
+  const isReady = (node: ServerView): boolean =>
+    isOutside(node) && isPrompt(node) && node.keys === 0 && !node.cutOff && !node.relations.operated;
+  if (servers.length < 3 || !servers.every(isReady)) return [];
+  // redis-cli must be able to connect to each of them.
+  const locked = servers.filter((node) => node.relations.locked || !obeys(node));
+  if (locked.length > 0) return locked.flatMap((node) => unlockOffers(node, context));
+  const names = servers.map(({ name }) => name);
+  return [
+    offer('create', {}, operate('create', ...names, '--cluster-replicas', names.length < 6 ? '0' : '1')),
+  ];
+}
+
+const common = (some: readonly Range[], others: readonly Range[]): Range[] =>
+  some
+    .flatMap(([a, b]) => others.map(([c, d]): Range => [Math.max(a, c), Math.min(b, d)]))
+    .filter(([first, last]) => first <= last);
+
+/** A replica whose master is gone for good, and whose slots no node has taken. It may have the only copy of their keys. */
+export const isOrphan = ({ relations: { orphanedSlots } }: ServerView, { ring }: OfferContext): boolean =>
+  orphanedSlots.length > 0 &&
+  ring.every(
+    ({ first, last, owner }) => owner === null || common([[first, last]], orphanedSlots).length === 0,
+  );
+
+export function assignOffers(node: ServerView, { ring }: OfferContext): readonly Offer[] {
+  if (!isMaster(node) || !obeys(node) || node.relations.operated) return [];
+  const unclaimed = ring
+    .filter(({ blocker }) => blocker?.cause === 'noOwner')
+    .map(({ first, last }): Range => [first, last]);
+  if (unclaimed.length === 0) return [];
+  const taken = common(unclaimed, complement(node.relations.freeSlots));
+  const range = (verb: string, slots: readonly Range[]) =>
+    say(node, 'CLUSTER', verb, ...slots.flat().map(String));
+  // A node refuses a slot that has an owner in its table, and the others believe it only with a newer epoch.
+  return [
+    offer(
+      'assign',
+      { who: node },
+      ...(taken.length > 0 ? [range('DELSLOTSRANGE', taken)] : []),
+      range('ADDSLOTSRANGE', unclaimed),
+      say(node, 'CLUSTER', 'BUMPEPOCH'),
+    ),
+  ];
+}
+
+const complement = (ranges: readonly Range[]): Range[] =>
+  [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, next - 1]);
+
+export function closeSlotsOffers(node: ServerView): readonly Offer[] {
+  const actions = [...node.relations.migrating, ...node.relations.importing].map((slot) =>
+    say(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),
+  );
+  return actions.length > 0 && isMaster(node) && obeys(node)
+    ? [offer('closeSlots', { who: node }, ...actions)]
+    : [];
+}
+
+/** Of a target: a slot that is open at both ends, and in which `--cluster fix` may delete keys. */
+function riskyImport(node: ServerView, { servers }: OfferContext) {
+  const { importing } = node.relations;
+  const source = servers.find(({ movesSlotsTo }) => movesSlotsTo === node.name);
+  const slot = source?.relations.migrating.find((one) => importing.includes(one));
+  if (!source || slot === undefined || !servers.some(({ relations }) => relations.mayLoseKeysToFix))
+    return null;
+  const isOwner = source.slots.some(([first, last]) => first <= slot && slot <= last);
+  return isOwner && isMaster(node) ? { slot, owner: source.name } : null;
+}
+
+/** The node has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
+export function finishMoveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  const { stranded, operated } = node.relations;
+  const move = stranded ?? riskyImport(node, context);
+  const owner = move && serverNamed(context, move.owner);
+  if (!owner || operated || !canTalk(node, owner, context)) return [];
+  if ([node, owner].some((end) => !isPrompt(end) || end.relations.locked || end.cutOff)) return [];
+  if (node.relations.lacks.includes(owner.name) || owner.relations.lacks.includes(node.name)) return [];
+  if (isStranger(node) || !canStartOn({ reader: node.version, writer: owner.version })) return [];
+  const slot = String(move.slot);
+  const ends = ['--cluster-from', owner.name, '--cluster-to', node.name];
+  return [
+    offer(
+      'finishMove',
+      { who: node, whom: owner, amount: move.slot },
+      // A node takes no owner from gossip for a slot that it imports.
+      ...(stranded ? [say(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id)] : []),
+      operate(MOVE_SLOTS, owner.name, slot, ...ends, '--cluster-replace'),
+    ),
+  ];
+}

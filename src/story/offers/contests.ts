@@ -1,0 +1,98 @@
+// Whose data may replace whose in a shard, once an offer is carried out. Pure.
+import { hasSlots } from '../../scene/diagram/servers';
+import type { ServerView } from '../../scene/run';
+import { isMaster, isReached, isReplica, lacksWritesOf } from './offer';
+import type { OfferContext } from './offer';
+import type { Reach } from './reach';
+
+/** The data of any of `winners` may replace those of all `losers`. */
+interface Contest {
+  readonly winners: readonly ServerView[];
+  readonly losers: readonly ServerView[];
+}
+
+export const shardOf = (node: ServerView, { servers }: OfferContext): readonly ServerView[] =>
+  servers.filter(({ shard }) => shard === node.shard);
+
+export const failsOver = ({ deployment }: OfferContext): boolean =>
+  deployment === 'cluster' || deployment === 'sentinel';
+
+/** Another server is the master of its shard, can be reached, and has all its writes. */
+export const isCovered = (node: ServerView, context: OfferContext): boolean =>
+  shardOf(node, context).some(
+    (one) =>
+      one !== node &&
+      isMaster(one) &&
+      hasSlots(one) &&
+      !one.failed &&
+      isReached(one, context) &&
+      !lacksWritesOf(one, node),
+  );
+
+/** What the servers of one shard may do by themselves once processes run or meet again. */
+export function contestsIn(
+  shard: readonly ServerView[],
+  reach: Reach,
+  context: OfferContext,
+): readonly Contest[] {
+  const { touches, wakes, runs, joins } = reach;
+  const named = (wanted: string | null) => shard.find(({ name }) => name === wanted);
+  const owner = shard.find(hasSlots);
+  const isBack = owner !== undefined && wakes(owner);
+  // Sentinels replace a master that calls itself a replica.
+  const isVacant =
+    failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isBack));
+  // The node has won an election of which the others have not heard.
+  const isNewer = (node: ServerView): boolean =>
+    context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
+  // Without a cluster, redis.conf gives a server its role when it starts.
+  const startsAsMaster = ({ process, relations }: ServerView): boolean =>
+    context.deployment !== 'cluster' && process === 'dead' && relations.startsAsReplicaOf === null;
+  // A replaced master that hears of its absent heir becomes a replica, and a candidate like any other.
+  const stepsDown = (node: ServerView): boolean =>
+    context.deployment === 'cluster' && isVacant && node !== owner && node.claims !== null && touches(node);
+  const mayLead = (node: ServerView): boolean =>
+    isMaster(node) || startsAsMaster(node)
+      ? (runs(node) && (isNewer(node) || stepsDown(node))) ||
+        (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
+      : joins(node) && (isVacant || (isBack && node.election !== null));
+  // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.
+  // The replica may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
+  function getsCopy(node: ServerView): boolean {
+    const source = named(node.relations.startsAsReplicaOf);
+    return !source || (runs(source) && !context.isApart(node.name, source.name));
+  }
+  const leaders = [
+    ...shard.filter(mayLead).map((node) => named(node.relations.startsAsReplicaOf) ?? node),
+    ...shard.filter((node) => wakes(node) && (node.chosen || (mayLead(node) && !getsCopy(node)))),
+  ];
+  const copies = (node: ServerView): boolean =>
+    runs(node) && (isReplica(node) || failsOver(context) || node.relations.startsAsReplicaOf !== null);
+  const isMoved = (node: ServerView): boolean =>
+    [node, owner, named(node.master)].some((each) => each && touches(each));
+  const isAboutToCopy = (node: ServerView): boolean =>
+    isReplica(node) && node.master === owner?.name && !node.linkUp && !node.cutOff;
+  const copiers = shard.filter((node) => copies(node) && (isMoved(node) || isAboutToCopy(node)));
+  const isAlive = (node: ServerView): boolean => runs(node) || node.process === 'frozen';
+  function givesCopies(node: ServerView): boolean {
+    const above = named(node.process === 'dead' ? node.relations.startsAsReplicaOf : node.master);
+    return runs(node) && (!above || isAlive(above));
+  }
+  // A replica copies its own master, even if clients take the replica for the master.
+  const sources = shard.flatMap((node) => {
+    const master = named(node.master);
+    const mayCopy = master && givesCopies(master) && isAlive(node) && (touches(node) || touches(master));
+    // Without failovers, the master in use keeps what a stray replica gives up.
+    const isKept = mayCopy && !failsOver(context) && isCovered(node, context);
+    return mayCopy && !isKept ? [{ winners: [master], losers: [node] }] : [];
+  });
+  return [
+    { winners: leaders, losers: shard },
+    { winners: owner && runs(owner) ? [owner] : [], losers: copiers },
+    ...sources,
+  ];
+}
+
+/** No server ends up with fewer writes than another one had. */
+export const keepsAll = ({ winners, losers }: Contest): boolean =>
+  winners.every((winner) => !losers.some((loser) => lacksWritesOf(winner, loser)));

@@ -1,0 +1,38 @@
+// Makes the world of offers from what the page knows. Pure.
+import { CLIENTS } from '../../engine/names';
+import { cutTest, divisionOf } from '../../scene/diagram/cuts';
+import { isSentinel, isServer } from '../../scene/diagram/servers';
+import { hasPool } from '../../scene/run';
+import type { NodeView, RunInfo, RunView } from '../../scene/run';
+import type { Traffic } from '../headline/facts';
+import type { OfferContext } from './offer';
+
+type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
+  Traffic & {
+    readonly run: (Pick<RunInfo, 'config'> & Partial<RunInfo>) | null;
+  };
+
+/** The queue of a pool is in the client. The server still answers its peers and a person in time. */
+const withoutQueue = (node: NodeView): NodeView =>
+  isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;
+
+export function offerContextOf({ nodes: seen, ring, cuts, run, rate, keys, readFrom }: Seen): OfferContext {
+  const nodes = hasPool(run?.config) ? seen.map(withoutQueue) : seen;
+  const isCut = cutTest(cuts);
+  return {
+    deployment: run?.config.deployment ?? 'cluster',
+    config: run?.config ?? null,
+    hasPrograms: run?.processes?.includes(CLIENTS) === true,
+    rate: rate ?? run?.config.rate ?? 0,
+    keys: keys ?? run?.config.keys ?? 0,
+    readFrom: readFrom ?? run?.config['read-from'] ?? 'master',
+    nodes,
+    servers: nodes.filter(isServer),
+    sentinels: nodes.filter(isSentinel),
+    blockers: ring.flatMap(({ blocker }) => blocker ?? []),
+    ring,
+    cuts,
+    isolated: divisionOf(cuts, nodes).walled,
+    isApart: (a, b) => isCut(a, b) || isCut(b, a),
+  };
+}

@@ -1,0 +1,94 @@
+// Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
+// Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
+import { SLOTS } from '../../scene/diagram/geometry';
+import { hasSlots } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { NodeView, ServerView } from '../../scene/run';
+import { actingMaster, isMaster, isPrompt, serverNamed } from './offer';
+import type { OfferContext } from './offer';
+import type { Reach } from './reach';
+
+/** The processes whose suspicions and votes count. */
+const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>
+  deployment === 'cluster' ? servers.filter((node) => hasSlots(node) || node.claims !== null) : sentinels;
+
+/** Tells whether a master is marked as failed, or enough voters may miss it. A node that returns brings its old suspicions with it. */
+export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (master: ServerView) => boolean {
+  const voters = votersIn(context);
+  const running = voters.filter((one) => isUp(one) || wakes(one));
+  const woken = voters.filter(wakes);
+  // A frozen node may add up old reports to a new FAIL, and tell all others.
+  const heldFailed = new Set(
+    context.servers
+      .filter(wakes)
+      .flatMap(({ process, relations }) => [
+        ...relations.heldFailed,
+        ...(process === 'frozen' ? relations.heldSuspect : []),
+      ]),
+  );
+  const quorumOf = (voter: NodeView): number =>
+    voter.role === 'sentinel' ? voter.quorum : Math.floor(voters.length / 2) + 1;
+  // A sentinel stays a candidate after the master has answered again.
+  const isElecting = running.some((one) => one.role === 'sentinel' && one.failover !== null);
+  return (master) => {
+    const { name, suspectedBy, relations } = master;
+    if (isElecting || master.failed || heldFailed.has(name)) return true;
+    const isSilent = relations.addressUnknown || (isUp(master) && !isPrompt(master));
+    const late = new Set([...suspectedBy, ...relations.slowTo, ...relations.resendsTo]);
+    const misses = (voter: NodeView): boolean =>
+      isSilent ||
+      late.has(voter.name) ||
+      voter.relations.heldSuspect.includes(name) ||
+      // The pings that it sent before it was frozen look overdue.
+      (voter.process === 'frozen' && voter.role !== 'sentinel') ||
+      context.isApart(voter.name, name);
+    const asked = isSilent || late.size > 0 || master.cutOff ? running : woken;
+    const missing = asked.filter((one) => one !== master && misses(one));
+    return missing.some((one) => missing.length >= quorumOf(one));
+  };
+}
+
+const namesApartFrom = ({ name }: ServerView, { cuts }: OfferContext): readonly string[] =>
+  cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []));
+
+/** A replica of a running, trusted master of a cluster. It has no vote, and no election is about it. */
+export function isBystander(name: string | null, context: OfferContext): boolean {
+  const master = serverNamed(context, serverNamed(context, name)?.master ?? null);
+  return context.deployment === 'cluster' && !!master && isUp(master) && hasSlots(master) && !master.failed;
+}
+
+/** A cut does not hinder a node if it only parts it from bystanders of other shards. */
+export const isHinderedByCut = (node: ServerView, context: OfferContext): boolean =>
+  node.cutOff &&
+  (context.isolated.has(node.name) ||
+    namesApartFrom(node, context).some(
+      (name) => !isBystander(name, context) || serverNamed(context, name)?.shard === node.shard,
+    ));
+
+/** A trusted master of a cluster whose cuts part it only from its own replicas. Their suspicions do not count. */
+export const missesOnlyReplicas = (master: ServerView, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  isUp(master) &&
+  hasSlots(master) &&
+  !master.failed &&
+  namesApartFrom(master, context).every((name) => serverNamed(context, name)?.master === master.name);
+
+/** A sentinel would send clients to a master that the others have replaced. */
+export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): boolean {
+  const master = actingMaster(context);
+  return context.sentinels.filter(runs).some(({ follows }) => {
+    const named = serverNamed(context, follows);
+    return named !== undefined && named !== master && isMaster(named) && runs(named);
+  });
+}
+
+/** Another server has or claims a slot that this one claims. */
+export function sharesSlots(node: ServerView, { servers }: OfferContext): boolean {
+  const own = new Uint8Array(SLOTS);
+  for (const [first, last] of node.claims ?? node.slots) own.fill(1, first, last + 1);
+  return servers.some(
+    (one) =>
+      one !== node &&
+      [...one.slots, ...(one.claims ?? [])].some(([a, b]) => own.subarray(a, b + 1).includes(1)),
+  );
+}

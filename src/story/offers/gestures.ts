@@ -1,0 +1,164 @@
+// What a drag on the stage would do, or why it is refused: slots to another master, and a replica to another master.
+// Boundary: pure. i18n/gestures.ts has the words.
+import type { Action } from '../../engine/record';
+import type { GestureRefusal } from '../../i18n/gestures';
+import type { SlotMove } from '../../scene/diagram/boundaries';
+import { hasSlots, isServer } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { NodeView, Range, ServerView } from '../../scene/run';
+import { canReshard, clusterRoles } from './clusterOffers';
+import {
+  actingMaster,
+  isMaster,
+  isPrompt,
+  isReplica,
+  isStranger,
+  operate,
+  replicasOf,
+  serverNamed,
+} from './offer';
+import type { Offer, OfferContext } from './offer';
+import { followOffers } from './slotlessOffers';
+import { MOVE_SLOTS } from './typed';
+import { migratesAtomically, migrationOrder } from '../../engine/versions';
+import type { Order } from '../../engine/versions/migrationOrder';
+
+const refusal = (why: GestureRefusal['why'], node = '', other = ''): GestureRefusal => ({ why, node, other });
+
+const isOperated = ({ servers }: OfferContext): boolean =>
+  servers.some(({ relations }) => relations.operated);
+
+const countOf = (ranges: readonly Range[]): number =>
+  ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+
+/** Why no slots can move between these two masters now, or null. */
+export function whyNoMove(names: readonly string[], context: OfferContext): GestureRefusal | null {
+  if (isOperated(context)) return refusal('busy');
+  const stopped = context.servers.find((node) => names.includes(node.name) && !isUp(node));
+  if (stopped) return refusal('stopped', stopped.name);
+  const busy = context.servers.find((node) => isUp(node) && node.migrations);
+  if (busy) return refusal('migrating', busy.name);
+  const open = openSlotAt(context);
+  if (open) return refusal('openSlot', open.node);
+  return canReshard(context) ? null : refusal('unsettled');
+}
+
+/** Running masters without slots. They have no boundary, so slots are dropped on them. */
+export const emptyMastersIn = ({ deployment, servers }: OfferContext): readonly ServerView[] =>
+  deployment === 'cluster' ? servers.filter((node) => isUp(node) && isMaster(node) && !hasSlots(node)) : [];
+
+/** Why slots of `from` cannot be dropped on that node now, or null. */
+export function whyNoFill(from: string, to: string | null, context: OfferContext): GestureRefusal | null {
+  const target = emptyMastersIn(context).find(({ name }) => name === to);
+  if (!target) return refusal('notEmpty');
+  if (isStranger(target) && !isOperated(context)) return refusal('outside', target.name);
+  return whyNoMove([from, target.name], context);
+}
+
+/** A running node that has a slot open for a move. */
+export function openSlotAt({
+  servers,
+}: OfferContext): { readonly node: string; readonly slot: number; readonly nodes: readonly string[] } | null {
+  const running = servers.filter(isUp);
+  for (const { name, relations } of running) {
+    const slot = relations.migrating[0] ?? relations.importing[0];
+    if (slot === undefined) continue;
+    const ends = running.filter(
+      ({ relations: { migrating, importing } }) => migrating.includes(slot) || importing.includes(slot),
+    );
+    return { node: name, slot, nodes: ends.map((end) => end.name) };
+  }
+  return null;
+}
+
+export const takesAll = ({ from, count }: SlotMove, context: OfferContext): boolean =>
+  count === countOf(serverNamed(context, from)?.slots ?? []);
+
+/** `redis-cli --cluster reshard` takes the lowest slots of the source. Any others are moved by hand (SPEC O10). */
+export function reshardOf({ from, to, count, ranges }: SlotMove, context: OfferContext): Action {
+  const highest = ranges.at(-1)?.[1] ?? 0;
+  const below = (serverNamed(context, from)?.slots ?? [])
+    .filter(([first]) => first <= highest)
+    .map(([first, last]): Range => [first, Math.min(last, highest)]);
+  const ends = ['--cluster-from', from, '--cluster-to', to];
+  return countOf(below) === count
+    ? operate('reshard', from, ...ends, '--cluster-slots', `${count}`, '--cluster-yes')
+    : operate(MOVE_SLOTS, from, ranges.map((range) => range.join('-')).join(), ...ends);
+}
+
+/** The same move as an atomic migration. Null if the two servers cannot do that. */
+export function atomicMoveOf(
+  { from, to, ranges }: Pick<SlotMove, 'from' | 'to' | 'ranges'>,
+  { servers }: Pick<OfferContext, 'servers'>,
+): (Order & { readonly type: 'command' }) | null {
+  const [source, target] = [from, to].map((name) => servers.find((node) => node.name === name));
+  if (!source || !target || !migratesAtomically(source, target)) return null;
+  return { type: 'command', ...migrationOrder(source, target, ranges) };
+}
+
+/** A replica, or a server without keys to serve. */
+export const isMovable = (node: NodeView): node is ServerView =>
+  isServer(node) && (isReplica(node) || !hasSlots(node));
+
+/** One offer for each server that it can become a replica of. */
+export function newMastersOf(node: NodeView, context: OfferContext): readonly Offer[] {
+  if (!isMovable(node) || isOperated(context)) return [];
+  const offers = context.deployment === 'cluster' ? clusterRoles(node, context) : followOffers(node, context);
+  return offers.filter(({ kind }) => kind === 'follow' || kind === 'joinAsReplica');
+}
+
+/** The master with keys to serve whose last running replica this is. */
+export function leftBare(node: ServerView, context: OfferContext): string | null {
+  const master = serverNamed(context, node.master);
+  if (!master || !hasSlots(master)) return null;
+  return replicasOf(master, context).some((other) => other !== node && other.process !== 'dead')
+    ? null
+    : master.name;
+}
+
+/** `former` was the master of a replica that has been moved. It has keys to serve, and no running replica now. */
+export function isBareNow(former: string | null, context: OfferContext): boolean {
+  const master = serverNamed(context, former);
+  if (!master || !hasSlots(master)) return false;
+  return replicasOf(master, context).every(({ process }) => process === 'dead');
+}
+
+/** For a target that `newMastersOf` does not have. */
+export function whyNoDrop(
+  node: ServerView,
+  target: NodeView | undefined,
+  context: OfferContext,
+): GestureRefusal {
+  if (isOperated(context)) return refusal('busy');
+  if (!isUp(node)) return refusal('stopped', node.name);
+  if (!target) return refusal('noTarget', node.name);
+  const both = [node.name, target.name] as const;
+  if (!isServer(target)) return refusal('sentinel', ...both);
+  if (node.master === target.name) return refusal('already', ...both);
+  if (!isUp(target)) return refusal('stopped', target.name);
+  if (context.deployment !== 'cluster')
+    return refusal(target.master === node.name ? 'circle' : 'unready', ...both);
+  if (isReplica(target)) return refusal('replica', ...both);
+  if (!hasSlots(target)) return refusal('noSlots', ...both);
+  return refusal(context.isApart(...both) ? 'cut' : 'unready', ...both);
+}
+
+/** Sentinels point each replica that they know at their master. They will if nothing hinders them, and otherwise they may. */
+export function undoingOf({ who, whom }: Offer, context: OfferContext): 'will' | 'may' | null {
+  const { sentinels, servers, nodes, cuts } = context;
+  const master = actingMaster(context);
+  const node = serverNamed(context, who);
+  if (!master || !node || master.name === whom || sentinels.length === 0) return null;
+  const isCalm =
+    cuts.length === 0 &&
+    isMaster(master) &&
+    nodes.every((each) => isPrompt(each) && !each.relations.locked && each.relations.slowTo.length === 0);
+  const knowAll = sentinels.every(
+    ({ follows, failover, verdicts, knownReplicas }) =>
+      follows === master.name &&
+      !failover &&
+      verdicts.length === 0 &&
+      knownReplicas === servers.filter(({ spare }) => !spare).length - 1,
+  );
+  return isCalm && knowAll && node.master === master.name ? 'will' : 'may';
+}

@@ -1,0 +1,27 @@
+// Whether an offer's actions would leave the other of two compared worlds as it is: refused there, or already done. Pure.
+import type { Action } from '../../engine/record';
+import { isMaster, isReplica, obeys } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { isUp } from '../../scene/run';
+import type { NodeView } from '../../scene/run';
+
+function isIdleCommand(node: NodeView, argv: readonly string[], { deployment }: OfferContext): boolean {
+  const line = argv.join(' ');
+  const isCluster = deployment === 'cluster';
+  if (argv[0] === 'CLUSTER' && !isCluster) return true;
+  if (isCluster && (argv[0] === 'REPLICAOF' || argv[0] === 'FAILOVER')) return true;
+  // A command that has to wait may find the server in another role.
+  if (!obeys(node)) return false;
+  if (line.startsWith('CLUSTER FAILOVER') || line === 'REPLICAOF NO ONE') return isMaster(node);
+  return line.startsWith('FAILOVER TO') && isReplica(node);
+}
+
+function isIdleAction(action: Action, own: OfferContext, other: OfferContext): boolean {
+  if (action.type !== 'command' && action.type !== 'restart' && action.type !== 'thaw') return false;
+  const node = other.nodes.find(({ name }) => name === action.id);
+  if (!node) return own.nodes.some(({ name }) => name === action.id); // else it may be a zone or a client
+  return action.type === 'command' ? isIdleCommand(node, action.argv, other) : isUp(node);
+}
+
+export const isIdleIn = ({ actions }: Offer, own: OfferContext, other: OfferContext): boolean =>
+  actions.every((action) => isIdleAction(action, own, other));

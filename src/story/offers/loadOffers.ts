@@ -1,0 +1,154 @@
+// The remedies for a server that is overloaded or full, and more traffic or data for a calm world with a pool. Pure.
+import { MAKE_CLUSTER } from '../../runs/timeline/growth';
+import { hasSlots, isRetired } from '../../scene/diagram/servers';
+import { bytesIn, bytesText } from '../../scene/memorySize';
+import { hasPool, isAboutMemory, isUp, strainOn } from '../../scene/run';
+import type { ServerView } from '../../scene/run';
+import { isMaster, isStranger, micros, offer, operate, placeOf, replicasOf, say } from './offer';
+import type { Offer, OfferContext } from './offer';
+
+/** After two doublings there is no larger machine. */
+const LARGEST = 4;
+const MOST_TRAFFIC = 600;
+/** In bytes. */
+const MOST_DATA = 100_000_000;
+const MOST_REMEDIES = 4;
+
+const isOverloaded = (node: ServerView): boolean =>
+  node.condition === 'overloaded' || Boolean(strainOn(node, 'overload'));
+const isFull = (node: ServerView): boolean =>
+  node.condition === 'outOfMemory' || Boolean(strainOn(node, 'eviction'));
+
+/** A server that a person has slowed down gets its usual speed back in one step. */
+export function fasterOffers(
+  nodes: readonly ServerView[],
+  { config, servers }: OfferContext,
+): readonly Offer[] {
+  // A master that came back with fewer writes would only overwrite its replicas sooner.
+  if (servers.some(({ relations }) => relations.outlivedMaster && relations.hasLastCopy)) return [];
+  const usual = config?.['command-time'] ?? 0;
+  const slowed = nodes.find(({ commandTime }) => commandTime > 2 * usual);
+  if (slowed)
+    return [
+      offer(
+        'processor',
+        { who: slowed, amount: usual },
+        { type: 'cpu', id: slowed.name, commandTime: micros(usual) },
+      ),
+    ];
+  const able = nodes.filter(({ commandTime }) => commandTime > Math.ceil(usual / LARGEST));
+  const actions = able.map(
+    ({ name: id, commandTime }) =>
+      ({ type: 'cpu', id, commandTime: micros(Math.ceil(commandTime / 2)) }) as const,
+  );
+  return able[0] ? [offer('faster', { who: able[0], amount: able.length }, ...actions)] : [];
+}
+
+/** A replica grows with its master, whose keys it has to hold. */
+export function largerOffers(nodes: readonly ServerView[], context: OfferContext): readonly Offer[] {
+  const usual = bytesIn(context.config?.parameters['maxmemory'] ?? '') || Infinity;
+  const mayGrow = ({ maxmemory, memory, relations }: ServerView): boolean =>
+    relations.takesCommands && 2 * maxmemory > memory && maxmemory < LARGEST * usual;
+  const able = nodes.filter((node) => isMaster(node) && mayGrow(node));
+  const all = able.flatMap((node) => [
+    node,
+    ...replicasOf(node, context).filter(
+      (one) => isUp(one) && mayGrow(one) && one.maxmemory <= node.maxmemory,
+    ),
+  ]);
+  const actions = all.map((node) => say(node, 'CONFIG', 'SET', 'maxmemory', bytesText(2 * node.maxmemory)));
+  return able[0] ? [offer('larger', { who: able[0], amount: able.length }, ...actions)] : [];
+}
+
+/** A server that was started, and has no part yet; or else the one that `add` starts. */
+export function recruit({ servers, deployment }: OfferContext): { name: string; start: Offer['actions'] } {
+  const idle = servers.findLast(
+    (node) =>
+      isUp(node) &&
+      isMaster(node) &&
+      !hasSlots(node) &&
+      node.keys === 0 &&
+      node.relations.takesCommands &&
+      (deployment === 'cluster' ? isStranger(node) && !node.relations.stillListed : node.spare),
+  );
+  return idle ? { name: idle.name, start: [] } : { name: `n${servers.length + 1}`, start: [{ type: 'add' }] };
+}
+
+function replicaOffers(
+  nodes: readonly ServerView[],
+  context: OfferContext,
+  mayAdd: boolean,
+): readonly Offer[] {
+  const masters = nodes.filter(hasSlots);
+  const reading = { type: 'workload', readFrom: 'any' } as const;
+  const fed = masters.find((node) => replicasOf(node, context).some((one) => one.linkUp));
+  if (fed && context.readFrom === 'master') return [offer('readReplicas', { who: fed }, reading)];
+  const bare = masters.find((node) => replicasOf(node, context).length === 0);
+  if (!bare || !mayAdd) return [];
+  const { name, start } = recruit(context);
+  const follow =
+    context.deployment === 'cluster'
+      ? operate('add-node', name, bare.name, '--cluster-slave', '--cluster-master-id', bare.name)
+      : ({ type: 'command', id: name, argv: ['REPLICAOF', ...placeOf(bare)] } as const);
+  return [offer('readReplicas', { who: bare, whom: name }, ...start, follow, reading)];
+}
+
+function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd: boolean): readonly Offer[] {
+  const who = nodes.find(hasSlots);
+  if (!who) return [];
+  // Without eviction, a new master may fill up as well, and then refuses the keys that move to it.
+  if (context.deployment !== 'cluster')
+    return who.growth?.noCluster === null && context.rate && who.condition !== 'outOfMemory'
+      ? [offer('split', { who }, { type: 'operate', argv: [MAKE_CLUSTER] })]
+      : [];
+  // A server that is full without any keys has none to give away.
+  if (!mayAdd || (isFull(who) && who.keys === 0)) return [];
+  const { name, start } = recruit(context);
+  return [offer('scaleOut', { who, whom: name }, ...start, operate('scale-out', name))];
+}
+
+/** For a world that has no other trouble, the best first. With a pool, those that cannot help are among them, for people to try. */
+export function remedies(context: OfferContext): readonly Offer[] {
+  const { servers, config, rate = 0 } = context;
+  const busy = servers.filter(isOverloaded);
+  const full = servers.filter(isFull);
+  const nodes = busy.length > 0 ? busy : full;
+  if (nodes.length === 0 || config?.lab) return [];
+  // A server cannot join while the others answer too late, or while redis-cli is at work.
+  const mayAdd =
+    servers
+      .filter((node) => !isRetired(node, context))
+      .every(
+        ({ condition, relations, state, knows }) =>
+          (condition ?? 'outOfMemory') === 'outOfMemory' &&
+          state === 'up' &&
+          !relations.operated &&
+          relations.takesCommands &&
+          relations.slowTo.length === 0 &&
+          (knows <= 1 || relations.lacks.length === 0),
+      ) && context.blockers.every(({ cause }) => cause === 'outOfMemory');
+  const faster = fasterOffers(nodes, context);
+  const larger = largerOffers(nodes, context);
+  const replicas = rate > 0 ? replicaOffers(nodes, context, mayAdd) : [];
+  const shards = shardOffers(nodes, context, mayAdd);
+  const isHot = busy.some((node) => (strainOn(node, 'overload') ?? node).hotKey !== null);
+  const [up, vain] = busy.length > 0 ? [[faster, replicas], [larger]] : [[larger], [replicas, faster]];
+  const [best = [], ...others] = up;
+  const order = isHot
+    ? [replicas, faster, shards]
+    : context.deployment === 'cluster' && best[0]?.kind !== 'processor'
+      ? [shards, ...up]
+      : [best, shards, ...others];
+  return [...order, ...(hasPool(config) ? vain : [])].flat().slice(0, MOST_REMEDIES);
+}
+
+export function growthOffers({ servers, config, rate = 0, keys = 0 }: OfferContext): readonly Offer[] {
+  if (!config || rate === 0 || servers.some((node) => isOverloaded(node) || isFull(node))) return [];
+  if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MOST_DATA)
+    return [offer('moreData', {}, { type: 'workload', keys: 2 * keys })];
+  // A cluster gets as much more as one master can answer, so that one more master is enough.
+  const step = config.deployment === 'cluster' ? Math.round(1_000_000 / config['command-time']) : rate;
+  const more = Math.min(rate + Math.min(step, rate), MOST_TRAFFIC);
+  const amount = more === 2 * rate ? 0 : more;
+  return more > rate ? [offer('moreTraffic', { amount }, { type: 'workload', rate: more })] : [];
+}

@@ -1,0 +1,93 @@
+// The result of an atomic slot migration that was begun by a command to a server, and not by the operator. Pure.
+import { migrationOrder } from '../../engine/versions';
+import type { NoteOf } from '../../i18n/catalogue';
+import { OPERATOR } from '../../i18n/wire';
+import type { Note } from '../../scene/run';
+import { serverNamed } from './offer';
+import type { OfferContext } from './offer';
+import { typedLine } from './typed';
+
+type Start = NoteOf<'slotMigrationStarted'>;
+type Step = NoteOf<'slotSnapshotBegun' | 'slotsTakenOver' | 'slotMigrationFailed'>;
+
+interface Move {
+  readonly from: string;
+  readonly to: string;
+  readonly ranges: readonly (readonly [first: number, last: number])[];
+  readonly keys: number;
+  readonly endedAt: number;
+  readonly isDone: boolean;
+}
+
+export interface Migrated {
+  /** The number of the note with which it began. */
+  readonly n: number;
+  readonly endedAt: number;
+  readonly state: 'done' | 'failed';
+  /** The slots that have a new owner. */
+  readonly slots: number;
+  /** The keys of the snapshots, as the operator's box counts them. */
+  readonly keys: number;
+  readonly moves: readonly Move[];
+}
+
+const isStart = (note: Note): note is Start => note.type === 'slotMigrationStarted';
+
+const isStep = (note: Note): note is Step =>
+  note.type === 'slotSnapshotBegun' || note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed';
+
+export function rangeOf(word: string): Move['ranges'][number] {
+  const [first = 0, last = first] = word.split('-').map(Number);
+  return [first, last];
+}
+
+/** Null until the target has the slots, or has given up. After a failure it may try again, also with another source. */
+function moveOf(start: Start, notes: readonly Note[]): Move | null {
+  const { n, slots, to } = start;
+  const own = notes.filter(isStep).filter((note) => note.n > n && note.slots === slots && note.to === to);
+  const handover = own.find(({ type }) => type === 'slotsTakenOver');
+  const failures = own.filter((note) => note.type === 'slotMigrationFailed');
+  const lastWord = failures.findLast(({ process }) => process === start.process) ?? failures.at(-1);
+  const end = handover ?? (lastWord?.retries === false && own.at(-1)?.type === lastWord.type && lastWord);
+  if (!end) return null;
+  const snapshots = own.filter((note) => note.type === 'slotSnapshotBegun');
+  const keys = snapshots.findLast((note) => note.n < end.n)?.keys ?? 0;
+  const ranges = slots.split(',').map(rangeOf);
+  return { from: end.from, to, ranges, keys, endedAt: end.at, isDone: end === handover };
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
+
+/** Null until all migrations of the latest command have ended. On Valkey, one command can begin several. */
+export function migratedIn(notes: readonly Note[]): Migrated | null {
+  const last = notes.findLast(isStart);
+  const command = last?.causes[0];
+  if (!last || notes.some(({ n, process }) => n === command && process === OPERATOR)) return null;
+  const starts = notes
+    .filter(isStart)
+    .filter(({ at, process }) => at === last.at && process === last.process);
+  const moves = starts.flatMap((start) => moveOf(start, notes) ?? []);
+  if (moves.length < starts.length) return null;
+  const done = moves.filter(({ isDone }) => isDone);
+  return {
+    n: last.n,
+    state: done.length === moves.length ? 'done' : 'failed',
+    endedAt: Math.max(...moves.map(({ endedAt }) => endedAt)),
+    slots: sum(done.flatMap(({ ranges }) => ranges.map(([first, end]) => end - first + 1))),
+    keys: sum(done.map(({ keys }) => keys)),
+    moves,
+  };
+}
+
+/** A line for a shell for each migration. */
+export const migrationLines = (
+  { moves }: { readonly moves: readonly Pick<Move, 'from' | 'to' | 'ranges'>[] },
+  context: OfferContext,
+): readonly string[] =>
+  moves.flatMap(({ from, to, ranges }) => {
+    const source = serverNamed(context, from);
+    const target = serverNamed(context, to);
+    return source && target
+      ? typedLine({ type: 'command', ...migrationOrder(source, target, ranges) }, context)
+      : [];
+  });

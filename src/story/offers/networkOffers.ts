@@ -1,0 +1,44 @@
+// Offers to cut, heal and restore the links of one node. Pure.
+import type { NodeView } from '../../scene/run';
+import { offer } from './offer';
+import type { Offer, OfferContext } from './offer';
+
+/** The processes at the other end of its cut links. */
+const cutFrom = (name: string, { cuts }: OfferContext): readonly string[] => [
+  ...new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []))),
+];
+
+export const healLink = (who: string, whom: string): Offer =>
+  offer('healLink', { who, whom }, { type: 'heal', from: [who], to: [whom] });
+
+export const reconnection = (who: string): Offer =>
+  offer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
+
+/** A node that has only lost its links to an isolated side leaves the offer to that side. */
+export function healOffers({ name }: NodeView, context: OfferContext): readonly Offer[] {
+  const { isolated, nodes } = context;
+  const [first, ...more] = cutFrom(name, context).filter(
+    (other) => isolated.has(name) || !isolated.has(other),
+  );
+  if (first === undefined) return [];
+  if (more.length === 0 && !isolated.has(name) && nodes.length > 1) return [healLink(name, first)];
+  return [reconnection(name)];
+}
+
+export function cutOffOffers(
+  { name, cutOff, process }: NodeView,
+  { nodes, isolated, config, hasPrograms }: OfferContext,
+): readonly Offer[] {
+  const hasPeer = nodes.length > 1 ? !isolated.has(name) : !cutOff && (hasPrograms || config?.rate !== 0);
+  return hasPeer && process !== 'dead'
+    ? [offer('cutOff', { who: name }, { type: 'cut', from: [name], to: ['*'], oneWay: false })]
+    : [];
+}
+
+export function restoreLinkOffers({ name, relations }: NodeView, { config }: OfferContext): readonly Offer[] {
+  if (!config) return [];
+  const { latency, jitter, loss } = config;
+  return relations.slowTo.map((whom) =>
+    offer('restoreLink', { who: name, whom }, { type: 'link', from: name, to: whom, latency, jitter, loss }),
+  );
+}

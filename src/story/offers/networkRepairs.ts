@@ -1,0 +1,55 @@
+// Which cuts the page suggests healing, and which one first. Pure.
+import { hasSlots } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { ServerView } from '../../scene/run';
+import { disputesIn } from './disputes';
+import { healLink, reconnection } from './networkOffers';
+import { offer } from './offer';
+import type { Offer, OfferContext } from './offer';
+
+/** A cut that only parts dead processes from the others hinders nothing. */
+function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
+  const dead = new Set(nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
+  return cuts.filter(({ from, to }) => [from, to].every((side) => side.some((name) => !dead.has(name))));
+}
+
+/**
+ * A running master that may be replaced, with a replica that other cuts keep from being elected.
+ * If all cuts heal at once, the stale replica wins.
+ */
+function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): ServerView | undefined {
+  const isDisputed = disputesIn(() => false, context);
+  const parted = new Set(
+    context.servers.flatMap((one) =>
+      isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
+    ),
+  );
+  // A replica that still hears its failed master lacks only the votes. Behind one and the same cut it is not stale.
+  const awaitsVotes = ({ name, failed }: ServerView): boolean =>
+    context.deployment === 'cluster' &&
+    failed &&
+    cuts.length > 1 &&
+    cuts.some(({ from, to }) => from.includes(name) || to.includes(name)) &&
+    context.servers.some((one) => one.master === name && isUp(one) && one.cutOff);
+  const hasOtherCuts = ({ name }: ServerView): boolean =>
+    cuts.some(({ from, to }) => [from, to].every((side) => side.some((one) => one !== name)));
+  return context.servers.find(
+    (node) =>
+      isUp(node) &&
+      hasSlots(node) &&
+      (parted.has(node.name) || awaitsVotes(node)) &&
+      hasOtherCuts(node) &&
+      isDisputed(node),
+  );
+}
+
+export function networkRepairs(context: OfferContext): readonly Offer[] {
+  const { nodes } = context;
+  const cuts = cutsThatMatter(context);
+  const first = outrunMaster(cuts, context);
+  if (first) return [reconnection(first.name)];
+  const ends = cuts.flatMap(({ from, to }) => [...from, ...to]);
+  const node = ends.length === 2 ? nodes.find(({ name }) => ends.includes(name)) : undefined;
+  if (node) return ends.flatMap((other) => (other === node.name ? [] : healLink(node.name, other)));
+  return cuts.length > 0 ? [offer('healAll', {}, { type: 'heal' })] : [];
+}

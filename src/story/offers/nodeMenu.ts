@@ -1,0 +1,34 @@
+// A node's menu in the playground: the story's repairs that concern it, then its usual entries, then its way out. Pure.
+import type { NodeView } from '../../scene/run';
+import { scaleInOffers } from './growth';
+import { nextOffers } from './next';
+import { isAboutLoad, isIn } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { mostWanted, offersFor } from './offers';
+
+export const MENU_ENTRIES = 4;
+
+export function nodeMenuOffers(
+  node: NodeView,
+  context: OfferContext,
+  preset: string | null,
+  count = MENU_ENTRIES,
+): readonly Offer[] {
+  const concerns = ({ who }: Offer): boolean =>
+    who === node.name || (node.role === 'replica' && who === node.master);
+  const repairs = (context.blockers.length > 0 ? nextOffers(context, preset) : []).filter(
+    (offer) => concerns(offer) && !isAboutLoad(offer) && !isIn('members', offer),
+  );
+  const distinct = (offers: readonly Offer[]) =>
+    offers.filter(
+      (offer) => offers.find(({ kind, who }) => kind === offer.kind && who === offer.who) === offer,
+    );
+  const usual = distinct([...repairs, ...mostWanted(node, context, count)]).slice(0, count);
+  if (count < MENU_ENTRIES) return usual;
+  const leaving = scaleInOffers(context).filter(({ who }) => who === node.name);
+  if (leaving.length > 0) return [...usual, ...leaving];
+  return distinct([
+    ...usual,
+    ...offersFor(node, context).filter(({ kind }) => kind === 'empty' || kind === 'remove'),
+  ]);
+}

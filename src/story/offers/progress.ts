@@ -1,0 +1,89 @@
+// The lines that tell how far a gesture has come, and what it has left behind. Pure.
+import type { AnswerTo } from '../../engine';
+import { versionName } from '../../engine/versions';
+import type { GestureTexts } from '../../i18n/gestures';
+import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
+import type { ServerView } from '../../scene/run';
+import { openSlotAt } from './gestures';
+import { migrationLines, rangeOf } from './migrated';
+import type { OfferContext } from './offer';
+import { MOVE_SLOTS, isAtomicMove, typedLine, typedMove } from './typed';
+import type { TypedMove } from './typed';
+import { unreadableMoves } from './versionOffers';
+
+type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+
+/** So many slots have to move before the time for the rest is told. */
+const SAMPLE = 20;
+
+export function reshardText(
+  { state, slots, total, keys, argv, timeLeft = 0 }: Reshard,
+  texts: GestureTexts,
+): string {
+  if (state === 'stopped' && isAtomicMove(argv)) return texts.unwatched(slots, keys);
+  if (state !== 'running') return texts.ended[state](slots, keys);
+  if (total === null) return argv[0] === MAKE_CLUSTER ? texts.converting : texts.reading;
+  const seconds = slots < SAMPLE ? 0 : Math.round(timeLeft / 10_000_000) * 10;
+  return texts.running(slots, total, keys) + (seconds > 10 ? ` · ${texts.timeLeft(seconds)}` : '');
+}
+
+/** Below the line of a reshard that waits for Play to begin. A later pause adds no line, which would take room from the ring. */
+export const pausedText = ({ total, slots, echoed }: Reshard, texts: GestureTexts): string | null =>
+  total === null && slots === 0 && !echoed ? texts.paused : null;
+
+/** A move that takes longer than this gets a hint, µs. */
+const SLOW = 300_000_000;
+
+const isSlow = ({ slots, total, timeLeft = 0 }: Reshard): boolean =>
+  total !== null && slots >= SAMPLE && timeLeft * total > SLOW * (total - slots);
+
+/** Below the line of a reshard. */
+export function reshardNotes(seen: Reshard, context: OfferContext, texts: GestureTexts): readonly string[] {
+  const { state, argv, error, down } = seen;
+  if (state === 'running') return isSlow(seen) ? [texts.slow] : [];
+  const open = openSlotAt(context);
+  const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
+  return [
+    down && texts.wentDown[down.end](down.name),
+    error,
+    state === 'stopped' && isAtomicMove(argv) && texts.goesOn,
+    move &&
+      texts.cannotRead(move.target.name, versionName(move.target.version), versionName(move.source.version)),
+    open && texts.leftOpen(open.slot, open.nodes),
+  ].flatMap((note) => (note ? [note] : []));
+}
+
+/** The real commands behind the operator's line. A scale-out shows those that it has sent so far. */
+export function reshardCommands(seen: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
+  const { argv, sent, migrated } = seen;
+  if (argv[0] === MAKE_CLUSTER || argv[0] === SCALE_IN) return { slot: null, lines: seen.echoed ?? [] };
+  if (!sent) return typedMove(seen, context, texts);
+  const meetings = sent.met.map((address) =>
+    typedLine(
+      { type: 'command', id: argv[1] ?? '', argv: ['CLUSTER', 'MEET', ...address.split(/[:@]/, 2)] },
+      context,
+    ),
+  );
+  const moves = sent.moves.flatMap(({ from, to, slots, isAtomic }) => {
+    if (isAtomic)
+      return migrationLines({ moves: [{ from, to, ranges: slots.split(',').map(rangeOf) }] }, context);
+    const byHand = [MOVE_SLOTS, from, slots, '--cluster-from', from, '--cluster-to', to];
+    return [...typedMove({ argv: byHand, migrated }, context, texts).lines, '…'];
+  });
+  return { slot: null, lines: [...new Set([...meetings, ...moves])] };
+}
+
+/** Once the command is answered, the line names the master that the node has now: a sentinel may have changed it again. */
+export function replicaText(
+  node: ServerView,
+  wanted: string,
+  isAnswered: boolean,
+  texts: GestureTexts,
+): string {
+  const { name, master, process, copying, linkUp } = node;
+  if (master === null || process !== 'up' || (master !== wanted && !isAnswered))
+    return texts.replica.sent(name, wanted);
+  if (master !== wanted) return texts.elsewhere(name, wanted, master);
+  if (copying !== null) return texts.copying(name, master, Math.floor(copying * 100));
+  return texts.replica[linkUp ? 'linked' : 'unlinked'](name, master);
+}

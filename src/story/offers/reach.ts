@@ -1,0 +1,28 @@
+// Which processes an offer starts, reconnects or otherwise changes. Pure.
+import { isUp } from '../../scene/run';
+import type { NodeView } from '../../scene/run';
+import type { Offer, OfferContext } from './offer';
+
+export interface Reach {
+  /** The offer is about it, or about a link of it. */
+  readonly touches: (node: NodeView) => boolean;
+  /** The node is dead or frozen, and the offer lets it run. */
+  readonly wakes: (node: NodeView) => boolean;
+  /** The node runs afterwards. */
+  readonly runs: (node: NodeView) => boolean;
+  /** The node runs afterwards, and on the largest side of the network. */
+  readonly joins: (node: NodeView) => boolean;
+}
+
+export function reachOf({ kind, who, whom }: Offer, { isolated }: OfferContext): Reach {
+  const isNamed = ({ name, zone }: NodeView): boolean => who === '*' || name === who || zone === who;
+  const isHealing = kind === 'healAll' || kind === 'heal' || kind === 'healLink';
+  const touches = (node: NodeView): boolean =>
+    kind === 'healAll' ? node.cutOff : kind === 'meetAll' || isNamed(node) || node.name === whom;
+  const wakes = (node: NodeView): boolean =>
+    isNamed(node) && node.process === (kind === 'restart' ? 'dead' : kind === 'thaw' ? 'frozen' : null);
+  const runs = (node: NodeView): boolean => isUp(node) || wakes(node);
+  const joins = (node: NodeView): boolean =>
+    runs(node) && (!isolated.has(node.name) || (isHealing && touches(node)));
+  return { touches, wakes, runs, joins };
+}

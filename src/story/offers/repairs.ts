@@ -1,0 +1,383 @@
+// What brings service back, by the cause of the outage; and what else is broken. The gentlest comes first. Pure.
+// Boundary: with a thousand nodes, only a few may be compared with all others.
+import { chainedTo, hasSlots, isRetired } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { NodeView, OutageCause, ServerView } from '../../scene/run';
+import { cluster, promotions as takeovers } from './clusterOffers';
+import {
+  assignOffers,
+  closeSlotsOffers,
+  createOffers,
+  finishMoveOffers,
+  isOrphan,
+  isOutside,
+  meetAllOffers,
+} from './clusterRepairs';
+import { isHinderedByCut } from './disputes';
+import { fasterOffers, largerOffers } from './loadOffers';
+import { restoreLinkOffers } from './networkOffers';
+import { networkRepairs } from './networkRepairs';
+import {
+  actingMaster,
+  canTalk,
+  isMaster,
+  isReplica,
+  isStranger,
+  obeys,
+  offer,
+  replicasOf,
+  serverNamed,
+  slowestPrompt,
+  writtenReplica,
+} from './offer';
+import type { Offer, OfferContext } from './offer';
+import { lifeOffers, offersFor, zoneOffers } from './offers';
+import { candidacies, forgottenMasters, handPromotions } from './sentinelRepairs';
+import {
+  masterauthOffers,
+  moveBackOffers,
+  unlockOffers,
+  unpauseOffers,
+  upgradeOffers,
+} from './serverRepairs';
+import { unreadableMoves } from './versionOffers';
+import {
+  detachOffers,
+  followOffers,
+  monitorOffers,
+  promotions,
+  replaceOffers,
+  repointOffers,
+} from './slotlessOffers';
+
+const few = 8;
+
+export const reviveOffers = (node: NodeView): readonly Offer[] =>
+  lifeOffers(node).filter(({ kind }) => kind === 'restart' || kind === 'thaw');
+
+const deadZones = (context: OfferContext): readonly Offer[] =>
+  zoneOffers(context).filter(({ kind, who }) => {
+    const members = context.nodes.filter(({ zone }) => zone === who);
+    return kind === 'restart' && members.length > 1 && members.every(({ process }) => process === 'dead');
+  });
+
+/** No node of a cluster runs, and one by itself would serve nothing. */
+export function restartAllOffers({ servers, deployment }: OfferContext): readonly Offer[] {
+  if (deployment !== 'cluster' || servers.some(({ process }) => process !== 'dead')) return [];
+  const members = servers.filter(({ scaling }) => !scaling?.hasLeft);
+  const actions = members.flatMap(reviveOffers).flatMap((one) => one.actions);
+  return members.length > 1 ? [offer('restart', { who: '*' }, ...actions)] : [];
+}
+
+/** Two masters cannot be merged. A rival stays only if it has more to lose than the master that clients use. */
+const outranks = ({ relations: rival }: ServerView, { relations: master }: ServerView): boolean =>
+  rival.hasLastCopy && (!master.hasLastCopy || rival.outweighsEndpoint);
+
+/** A replica with writes that the master lacks replaces it, unless the master has writes of its own. */
+function attachment(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
+  if (isReplica(node) && node.relations.hasLastCopy && isUp(master) && !master.relations.hasLastCopy)
+    return detachOffers(node, context);
+  return followOffers(node, context).filter(({ whom }) => whom === master.name);
+}
+
+/** In plain replication nothing but a person attaches a stray server to the master, or chooses between two masters. */
+function attachments(context: OfferContext): readonly Offer[] {
+  const written = writtenReplica(context);
+  // The replica's next full copy would drop the writes that it has taken.
+  if (written) return detachOffers(written, context);
+  const master = actingMaster(context);
+  if (context.deployment !== 'replication' || !master?.isEndpoint || !isMaster(master)) return [];
+  const isRival = (node: ServerView): boolean => isMaster(node) && node !== master && !node.spare;
+  const heir = context.servers.find((node) => isRival(node) && isUp(node) && outranks(node, master));
+  // Clients may be unable to reach it until the network is repaired.
+  if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointOffers(heir);
+  const isStray = (node: ServerView): boolean => {
+    const own = serverNamed(context, node.master);
+    if (!isReplica(node)) return isRival(node);
+    if (!own || own.process === 'dead') return true;
+    // The master that it follows has been replaced, and sends it nothing.
+    const isSilent = !isUp(own) || context.isApart(node.name, own.name);
+    return own !== master && isMaster(own) && isSilent && canTalk(node, master, context);
+  };
+  const isApart = ({ name }: ServerView): number => Number(context.isApart(name, master.name));
+  return context.servers
+    .filter(isStray)
+    .toSorted((a, b) => isApart(a) - isApart(b))
+    .slice(0, few)
+    .flatMap((node) => attachment(node, master, context));
+}
+
+const isHalfMoved = ({ relations: { importing, migrating, hasLeftKeys } }: ServerView): boolean =>
+  importing.length > 0 || (migrating.length > 0 && !hasLeftKeys);
+
+/** `redis-cli --cluster fix` finishes a migration that was interrupted. It does not look for keys on replicas. */
+const slotFixes = (context: OfferContext): readonly Offer[] =>
+  context.servers.some((node) => isUp(node) && isHalfMoved(node))
+    ? cluster(context).filter(({ kind }) => kind === 'repair')
+    : [];
+
+/** A migration cannot be finished if one of its ends is back without its disk. The other end has to cancel it. */
+function deadEnds(context: OfferContext): readonly Offer[] {
+  const isEmptied = (node: ServerView): boolean => isUp(node) && isStranger(node);
+  return context.servers.flatMap((source) => {
+    const target = source.movesSlotsTo === null ? undefined : serverNamed(context, source.movesSlotsTo);
+    if (!target) return [];
+    const rest = isEmptied(target) ? source : isEmptied(source) ? target : undefined;
+    return rest?.relations.listsLostMaster ? closeSlotsOffers(rest) : [];
+  });
+}
+
+/** What is broken, whether clients notice it or not. Masters come first. */
+export const allRepairs = (context: OfferContext): readonly Offer[] => [
+  ...networkRepairs(context),
+  ...attachments(context),
+  ...forgottenMasters(context),
+  ...context.servers.flatMap((node) => finishMoveOffers(node, context)),
+  ...slotFixes(context),
+  ...deadEnds(context),
+  // Once the source has closed the slot, a fix brings back the keys that clients have written at the target.
+  ...unreadableMoves(context).flatMap(({ source }) => closeSlotsOffers(source)),
+  ...context.servers.flatMap(masterauthOffers),
+  ...context.servers.filter(({ linkUp }) => !linkUp).flatMap(upgradeOffers),
+  ...deadZones(context),
+  ...context.nodes
+    .filter((node) => context.blockers.length > 0 || node.role === 'sentinel' || !isRetired(node, context))
+    .toSorted((a, b) => Number(hasSlots(b)) - Number(hasSlots(a)))
+    .flatMap(reviveOffers),
+  // A replica that still follows can wait until clients are served.
+  ...context.servers.filter(({ linkUp }) => linkUp && context.blockers.length === 0).flatMap(upgradeOffers),
+];
+
+/** The gentlest promotion of the replica that has most of a lost master's keys. */
+const rescues = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter((node) => isOrphan(node, context))
+    .toSorted((a, b) => b.keys - a.keys)
+    .slice(0, few)
+    .flatMap((node) => [...takeovers(node, context), ...unlockOffers(node, context)])
+    .slice(0, 1);
+
+function inCluster(context: OfferContext): readonly Offer[] {
+  const { servers, ring } = context;
+  const believed = new Set(ring.flatMap(({ owner, blocker }) => (blocker?.cause === 'noOwner' ? owner : [])));
+  const rank = (node: ServerView): number => 2 * Number(believed.has(node.name)) + Number(hasSlots(node));
+  const creating = createOffers(context);
+  // A server outside the cluster gets slots only as the last resort.
+  const mayBeOutside =
+    creating.length === 0 &&
+    context.cuts.length === 0 &&
+    servers.every((node) => isUp(node) && !node.relations.operated);
+  // Another master would get the slots without their keys.
+  const masters = servers.some((node) => isOrphan(node, context))
+    ? []
+    : servers
+        .filter((node) => isMaster(node) && (mayBeOutside || !isOutside(node)))
+        .toSorted((a, b) => rank(b) - rank(a));
+  return [
+    ...creating,
+    ...meetAllOffers(context),
+    ...rescues(context),
+    // A node takes no owner from gossip for a slot that it imports.
+    ...servers.filter(({ relations }) => relations.freeSlots.length > 0).flatMap(closeSlotsOffers),
+    ...masters
+      .slice(0, few)
+      .flatMap((node) => assignOffers(node, context))
+      .slice(0, 1),
+  ];
+}
+
+/** The writes that a writable replica took itself are in no offset. */
+const hasAllAndMore = (one: ServerView, other: ServerView): boolean =>
+  one.unmeasured === 'ownWrites' &&
+  other.unmeasured !== 'ownWrites' &&
+  other.relations.lacksWritesOf.includes(one.name) &&
+  (one.offset >= other.offset || !one.relations.lacksWritesOf.includes(other.name));
+
+/** In plain replication, a master that is cut off from its clients and from all its replicas is as good as gone. */
+function isMarooned(master: ServerView, context: OfferContext): boolean {
+  return (
+    context.deployment === 'replication' &&
+    context.blockers.some(({ cause, node }) => cause === 'unreachable' && node === master.name) &&
+    replicasOf(master, context).every((replica) => !canTalk(master, replica, context))
+  );
+}
+
+/** A master for the clients, and a way to tell them of it. */
+function newMasters(context: OfferContext): readonly Offer[] {
+  const { servers, sentinels, deployment } = context;
+  const master = actingMaster(context);
+  if (deployment === 'cluster' || !master) return [];
+  const promotable = servers.filter(
+    (node) => !context.isolated.has(node.name) && promotions(node, context).length > 0,
+  );
+  const able = promotable.filter((node) => !promotable.some((other) => hasAllAndMore(other, node)));
+  // The offset of a replica that its master still feeds says nothing: it grows.
+  const heirs = able
+    .filter((node) => node.lag !== null || able.every(({ offset }) => offset <= node.offset))
+    .toSorted((a, b) => Number(a.cutOff) - Number(b.cutOff) || b.offset - a.offset);
+  const isThere =
+    isUp(master) && isMaster(master) && deployment !== 'sentinel' && !isMarooned(master, context);
+  return [
+    ...repointOffers(master),
+    ...(isThere ? [] : heirs.flatMap((node) => promotions(node, context))),
+    ...sentinels.flatMap((sentinel) => monitorOffers(sentinel, context)),
+  ];
+}
+
+const slowServers = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter(({ condition, commandTime }) => condition === 'overloaded' || commandTime > slowestPrompt)
+    .slice(0, few)
+    .flatMap((node) => faster(node, context));
+
+/** For an outage whose cause may lie at any node or link. */
+const anywhere = (context: OfferContext): readonly Offer[] => [
+  ...allRepairs(context),
+  ...context.nodes.flatMap((node) => restoreLinkOffers(node, context)),
+  ...slowServers(context),
+  ...(context.deployment === 'cluster' ? inCluster(context) : newMasters(context)),
+];
+
+type Cure = (node: NodeView | undefined, context: OfferContext) => readonly Offer[];
+
+const atServer =
+  (offers: (node: ServerView, context: OfferContext) => readonly Offer[]): Cure =>
+  (node, context) =>
+    node && node.role !== 'sentinel' ? offers(node, context) : [];
+
+const setting = (node: ServerView, context: OfferContext, wanted: Offer['kind'], value: number) =>
+  offersFor(node, context).filter(({ kind, amount }) => kind === wanted && amount === value);
+
+const faster = (node: ServerView, context: OfferContext) => fasterOffers([node], context);
+
+/** The limit goes only if twice as much is too little, or more than a machine has. */
+function moreMemory(node: ServerView, context: OfferContext): readonly Offer[] {
+  const larger = obeys(node) ? largerOffers([node], context) : [];
+  return larger.length > 0 ? larger : setting(node, context, 'memory', 0);
+}
+
+/** A master that returns empty takes its replicas' data with it, so what lets a replica take over comes first. */
+const gone: Cure = (node, context) => {
+  const { deployment, sentinels } = context;
+  const replicas = node ? replicasOf(node, context) : [];
+  const heirs = deployment === 'cluster' ? replicas : [];
+  const survivors = replicas.filter(({ process }) => process !== 'dead');
+  const isHindered =
+    survivors.length > 0 && survivors.every((each) => !isUp(each) || isHinderedByCut(each, context));
+  const master = deployment === 'sentinel' ? actingMaster(context) : undefined;
+  // The sentinels have replaced it already. Another failover would not bring the clients to the new master.
+  const successor =
+    master && master !== node && isMaster(master) && isUp(master) && !master.failed ? master : undefined;
+  const isBarred = context.blockers.some(
+    ({ client }) => successor && client !== null && context.isApart(client, successor.name),
+  );
+  return [
+    ...(isBarred ? networkRepairs(context) : []),
+    ...(node?.process === 'frozen' ? reviveOffers(node) : []),
+    ...newMasters(context),
+    ...candidacies(context),
+    ...handPromotions(context),
+    ...(isHindered ? [...survivors.flatMap(reviveOffers), ...networkRepairs(context)] : []),
+    ...deadZones(context),
+    ...sentinels.flatMap(reviveOffers),
+    ...(node ? reviveOffers(node) : []),
+    ...heirs.flatMap((heir) => takeovers(heir, context)).filter(({ kind }) => kind === 'promote'),
+    ...sentinels
+      .flatMap((sentinel) => replaceOffers(sentinel, context))
+      .filter(({ who }) => who !== successor?.name),
+  ];
+};
+
+/** Clients find a cluster by its nodes, and a master by its sentinels. If all of these have moved, one must return. */
+const lost: Cure = (_, context) => {
+  const guides = context.deployment === 'cluster' ? context.servers : context.sentinels;
+  const cheapest = guides.toSorted((a, b) => Number(hasSlots(a)) - Number(hasSlots(b)));
+  const isLost = guides.every(
+    (node) => node.relations.movedFrom || (node.role !== 'sentinel' && node.knows === 1 && !hasSlots(node)),
+  );
+  return [
+    ...newMasters(context),
+    ...anywhere(context),
+    ...(isLost ? cheapest.slice(0, few).flatMap((node) => moveBackOffers(node, context)) : []),
+  ];
+};
+
+/** A replica is about to catch up, so the rule that protects writes can stay. */
+const expectsReplica = (node: ServerView, context: OfferContext): boolean =>
+  node.relations.movedFrom === null &&
+  replicasOf(node, context).some(
+    (replica) => !replica.linkUp && !replica.copyLoop && canTalk(node, replica, context),
+  );
+
+/** min-replicas-to-write counts only direct replicas, so those in a chain can make up the number. */
+const unchainOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  (context.deployment === 'replication' ? chainedTo(node, context.servers) : [])
+    .slice(0, few)
+    .flatMap((replica) => followOffers(replica, context).filter(({ whom }) => whom === node.name));
+
+/** A node has missed the failover of a slot that it imports. The old master's return would not tell it either. */
+export const staleImports = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter(({ downBecause }) => downBecause === 'openImport')
+    .filter(({ relations }) =>
+      relations.importing.every((slot) =>
+        context.servers.some(
+          (one) =>
+            isUp(one) && !one.failed && one.slots.some(([first, last]) => first <= slot && slot <= last),
+        ),
+      ),
+    )
+    .flatMap((node) => [...finishMoveOffers(node, context), ...closeSlotsOffers(node)].slice(0, 1));
+
+const endsByItself: Cure = () => [];
+
+const cures: Readonly<Record<OutageCause, Cure>> = {
+  dead: gone,
+  frozen: gone,
+  unreachable: (node, context) => [
+    ...networkRepairs(context),
+    ...atServer((server) => (isMarooned(server, context) ? newMasters(context) : []))(node, context),
+  ],
+  slowLink: (node, context) => (node ? restoreLinkOffers(node, context) : []),
+  oldAddress: lost,
+  announcedAddress: lost,
+  noSentinel: (node, context) => [...context.sentinels.flatMap(reviveOffers), ...lost(node, context)],
+  readOnly: (_, context) => [...newMasters(context), ...anywhere(context)],
+  masterDown: (_, context) => anywhere(context),
+  clusterDown: (_, context) => [...staleImports(context), ...anywhere(context)],
+  // The replica is about to copy an empty server at its master's address, so its promotion cannot wait.
+  noOwner: (_, context) => [
+    ...rescues(context).filter(({ kind }) => kind === 'promote'),
+    ...anywhere(context),
+  ],
+  redirectLoop: (_, { servers }) =>
+    servers.filter(({ relations }) => relations.migrating.length > 0).flatMap(closeSlotsOffers),
+  noReplicas: atServer((node, context) => [
+    ...anywhere(context),
+    ...unchainOffers(node, context),
+    ...(expectsReplica(node, context) ? [] : setting(node, context, 'guard', 0)),
+    ...unlockOffers(node, context),
+  ]),
+  outOfMemory: atServer((node, context) => [...moreMemory(node, context), ...unlockOffers(node, context)]),
+  overloaded: atServer(faster),
+  paused: atServer(unpauseOffers),
+  noAuth: atServer(unlockOffers),
+  maxClients: atServer(unlockOffers),
+  busy: endsByItself,
+  loading: endsByItself,
+  diskStalled: endsByItself,
+  retransmission: endsByItself,
+};
+
+/** One blocker of each cause. CLUSTERDOWN comes last, since it follows from another cause. */
+export function curesIn(context: OfferContext): readonly Offer[] {
+  const blockers = new Map(context.blockers.toReversed().map(({ cause, node }) => [cause, node]));
+  return [...blockers]
+    .toSorted(([a], [b]) => Number(a === 'clusterDown') - Number(b === 'clusterDown'))
+    .flatMap(([cause, at]) =>
+      cures[cause](
+        context.nodes.find(({ name }) => name === at),
+        context,
+      ),
+    );
+}

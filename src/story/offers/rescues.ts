@@ -1,0 +1,150 @@
+// Offers that save the last copy of acknowledged writes. Pure.
+// A replica that reaches a master with fewer writes copies it, so the replica must take over before they meet again.
+import { hasSlots } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { ServerView } from '../../scene/run';
+import { promotions as takeovers } from './clusterOffers';
+import { isOrphan } from './clusterRepairs';
+import { disputesIn } from './disputes';
+import { isMaster, isReplica, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { lifeOffers } from './offers';
+import { reviveOffers } from './repairs';
+import { unlockOffers, upgradeOffers } from './serverRepairs';
+import { detachOffers, preferOffers, promotions, replaceOffers, switchOverOffers } from './slotlessOffers';
+
+const few = 8;
+
+/** A replica with writes that no master has, and the master that would overwrite them. */
+interface Danger {
+  readonly keeper: ServerView;
+  readonly master: ServerView;
+}
+
+/** The replica's master has lost power and is back with fewer writes. It has not noticed yet that the link is gone. */
+function hasStaleLink(node: ServerView, context: OfferContext): boolean {
+  const master = node.linkUp && node.relations.outlivedMaster && serverNamed(context, node.master);
+  return !!master && isUp(master) && lacksWritesOf(master, node);
+}
+
+/** Another replica has taken over with all its writes, although it has not heard of that yet. */
+const isKeptByHeir = (keeper: ServerView, { servers }: OfferContext): boolean =>
+  servers.some(
+    (one) =>
+      one.shard === keeper.shard &&
+      one.name !== keeper.master &&
+      isUp(one) &&
+      isMaster(one) &&
+      hasSlots(one) &&
+      !lacksWritesOf(one, keeper),
+  );
+
+/** In each shard, the replica with the most data comes first. Once a master is replaced, a replica cannot take over from it. */
+const dangersIn = (context: OfferContext): readonly Danger[] =>
+  context.servers
+    .filter((node) => isReplica(node) && (node.relations.hasLastCopy || hasStaleLink(node, context)))
+    .toSorted((a, b) => a.shard - b.shard || Number(isUp(b)) - Number(isUp(a)) || b.offset - a.offset)
+    .flatMap((keeper) => {
+      const master = serverNamed(context, keeper.master);
+      const isChained = context.deployment === 'replication' && !!master && isReplica(master);
+      return master && (hasSlots(master) || isChained) && !isKeptByHeir(keeper, context)
+        ? [{ keeper, master }]
+        : [];
+    });
+
+/** A stopped replica cannot be promoted, and would copy its master as soon as it runs. So the master stops first. */
+function wakeKeeperOffers({ keeper, master }: Danger, context: OfferContext): readonly Offer[] {
+  if (!isUp(master)) return reviveOffers(keeper);
+  // Another replica would take over, and overwrite the keeper in its turn.
+  const hasRival =
+    context.deployment !== 'replication' &&
+    replicasOf(master, context).some((node) => isUp(node) && !node.relations.hasLastCopy);
+  return hasRival ? [] : lifeOffers(master).filter(({ kind }) => kind === 'freeze');
+}
+
+/** The next step towards making the replica a master, the gentlest first. */
+function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
+  const { keeper } = danger;
+  if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
+  // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
+  if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgradeOffers(keeper);
+  if (context.deployment === 'cluster') return takeovers(keeper, context);
+  if (context.deployment !== 'sentinel')
+    return [...promotions(keeper, context), ...detachOffers(keeper, context)];
+  // Sentinels undo the promotion of a replica that they know.
+  if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0))
+    return detachOffers(keeper, context);
+  // Sentinels cannot promote a replica that turns them away.
+  if (keeper.relations.locked) return unlockOffers(keeper, context).filter(({ kind }) => kind === 'unlock');
+  const preferred = preferOffers(keeper, context);
+  if (preferred.length > 0) return preferred;
+  return context.sentinels
+    .filter(({ relations }) => serverNamed(context, relations.wouldPromote)?.relations.hasLastCopy)
+    .flatMap((sentinel) => replaceOffers(sentinel, context));
+}
+
+/** The master is back with fewer writes, and its replica has yet to copy it. A replica that was given another master is left alone. */
+const urgentDangers = (context: OfferContext): readonly Danger[] =>
+  dangersIn(context).filter(
+    ({ keeper, master }) =>
+      isUp(keeper) &&
+      keeper.relations.outlivedMaster &&
+      (!keeper.linkUp || hasStaleLink(keeper, context)) &&
+      isUp(master) &&
+      isMaster(master) &&
+      !context.isApart(keeper.name, master.name),
+  );
+
+/** Until the clients leave the emptied master, it takes more writes that cannot be kept together with the replica's. */
+const withClients = ({ keeper, master }: Danger, context: OfferContext): readonly Offer[] =>
+  context.deployment === 'replication' && master.isEndpoint ? switchOverOffers(keeper, context) : [];
+
+/** What saves a replica that is about to be overwritten. */
+export const urgentRescues = (context: OfferContext): readonly Offer[] =>
+  urgentDangers(context)
+    .slice(0, 1)
+    .flatMap((danger) => [...withClients(danger, context), ...rescues(danger, context)].slice(0, 1));
+
+/** The replica comes from another shard. If it took over, it would overwrite the keys of its new master. */
+const isNewcomer = ({ keeper, master }: Danger, { deployment }: OfferContext): boolean =>
+  deployment === 'cluster' &&
+  !keeper.relations.outlivedMaster &&
+  isUp(master) &&
+  lacksWritesOf(keeper, master);
+
+/** Only a cut keeps it from copying the empty server at the address of its lost master. */
+const orphanRescues = (context: OfferContext): readonly Offer[] =>
+  context.servers
+    .filter((node) => node.cutOff && node.relations.hasLastCopy && isOrphan(node, context))
+    .toSorted((a, b) => b.keys - a.keys)
+    .slice(0, few)
+    .flatMap((node) => takeovers(node, context))
+    .slice(0, 1);
+
+/**
+ * A healing could let a stale replica be elected in place of its running master. A frozen one cannot stand until the master is
+ * trusted again. One whose data are too old cannot stand as it is.
+ */
+function restraints(context: OfferContext): readonly Offer[] {
+  if (context.deployment !== 'cluster') return [];
+  const isDisputed = disputesIn(() => false, context);
+  return context.servers
+    .filter((node) => isUp(node) && node.master !== null && context.isApart(node.name, node.master))
+    .slice(0, few)
+    .filter((node) => {
+      const master = serverNamed(context, node.master);
+      if (!master || !isUp(master) || !hasSlots(master) || node.relations.hasLastCopy) return false;
+      return !node.relations.isTooOld && lacksWritesOf(node, master) && isDisputed(master);
+    })
+    .map((node) => offer('freeze', { who: node, whom: node.master }, { type: 'freeze', id: node.name }));
+}
+
+/** What saves the writes that a repair would let another server overwrite. */
+export const precautions = (context: OfferContext): readonly Offer[] => [
+  ...dangersIn(context)
+    .filter((danger) => !isNewcomer(danger, context))
+    .slice(0, few)
+    .flatMap((danger) => rescues(danger, context).slice(0, 1)),
+  ...orphanRescues(context),
+  ...restraints(context),
+];

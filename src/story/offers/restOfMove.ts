@@ -1,0 +1,76 @@
+// What is left of a move of slots that a fault or a person has interrupted. Pure.
+// Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
+import type { Action, AnswerTo } from '../../engine';
+import { SCALE_IN } from '../../runs/timeline/growth';
+import type { SlotMove } from '../../scene/diagram/boundaries';
+import { SLOTS } from '../../scene/diagram/geometry';
+import { hasSlots } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { Range, ServerView } from '../../scene/run';
+import { whyNoMove } from './gestures';
+import { isMaster, operate, serverNamed } from './offer';
+import type { OfferContext } from './offer';
+import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './typed';
+
+type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+
+/** A server that cannot read the keys would fail again. An atomic migration goes on without its operator. */
+export const isInterrupted = ({ state, down, slots, error, argv }: Reshard): boolean =>
+  state === 'stopped'
+    ? !isAtomicMove(argv)
+    : state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
+
+/** The master that a command named, or the one that has replaced it. */
+function masterFor(word: string, { servers }: OfferContext): ServerView | undefined {
+  const named = servers.find(({ name, id }) => word === name || word === id);
+  const masters = servers.filter((node) => node.shard === named?.shard && isUp(node) && isMaster(node));
+  return masters.find(hasSlots) ?? masters[0];
+}
+
+const slotsIn = (ranges: readonly Range[]): number[] =>
+  ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+
+function rangesOf(slots: readonly number[]): Range[] {
+  const lasts = slots.filter((slot, i) => slots[i + 1] !== slot + 1);
+  return slots.filter((slot, i) => slots[i - 1] !== slot - 1).map((first, i) => [first, lasts[i] ?? first]);
+}
+
+/** Null if nothing is left, or if the cluster is not ready for it. */
+export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | null {
+  if (!isInterrupted(seen)) return null;
+  const { argv } = seen;
+  const option = (name: string): string => (argv.includes(name) && argv[argv.indexOf(name) + 1]) || '';
+  const [source, target] = ['--cluster-from', '--cluster-to'].map((name) => masterFor(option(name), context));
+  if (!source || !target || source === target || whyNoMove([source.name, target.name], context)) return null;
+  const owned = slotsIn(source.slots);
+  const named = (argv[2] ?? '').split(',').map((range) => range.split('-').map(Number));
+  // redis-cli takes the lowest slots of the source.
+  const rest =
+    argv[0] === MOVE_SLOTS
+      ? owned.filter((slot) => named.some(([first = 0, last = first]) => first <= slot && slot <= last))
+      : owned.slice(0, Math.max(0, Number(option('--cluster-slots')) - seen.slots));
+  return rest.length > 0
+    ? { from: source.name, to: target.name, count: rest.length, ranges: rangesOf(rest) }
+    : null;
+}
+
+/** A rebalance and a scale-out plan from the slots as they are, so the same command finishes them. */
+export function restOfRebalance(seen: Reshard, context: OfferContext): Action | null {
+  if (seen.argv[0] === SCALE_OUT) return restOfScaleOut(seen, context);
+  if (seen.argv[0] === SCALE_IN)
+    return isInterrupted(seen) && !whyNoMove(seen.argv.slice(1, 2), context) ? operate(...seen.argv) : null;
+  const [subcommand, , ...options] = seen.argv.slice(2);
+  if (subcommand !== 'rebalance' || !isInterrupted(seen) || whyNoMove([], context)) return null;
+  // Its weights may name a master that has been replaced.
+  if (seen.down && options.includes('--cluster-weight')) return null;
+  const entry = context.servers.find((node) => isUp(node) && hasSlots(node));
+  return entry ? operate(subcommand, entry.name, ...options) : null;
+}
+
+/** A migration that had begun may have brought the last share. */
+function restOfScaleOut(seen: Reshard, context: OfferContext): Action | null {
+  const target = serverNamed(context, seen.argv[1] ?? null);
+  if (!target || !isMaster(target) || !isInterrupted(seen) || whyNoMove([target.name], context)) return null;
+  const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
+  return slotsIn(target.slots).length < SLOTS / masters - masters ? operate(...seen.argv) : null;
+}

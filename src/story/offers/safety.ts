@@ -1,0 +1,399 @@
+// Whether an offer is known to keep all acknowledged writes and initial keys. offerText.ts warns of one that is not. Pure.
+// The rule: each server whose data may prevail after the offer has all writes of each server that would give way to it.
+// Boundary: engine/survey/replication/holdings.ts says where the writes are.
+import type { OfferKind } from '../../i18n/offers';
+import { hasSlots } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { ServerView } from '../../scene/run';
+import { isOutside } from './clusterRepairs';
+import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
+import {
+  disputesIn,
+  isBystander,
+  isHinderedByCut,
+  isReplacedMasterNamed,
+  missesOnlyReplicas,
+  sharesSlots,
+} from './disputes';
+import { offerKinds } from './kinds';
+import {
+  actingMaster,
+  isMaster,
+  isReached,
+  isReplica,
+  lacksWritesOf,
+  replicasOf,
+  serverNamed,
+  writtenReplica,
+} from './offer';
+import type { Offer, OfferContext } from './offer';
+import { exposesReplacedMaster } from './programs';
+import { reachOf } from './reach';
+import type { Reach } from './reach';
+import { leavesSteady } from './steadiness';
+import { staysReadable } from './versionOffers';
+
+type Proof = (offer: Offer, context: OfferContext) => boolean;
+
+const about =
+  (proof: (node: ServerView, context: OfferContext, offer: Offer) => boolean): Proof =>
+  (offer, context) => {
+    const node = serverNamed(context, offer.who);
+    return node ? proof(node, context, offer) : isSafeToReconnect(offer, context);
+  };
+
+/** All sentinels sit out a failed attempt to replace this dead master. They would hear it again long before the next one. */
+function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext): boolean {
+  const { delay, certain } = node.sentinelOutlook ?? {};
+  return (
+    node.process === 'dead' &&
+    node.relations.startsAsReplicaOf === null &&
+    certain === true &&
+    delay?.why === 'retry' &&
+    delay.isLong &&
+    cuts.length === 0 &&
+    sentinels.every(isUp)
+  );
+}
+
+/**
+ * Clients may write to this master although it will lose: sentinels are in the middle of a failover, or it was replaced
+ * while it was frozen and still has their connections.
+ */
+function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
+  if (!isMaster(node) || !failsOver(context)) return false;
+  // A frozen master also has no slots if no running node knows it.
+  const isReplaced =
+    (!hasSlots(node) || node.claims !== null) &&
+    (context.deployment !== 'cluster' || sharesSlots(node, context));
+  if (node.process === 'frozen' && isReplaced) return true;
+  if (context.deployment !== 'sentinel') return false;
+  if (!hasSlots(node) && node.relations.isRemembered) return true;
+  const obstacle = actingMaster(context)?.sentinelOutlook?.obstacle;
+  // A master that answers again tells the sentinels of its replicas.
+  const mayGoOn = obstacle?.type === 'noReplica' && obstacle.why === 'unknown';
+  return (
+    (obstacle === null && !returnsBeforeRetry(node, context)) ||
+    context.sentinels.some(
+      (each) => isUp(each) && each.failover && (mayGoOn || each.failover.state !== 'wait_start'),
+    )
+  );
+}
+
+/** Sentinels that miss the master may hear each other before they hear it again, and replace it while it takes writes. */
+function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
+  const master = actingMaster(context);
+  if (!master || !runs(master) || !isMaster(master)) return false;
+  // The last report of a sentinel counts for some seconds after it has stopped.
+  const missing = context.sentinels.filter(
+    ({ name }) => master.suspectedBy.includes(name) || context.isApart(name, master.name),
+  );
+  return (
+    missing.some((one) => runs(one) && missing.length >= one.quorum) && replicasOf(master, context).some(runs)
+  );
+}
+
+/** The node returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
+const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  isMaster(node) &&
+  (hasSlots(node) || !context.servers.some((one) => isUp(one) && hasSlots(one))) &&
+  shardOf(node, context).some((one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch);
+
+/** The node returns as a failed master of a cluster. Its first copy lets an empty or stale replica stand for election while it takes writes. */
+const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  hasSlots(node) &&
+  node.failed &&
+  node.process === 'dead' &&
+  replicasOf(node, context).some(
+    (one) =>
+      isUp(one) && (one.relations.standsOnceCopied || (one.keys === 0 && !one.relations.outlivedMaster)),
+  );
+
+/** The node returns as a master beside one that sentinels have replaced, and that has gone on taking writes. Only one can stay. */
+const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferContext): boolean =>
+  deployment === 'sentinel' &&
+  isMaster(node) &&
+  node.relations.startsAsReplicaOf === null &&
+  !node.relations.replaced &&
+  !node.spare &&
+  servers.some((one) => isUp(one) && isMaster(one) && one.relations.replaced && lacksWritesOf(node, one));
+
+/** Sentinels name a replica as the master, or a master that lacks the writes of another. Roles are about to change. */
+function areSentinelsAstray(context: OfferContext): boolean {
+  const master = actingMaster(context);
+  if (context.deployment !== 'sentinel' || !master || !isUp(master) || !isMaster(master)) return false;
+  return (
+    context.sentinels.some((one) => isUp(one) && serverNamed(context, one.follows)?.role === 'replica') ||
+    context.servers.some(
+      (one) => isReached(one, context) && isMaster(one) && !one.spare && lacksWritesOf(master, one),
+    )
+  );
+}
+
+/** The replica has the last copy, and will copy any server that it finds at the address of its lost master. */
+const isLastOrphan = ({ relations }: ServerView): boolean =>
+  relations.orphanedSlots.length > 0 && relations.hasLastCopy;
+
+/** The offer may supply the vote, the link or the replica with which a master is replaced while it takes writes. */
+function mayDepose(reach: Reach, context: OfferContext, butShard?: number): boolean {
+  const { touches, wakes, runs, joins } = reach;
+  if (!failsOver(context)) return false;
+  const touched = context.nodes.filter(touches);
+  const isDisputed = disputesIn(wakes, context);
+  const mayStand = new Map<string | null, ServerView[]>();
+  for (const one of context.servers.filter(runs))
+    mayStand.set(one.master, [...(mayStand.get(one.master) ?? []), one]);
+  return context.servers.some((master) => {
+    if (!hasSlots(master) || !runs(master) || master.shard === butShard) return false;
+    // A master gives no vote to its own replicas.
+    const isHelped = touched.some((one) => one !== master);
+    const heirs = (mayStand.get(master.name) ?? []).filter(
+      (one) => touches(one) || (joins(one) && (isHelped || (touches(master) && !wakes(master)))),
+    );
+    return (
+      heirs.length > 0 && (heirs.some(({ relations }) => relations.manualFailover) || isDisputed(master))
+    );
+  });
+}
+
+/** Clients would use this master again, and nothing would bring it the writes that others have. */
+const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
+  !failsOver(context) &&
+  node.isEndpoint === true &&
+  isMaster(node) &&
+  node.relations.lacksWritesOf.length > 0;
+
+/** A sentinel, or a master that votes, can set off a failover in any shard that waits for one. */
+const isSafeToReconnect: Proof = (offer, context) => {
+  if (exposesReplacedMaster(offer, context)) return false;
+  const reach = reachOf(offer, context);
+  if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
+  if (context.sentinels.some(reach.touches) && mayReachQuorum(reach, context)) return false;
+  if (mayDepose(reach, context) || isReplacedMasterNamed(reach, context)) return false;
+  if (context.servers.some((node) => reach.touches(node) && isStaleEndpoint(node, context))) return false;
+  const woken = context.servers.filter(reach.wakes);
+  if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, reach, context)))
+    return false;
+  if (woken.some((node) => enablesItsHeir(node, context) || areSentinelsAstray(context))) return false;
+  if (woken.some((node) => rivalsReplacedMaster(node, context))) return false;
+  // The server's writes are counted with the file that is still being written.
+  if (woken.some((node) => node.relations.childStillSaves && !isCovered(node, context))) return false;
+  // A sentinel that returns sends clients to the running master, although another server has more.
+  const master = context.sentinels.some(reach.wakes) ? actingMaster(context) : undefined;
+  if (master && isUp(master) && master.relations.lacksWritesOf.length > 0) return false;
+  const mayVote = context.nodes.some(
+    (node) => reach.touches(node) && (node.role === 'sentinel' || hasSlots(node)),
+  );
+  const isWaking = failsOver(context) && context.nodes.some(reach.wakes);
+  // A master that stays behind a cut may be replaced while it takes writes, once there is a replica or a vote for that.
+  const isExposed = (node: ServerView): boolean =>
+    isWaking &&
+    hasSlots(node) &&
+    reach.runs(node) &&
+    isHinderedByCut(node, context) &&
+    !missesOnlyReplicas(node, context);
+  const isConcerned = (node: ServerView): boolean =>
+    reach.touches(node) ||
+    (mayVote && hasSlots(node) && (!isUp(node) || node.failed || isReplica(node) || isExposed(node)));
+  const isUnforeseeable = (node: ServerView): boolean =>
+    isExposed(node) ||
+    (reach.runs(node) && node.relations.manualFailover) ||
+    (isLastOrphan(node) && (!isWaking || reach.wakes(node)));
+  const shards = new Map<number, ServerView[]>();
+  for (const node of context.servers) shards.set(node.shard, [...(shards.get(node.shard) ?? []), node]);
+  return [...shards.values()].every(
+    (shard) =>
+      !shard.some(isConcerned) ||
+      (!shard.some(isUnforeseeable) && contestsIn(shard, reach, context).every(keepsAll)),
+  );
+};
+
+/** A replica that leaves its master drops what is still on its way from there. */
+const mayLeave = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
+
+const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
+  mayLeave(node) &&
+  !node.relations.refusedCopy &&
+  keepsAll({ winners: [node], losers: shardOf(node, context) });
+
+/** A master that hands over waits until its replica has everything. */
+const isHandover = ({ actions: [first] }: Offer): boolean =>
+  first?.type === 'command' && (first.argv[0] === 'FAILOVER' || first.argv.at(-1) === 'FAILOVER');
+
+/** In a cluster, another replica may be elected too, or the master may not hear of it, and both would take writes. */
+const hasRival = (node: ServerView, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  shardOf(node, context).some(
+    (one) =>
+      one !== node &&
+      isUp(one) &&
+      (one.election !== null ||
+        isHinderedByCut(node, context) ||
+        (isReplica(one) && isHinderedByCut(one, context))),
+  );
+
+/** As a master it has the vote that its own master could not give, so a stale replica of another shard may be elected. */
+function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
+  const isMissed = (one: ServerView): boolean =>
+    !isReached(one, context) ||
+    (one.state === 'suspected'
+      ? !one.suspectedBy.every((name) => isBystander(name, context))
+      : one.state !== 'up');
+  const master = serverNamed(context, node.master);
+  if (context.deployment !== 'cluster' || (master && !isMissed(master))) return false;
+  return context.servers
+    .filter((owner) => owner.shard !== node.shard && hasSlots(owner) && isMissed(owner))
+    .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !hasAllWrites(heir, context)));
+}
+
+/** Sentinels keep only one of two running masters. */
+const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): boolean =>
+  context.deployment === 'sentinel' &&
+  offer.kind === 'promote' &&
+  !isHandover(offer) &&
+  context.servers.some((one) => one !== node && isUp(one) && isMaster(one) && hasSlots(one));
+
+const isSafeToPromote = about(
+  (node, context, offer) =>
+    !hasRival(node, context) &&
+    !isSecondMaster(node, offer, context) &&
+    !electsStaleReplica(node, context) &&
+    !mayDepose(reachOf(offer, context), context, node.shard) &&
+    hasAllWrites((isHandover(offer) && serverNamed(context, node.master)) || node, context),
+);
+
+/** The offer lets a server take writes, so a master must be the one that stays. */
+const isSafeToAllowWrites = about(
+  (node, context, offer) =>
+    (isReplica(node) ||
+      (hasSlots(node) && !node.failed && isReached(node, context) && hasAllWrites(node, context))) &&
+    isSafeToReconnect(offer, context),
+);
+
+/** The offer drops a server's memory, so the disk or a master must have the same. */
+const isSafeToReboot = about(
+  (node, context, offer) =>
+    (node.prospects?.keeps?.startsWith('aof') === true ||
+      shardOf(node, context).some((one) => one !== node && hasSlots(one) && !lacksWritesOf(one, node))) &&
+    isSafeToReconnect(offer, context),
+);
+
+/** Clients write to a master that lacks its writes, and is not its own master after a restart. Only one of the two can stay. */
+const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
+  servers.some(
+    (one) =>
+      one.isEndpoint &&
+      isUp(one) &&
+      isMaster(one) &&
+      !(one.name === node.master && node.relations.outlivedMaster) &&
+      lacksWritesOf(one, node),
+  );
+
+/** The cluster can do without the node's data. */
+const isSpared = about((node) => !node.relations.hasLastCopy);
+
+/** Any other MEET links members, and may bring a vote or news of a failover. */
+const addsEmptyServer: Proof = ({ kind, who, whom }, { servers }) =>
+  kind === 'meet' &&
+  servers.some((node) => [who, whom].includes(node.name) && isOutside(node) && !node.relations.stillListed);
+
+/** `--cluster fix` does not look for keys on replicas either. */
+const fixKeepsKeys: Proof = (_, { servers }) =>
+  !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);
+
+const always: Proof = () => true;
+const safe = (...kinds: readonly OfferKind[]) => Object.fromEntries(kinds.map((kind) => [kind, always]));
+
+/** An offer of any other kind is never known to be safe. */
+const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
+  kill: always,
+  // The writes that only it has are out of reach afterwards.
+  freeze: about((node, context) => !shardOf(node, context).some((one) => lacksWritesOf(one, node))),
+  detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
+  repair: fixKeepsKeys,
+  finishMove: about(({ relations }) => relations.stranded?.hasTwins !== true),
+  meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
+  // `addReplica` only starts an empty server.
+  ...safe('add', 'addReplica', 'wait', 'keepNothing', 'keepRdb', 'keepAof', 'snapshot', 'newClient'),
+  ...safe('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
+  // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
+  ...safe('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
+  ...safe('moveSlots', 'newReplica', 'newMaster', 'newSentinels', 'scaleIn'),
+  makeCluster: ({ amount }, { servers }) => amount === 0 || servers.every((one) => !one.movesSlotsTo),
+  faster: about((node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null)),
+  larger: isSafeToAllowWrites,
+  remove: isSpared,
+  forget: isSpared,
+  shutDown: isSpared,
+  resetSentinel: always, // offered only while all sentinels reach the master
+  restartEmpty: about(
+    (node, context, offer) =>
+      isCovered(node, context) &&
+      !node.isEndpoint &&
+      replicasOf(node, context).every((one) => isCovered(one, context)) &&
+      isSafeToReconnect({ ...offer, kind: 'restart' }, context),
+  ),
+  restart: isSafeToReconnect,
+  restartAs: (offer, context) =>
+    staysReadable(offer, context) && isSafeToReconnect({ ...offer, kind: 'restart', whom: '' }, context),
+  thaw: isSafeToReconnect,
+  heal: isSafeToReconnect,
+  healAll: isSafeToReconnect,
+  healLink: isSafeToReconnect,
+  restoreLink: isSafeToReconnect,
+  masterauth: isSafeToReconnect,
+  meetAll: isSafeToReconnect,
+  // The sentinel sends clients to that server, so no other may have more.
+  monitor: (offer, context) =>
+    !serverNamed(context, offer.whom)?.relations.lacksWritesOf.length && isSafeToReconnect(offer, context),
+  promote: isSafeToPromote,
+  promoteUnasked: isSafeToPromote,
+  promoteUnvoted: isSafeToPromote,
+  repoint: (offer, context) => !writtenReplica(context) && isSafeToPromote(offer, context),
+  switchOver: isSafeToPromote,
+  priority: isSafeToPromote,
+  prefer: isSafeToPromote,
+  guard: isSafeToAllowWrites,
+  memory: isSafeToAllowWrites,
+  unpause: isSafeToAllowWrites,
+  abortFailover: about(
+    (node, context) =>
+      hasAllWrites(node, context) && !shardOf(node, context).some((one) => isUp(one) && isMaster(one)),
+  ),
+  unlock: isSafeToAllowWrites,
+  processor: isSafeToAllowWrites,
+  reboot: isSafeToReboot,
+  // R29. Its memory is empty, and the new version loads the copy that it could not read.
+  upgrade: about((node, context, offer) =>
+    (node.relations.refusedCopy && node.keys === 0 ? isSafeToReconnect : isSafeToReboot)(offer, context),
+  ),
+  follow: about((node, context, { whom }) => {
+    const master = serverNamed(context, whom);
+    if (!master) return false;
+    if (isReplica(node) && node.linkUp && isCovered(node, context)) return true;
+    if (context.deployment === 'cluster' && isReplica(node) && node.shard !== master.shard) return false;
+    return mayLeave(node) && keepsAll({ winners: [master], losers: [node] });
+  }),
+  replace: about((node, context) =>
+    context.sentinels.every(({ relations }) =>
+      hasAllWrites(serverNamed(context, relations.wouldPromote) ?? node, context),
+    ),
+  ),
+  // The slots come without their keys.
+  assign: about((node, { servers }) =>
+    servers.every((one) => one === node || isReplica(one) || (isUp(one) && one.keys === 0)),
+  ),
+};
+
+/** The offer keeps all writes, unless some other trouble sets off a failover. */
+export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
+  proofs[offer.kind]?.(offer, context) ?? false;
+
+export const isSafe = (offer: Offer, context: OfferContext): boolean =>
+  isHarmless(offer, context) &&
+  (offerKinds[offer.kind].isInert ||
+    addsEmptyServer(offer, context) ||
+    !failsOver(context) ||
+    leavesSteady(offer, context));

@@ -1,0 +1,158 @@
+// The steps by which a deployment grows and shrinks, as offers: join, take slots or become a replica, drain, leave, shut down.
+// Boundary: pure. Most steps are chosen among the offers of clusterOffers.ts and slotlessOffers.ts.
+import { hasSlots, isDispensable, isRetired } from '../../scene/diagram/servers';
+import { isUp } from '../../scene/run';
+import type { ServerView } from '../../scene/run';
+import { cluster, clusterRoles, newcomerMeetOffers, sharesOwnersId } from './clusterOffers';
+import { isOutside } from './clusterRepairs';
+import {
+  actingMaster,
+  canTalk,
+  isMaster,
+  isReplica,
+  isStranger,
+  obeys,
+  offer,
+  replicasOf,
+  say,
+  serverNamed,
+} from './offer';
+import type { Offer, OfferContext } from './offer';
+import { followOffers, groupIn } from './slotlessOffers';
+
+/** redis-cli creates no smaller cluster, so the page suggests none. */
+const fewestMasters = 3;
+/** With a thousand nodes, only so many are examined. */
+const few = 4;
+
+const shutdowns = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  isDispensable(node, context) && obeys(node) && node.condition === null && !node.diskStalled
+    ? [offer('shutDown', { who: node }, say(node, 'SHUTDOWN'))]
+    : [];
+
+/** A sentinel never forgets a replica by itself. They are reset one at a time, since each must find the others again. */
+function sentinelResets(node: ServerView, context: OfferContext): readonly Offer[] {
+  const { sentinels } = context;
+  const master = actingMaster(context);
+  if (!master || !isMaster(master) || !isRetired(node, context)) return [];
+  const isCalm = sentinels.every(
+    (each) =>
+      obeys(each) &&
+      canTalk(each, master, context) &&
+      each.follows === master.name &&
+      each.knownSentinels === sentinels.length - 1 &&
+      !each.failover &&
+      each.verdicts.every(({ about }) => about !== master.name),
+  );
+  const who = sentinels.find(({ verdicts }) => verdicts.some(({ about }) => about === node.name));
+  return isCalm && who
+    ? [offer('resetSentinel', { who, whom: node }, say(who, 'SENTINEL', 'RESET', groupIn(context)))]
+    : [];
+}
+
+const isEmptyMaster = (node: ServerView, context: OfferContext): boolean =>
+  isUp(node) && isMaster(node) && !isStranger(node) && !hasSlots(node) && !sharesOwnersId(node, context);
+
+const fillOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  context.deployment === 'cluster' && isEmptyMaster(node, context)
+    ? cluster(context)
+        .filter(({ kind }) => kind === 'rebalance')
+        .map(({ actions }) => offer('fill', { who: node }, ...actions))
+    : [];
+
+/** An added master that serves slots, and has no replica. */
+const isBare = (node: ServerView, context: OfferContext): boolean =>
+  context.deployment === 'cluster' &&
+  node.scaling?.isAdded === true &&
+  isUp(node) &&
+  hasSlots(node) &&
+  replicasOf(node, context).every((replica) => isRetired(replica, context));
+
+/** Not while a server waits to join, or redis-cli is at work. */
+const replicaStarts = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  isBare(node, context) &&
+  !node.relations.operated &&
+  !context.servers.some((each) => isUp(each) && isOutside(each))
+    ? [offer('addReplica', { who: node }, { type: 'add' })]
+    : [];
+
+/** The offers that only a server on its way in or out has. */
+export const scalingOffers = (node: ServerView, context: OfferContext): readonly Offer[] => [
+  ...fillOffers(node, context),
+  ...replicaStarts(node, context),
+  ...shutdowns(node, context),
+  ...sentinelResets(node, context),
+];
+
+/** Of offers to become a replica, the one for the master with the fewest. */
+function neediest(offers: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
+  const counts = new Map<string | null, number>();
+  for (const { master } of servers.filter(isUp)) counts.set(master, (counts.get(master) ?? 0) + 1);
+  return offers.toSorted((a, b) => (counts.get(a.whom) ?? 0) - (counts.get(b.whom) ?? 0)).slice(0, 1);
+}
+
+function inCluster(node: ServerView, context: OfferContext): readonly Offer[] {
+  const { isAdded = false, gaveSlots = false, hasLeft = false } = node.scaling ?? {};
+  const isDrained = gaveSlots && !hasSlots(node);
+  if (!isUp(node) || !(isAdded || isDrained || isOutside(node) || isEmptyMaster(node, context))) return [];
+  if (hasLeft && isOutside(node)) return shutdowns(node, context);
+  const roles = clusterRoles(node, context);
+  const some = (wanted: Offer['kind']) => roles.filter(({ kind }) => kind === wanted);
+  if (isStranger(node)) {
+    const bare = context.servers.findLast((each) => isBare(each, context));
+    const needed = some('joinAsReplica').filter(({ whom }) => whom === bare?.name);
+    return needed.length > 0
+      ? [...needed, ...some('join')]
+      : [...some('join'), ...neediest(some('joinAsReplica'), context)];
+  }
+  const maySpare = context.servers.filter(hasSlots).length > fewestMasters;
+  if (hasSlots(node)) return [...replicaStarts(node, context), ...(maySpare ? some('empty') : [])];
+  if (isDrained || isReplica(node)) return some('remove');
+  // The choice waits until all nodes know it, since only then can it take slots.
+  return fillOffers(node, context).flatMap((fill) => [fill, ...neediest(some('follow'), context)]);
+}
+
+function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (!node.spare) return node.linkUp || !isUp(node) ? scalingOffers(node, context) : [];
+  const master = actingMaster(context);
+  if (!master || !isMaster(master) || !canTalk(node, master, context)) return [];
+  return followOffers(node, context).filter(({ whom }) => whom === master.name);
+}
+
+/** The next steps of one server, the usual one first. */
+export const stepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  (context.deployment === 'cluster' ? inCluster : withoutSlots)(node, context);
+
+/** The server is half way in or out. Its next step may have to wait for redis-cli or for gossip. */
+const isUnderWay = (node: ServerView, context: OfferContext): boolean =>
+  isUp(node) &&
+  (context.deployment === 'cluster'
+    ? isEmptyMaster(node, context) || isOutside(node) || (node.scaling?.gaveSlots === true && !hasSlots(node))
+    : node.spare);
+
+/** The offer would begin to take away a server that has found its place. */
+export function isUndoing({ kind, who }: Offer, context: OfferContext): boolean {
+  const node = ['empty', 'remove', 'shutDown'].includes(kind) ? serverNamed(context, who) : undefined;
+  return node !== undefined && !isUnderWay(node, context);
+}
+
+/** Slots or members are changing. It is no time to suggest a fault. */
+export const isScaling = (context: OfferContext): boolean =>
+  context.servers.some(
+    (node) => node.relations.operated || (node.scaling && !isStranger(node) && isUnderWay(node, context)),
+  );
+
+/** The steps of one server: of one that is under way, else of the one that was added last. */
+export function nextSteps(context: OfferContext): readonly Offer[] {
+  const latest = context.servers.toReversed();
+  const underWay = latest.filter((node) => isUnderWay(node, context)).slice(0, few);
+  const firstOf = (nodes: readonly ServerView[]) =>
+    nodes.map((node) => stepsOf(node, context)).find(({ length }) => length > 0);
+  if (underWay.length === 0)
+    return firstOf(latest.filter(({ scaling }) => scaling?.isAdded).slice(0, few)) ?? [];
+  // redis-cli adds a server only to a healthy cluster.
+  return (
+    firstOf(underWay) ??
+    (context.servers.some(({ relations }) => relations.operated) ? [] : newcomerMeetOffers(context))
+  );
+}

@@ -1,0 +1,48 @@
+// Repairs of what sentinels will not do by themselves. Pure.
+import { isUp } from '../../scene/run';
+import { actingMaster, isMaster, isReached, lacksWritesOf, replicasOf } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { followOffers, priorityOffers, rewatchOffers } from './slotlessOffers';
+
+/** Sentinels make a former master a replica only if they know its address. It may have moved, or they were told to forget it. */
+export function forgottenMasters(context: OfferContext): readonly Offer[] {
+  const master = actingMaster(context);
+  if (context.deployment !== 'sentinel' || !master || !isMaster(master) || master.failed) return [];
+  const isUnhindered =
+    context.cuts.length === 0 &&
+    context.blockers.length === 0 &&
+    context.sentinels.every((one) => isUp(one) && !one.tilt && !one.failover && one.follows === master.name);
+  return context.servers
+    .filter((node) => isMaster(node) && node !== master && !node.spare && !node.chosen && !node.cutOff)
+    .filter(
+      ({ prospects, relations }) => !prospects?.willFollow && (relations.movedFrom !== null || isUnhindered),
+    )
+    .flatMap((node) => followOffers(node, context).filter(({ whom }) => whom === master.name));
+}
+
+/** If only their priority keeps the replicas from being chosen, the one with the most writes gets one. */
+export function candidacies(context: OfferContext): readonly Offer[] {
+  const master = actingMaster(context);
+  const obstacle = master?.sentinelOutlook?.obstacle;
+  // Sentinels hear of a priority only with the next INFO, so it may not be their obstacle yet.
+  const isComing = context.deployment === 'sentinel' && master?.process === 'dead';
+  if (!master || !(isComing || (obstacle?.type === 'noReplica' && obstacle.why === 'priority'))) return [];
+  const replicas = replicasOf(master, context).filter((node) => isReached(node, context));
+  // The sentinels are about to learn of a priority that has just been raised.
+  if (replicas.some(({ relations }) => relations.priority > 0)) return [];
+  return replicas
+    .toSorted((a, b) => b.offset - a.offset)
+    .flatMap((node) => priorityOffers(node, context))
+    .slice(0, 1);
+}
+
+/** The sentinels will choose no replica, so a person promotes one that has the most writes. */
+export function handPromotions(context: OfferContext): readonly Offer[] {
+  const master = actingMaster(context);
+  if (context.deployment !== 'sentinel' || !master) return [];
+  const able = replicasOf(master, context).filter((node) => rewatchOffers(node, context).length > 0);
+  const [best] = able
+    .toSorted((a, b) => b.offset - a.offset)
+    .toSorted((a, b) => Number(lacksWritesOf(a, b)) - Number(lacksWritesOf(b, a)));
+  return best ? rewatchOffers(best, context) : [];
+}

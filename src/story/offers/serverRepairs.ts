@@ -1,0 +1,77 @@
+// Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients,
+// a new address, an old version. Pure.
+import { isUp } from '../../scene/run';
+import type { NodeView, ServerView } from '../../scene/run';
+import { canTalk, isReplica, obeys, offer, say, serverNamed } from './offer';
+import type { Offer, OfferContext } from './offer';
+
+const usualClients = '10000'; // Redis's default of maxclients
+
+export function unpauseOffers(node: ServerView, { deployment }: OfferContext): readonly Offer[] {
+  if (node.condition !== 'paused' || !obeys(node)) return [];
+  if (node.pausedBy === 'command') return [offer('unpause', { who: node }, say(node, 'CLIENT', 'UNPAUSE'))];
+  // A cluster gives a manual failover up by itself.
+  if (deployment === 'cluster' || awaitsHeir(node)) return [];
+  return [offer('unpause', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+}
+
+/** FAILOVER has made it a replica, and its target has not confirmed that it took over. */
+export const awaitsHeir = (node: ServerView): boolean =>
+  isUp(node) && isReplica(node) && node.relations.handsOver;
+
+/** FAILOVER ABORT makes the server a master again. A target that is well takes over before the command arrives. */
+export function abortFailoverOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (!awaitsHeir(node) || !obeys(node)) return [];
+  const heir = serverNamed(context, node.master);
+  const isWell = heir && canTalk(node, heir, context) && heir.condition === null && !heir.relations.locked;
+  return isWell ? [] : [offer('abortFailover', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+}
+
+/** A server that has locked its operator out too can only be restarted. */
+export function unlockOffers(node: ServerView, { config }: OfferContext): readonly Offer[] {
+  const { name: id, relations } = node;
+  if (!isUp(node) || !relations.locked) return [];
+  if (obeys(node))
+    return [
+      offer(
+        'unlock',
+        { who: node },
+        say(node, 'CONFIG', 'SET', 'requirepass', '', 'maxclients', usualClients),
+      ),
+    ];
+  const isInFile = ['requirepass', 'maxclients'].some((name) => name in (config?.parameters ?? {}));
+  return isInFile ? [] : [offer('reboot', { who: node }, { type: 'kill', id }, { type: 'restart', id })];
+}
+
+export function masterauthOffers(node: ServerView): readonly Offer[] {
+  const { wrongPassword, masterPassword } = node.relations;
+  if (!wrongPassword || !obeys(node)) return [];
+  const setting = say(node, 'CONFIG', 'SET', 'masterauth', masterPassword);
+  return [offer('masterauth', { who: node, whom: node.master }, setting)];
+}
+
+/** A replica that cannot read its master's full copy needs its master's version. */
+export function upgradeOffers(node: ServerView): readonly Offer[] {
+  const {
+    name: id,
+    relations: { neededVersion: version },
+  } = node;
+  if (!isUp(node) || version === null) return [];
+  return [
+    { ...offer('upgrade', { who: node }, { type: 'kill', id }, { type: 'restart', id, version }), version },
+  ];
+}
+
+export function moveBackOffers(node: NodeView, { nodes }: OfferContext): readonly Offer[] {
+  const {
+    name: id,
+    relations: { movedFrom },
+  } = node;
+  if (
+    !isUp(node) ||
+    !movedFrom ||
+    nodes.some(({ address }) => address === `${movedFrom.ip}:${movedFrom.port}`)
+  )
+    return [];
+  return [offer('moveBack', { who: node }, { type: 'kill', id }, { type: 'restart', id, ...movedFrom })];
+}

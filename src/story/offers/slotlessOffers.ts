@@ -1,0 +1,245 @@
+// Offers to change the master in a world without slots: by commands to the servers, or to a sentinel. Pure.
+import { isUp } from '../../scene/run';
+import type { SentinelView, ServerView } from '../../scene/run';
+import {
+  actingMaster,
+  canTalk,
+  isMaster,
+  isReplica,
+  lacksWritesOf,
+  obeys,
+  offer,
+  placeOf,
+  replicasOf,
+  say,
+  serverNamed,
+} from './offer';
+import type { Offer, OfferContext } from './offer';
+
+const mayTake = '5000'; // ms until FAILOVER gives up
+const usualPriority = '100'; // Redis's default of replica-priority
+export const groupIn = ({ config }: OfferContext): string => config?.masterName ?? 'mymaster';
+
+/** During a FAILOVER, Redis refuses REPLICAOF. A sentinel that leads a failover gives its own orders. */
+const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
+  obeys(node) &&
+  !node.relations.handsOver &&
+  !sentinels.some((each) => isUp(each) && each.failover && each.failover.state !== 'wait_start');
+
+/** The old master becomes a replica of the new one, and no write is lost. */
+function handedOver(to: ServerView, from: ServerView, context: OfferContext): readonly Offer[] {
+  const isReady =
+    to.linkUp &&
+    to.condition === null &&
+    !to.relations.locked &&
+    !from.relations.locked &&
+    canTalk(to, from, context);
+  if (to.master !== from.name || !isReady || !mayChange(from, context)) return [];
+  const [host, port] = placeOf(to);
+  const parameters = context.config?.parameters;
+  const known = [parameters?.['replica-announce-ip'] || host, parameters?.['replica-announce-port'] || port];
+  return [offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...known, 'TIMEOUT', mayTake))];
+}
+
+/** The node and all replicas behind it. It must not follow one of them, or they would copy each other in a circle. */
+function behind(
+  node: ServerView,
+  context: OfferContext,
+  seen: ReadonlySet<string> = new Set(),
+): ReadonlySet<string> {
+  if (seen.has(node.name)) return seen;
+  return replicasOf(node, context).reduce<ReadonlySet<string>>(
+    (all, replica) => new Set([...all, ...behind(replica, context, all)]),
+    new Set([...seen, node.name]),
+  );
+}
+
+const replicaOfNoOne = (node: ServerView) => say(node, 'REPLICAOF', 'NO', 'ONE');
+
+export const detachOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  isReplica(node) && node.master !== null && mayChange(node, context)
+    ? [offer('detach', { who: node, whom: node.master }, replicaOfNoOne(node))]
+    : [];
+
+/** Sentinels do not send clients to a replica that a person promotes, unless they take it for the master already. */
+export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
+  const master = actingMaster(context);
+  if (!master || !isReplica(node) || !mayChange(node, context)) return [];
+  const freed = [offer('promote', { who: node }, replicaOfNoOne(node))];
+  if (context.deployment === 'sentinel')
+    return context.sentinels.every(({ follows, failover }) => follows === node.name && !failover)
+      ? freed
+      : [];
+  const isOnlyWay = context.blockers.some(
+    ({ cause, client }) =>
+      cause === 'unreachable' &&
+      (client === null
+        ? !node.cutOff
+        : !context.isApart(client, node.name) && !node.relations.slowTo.includes(client)),
+  );
+  return !isUp(master) || !isMaster(master) || isOnlyWay ? freed : handedOver(node, master, context);
+}
+
+/** One sentinel is enough: a failover that a person orders needs no agreement. */
+export function replaceOffers(teller: SentinelView, context: OfferContext): readonly Offer[] {
+  const master = serverNamed(context, teller.follows);
+  const heir = serverNamed(context, teller.relations.wouldPromote);
+  // A leader that waits for a dead replica gives way to a newer failover.
+  const isBusy = ({ failover }: SentinelView): boolean =>
+    failover !== null && serverNamed(context, failover.promoted)?.process !== 'dead';
+  const isFree =
+    obeys(teller) &&
+    !teller.tilt &&
+    !teller.failover &&
+    context.sentinels.every(
+      (each) => !isUp(each) || (!isBusy(each) && each.configEpoch <= teller.configEpoch),
+    );
+  if (
+    !master ||
+    !heir ||
+    !isFree ||
+    heir.master !== master.name ||
+    (isUp(master) && !master.cutOff && !heir.linkUp)
+  )
+    return [];
+  // Which replica it chooses can change until the command arrives.
+  const heirs = context.servers.filter(
+    (node) =>
+      node !== master &&
+      !node.spare &&
+      !teller.verdicts.some(({ about }) => about === node.name) &&
+      node.process !== 'dead',
+  );
+  const isReady = (node: ServerView): boolean =>
+    canTalk(teller, node, context) && node.condition !== 'paused' && !node.relations.locked;
+  return [heir, ...heirs].every(isReady)
+    ? [offer('replace', { who: master }, say(teller, 'SENTINEL', 'FAILOVER', groupIn(context)))]
+    : [];
+}
+
+/** Sentinels never choose a replica whose priority is 0. */
+export const priorityOffers = (node: ServerView, { deployment }: OfferContext): readonly Offer[] =>
+  deployment === 'sentinel' && isReplica(node) && node.relations.priority === 0 && obeys(node)
+    ? [offer('priority', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', usualPriority))]
+    : [];
+
+/** A writable replica has writes of its own, which its offset does not show. The sentinels choose it only by its priority. */
+export function preferOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  const master = serverNamed(context, node.master);
+  if (!master || isUp(master) || !obeys(node) || node.relations.priority <= 1) return [];
+  const isPassedOver = context.sentinels.some(({ relations }) => {
+    const heir = serverNamed(context, relations.wouldPromote);
+    return heir && heir.offset >= node.offset && lacksWritesOf(heir, node) && !lacksWritesOf(node, heir);
+  });
+  return isPassedOver
+    ? [offer('prefer', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', '1'))]
+    : [];
+}
+
+/** The commands that make a sentinel watch this master, and forget the one before. */
+function monitorCommands(sentinel: SentinelView, master: ServerView, context: OfferContext) {
+  const { config } = context;
+  if (!config) return [];
+  const group = groupIn(context);
+  const timeouts = (['down-after-milliseconds', 'failover-timeout'] as const).flatMap((name) => [
+    name,
+    `${config[name]}`,
+  ]);
+  return [
+    // A dead one will read its old master from its file.
+    ...(sentinel.follows === null && isUp(sentinel) ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
+    say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(master), `${config.quorum}`),
+    say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
+  ];
+}
+
+/** For a sentinel that watches nothing, or an address at which no server is. */
+export function monitorOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+  const whom = actingMaster(context);
+  if (!context.config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
+    return [];
+  return [offer('monitor', { who: sentinel, whom }, ...monitorCommands(sentinel, whom, context))];
+}
+
+/** Q8. No sentinel will choose a replica of the dead master, however many of them come back. */
+export function areReplicasStale(context: OfferContext): boolean {
+  const master = actingMaster(context);
+  const obstacle = master?.process === 'dead' ? master.sentinelOutlook?.obstacle : null;
+  if (obstacle?.type === 'tooFew') return obstacle.isTooLate === true;
+  return obstacle?.type === 'noReplica' && obstacle.why === 'stale';
+}
+
+/**
+ * Q8. The master is dead, and its replicas lost it too long before the sentinels did. Not even SENTINEL FAILOVER chooses one then,
+ * so a person does all the steps. A sentinel that missed them would go on naming the old master, so the dead ones are started first.
+ */
+export function rewatchOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  const { config, sentinels } = context;
+  const master = actingMaster(context);
+  if (!config || !master || !areReplicasStale(context)) return [];
+  const isReady = (one: ServerView): boolean => mayChange(one, context) && !one.relations.locked;
+  if (node.master !== master.name || !isReady(node) || 'requirepass' in config.parameters) return [];
+  const dead = sentinels.filter(({ process }) => process === 'dead');
+  const willHear = (each: SentinelView): boolean =>
+    dead.includes(each)
+      ? !context.isApart(each.name, node.name)
+      : obeys(each) && canTalk(each, node, context);
+  if (!sentinels.every(willHear)) return [];
+  const others = replicasOf(master, context).filter((one) => one !== node && isReady(one));
+  return [
+    offer(
+      'rewatch',
+      { who: node, amount: dead.length },
+      ...dead.map(({ name }) => ({ type: 'restart', id: name }) as const),
+      replicaOfNoOne(node),
+      ...others.map((one) => say(one, 'REPLICAOF', ...placeOf(node))),
+      ...sentinels.flatMap((each) => monitorCommands(each, node, context)),
+    ),
+  ];
+}
+
+export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): readonly Offer[] => [
+  ...replaceOffers(sentinel, context),
+  ...monitorOffers(sentinel, context),
+];
+
+/** Without sentinels, only a person can tell the clients of another master. */
+export const repointOffers = (node: ServerView): readonly Offer[] =>
+  isUp(node) && isMaster(node) && node.isEndpoint === false
+    ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
+    : [];
+
+/** A replica leaves its master, and takes the clients along. */
+export const switchOverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  node.isEndpoint === false && !node.cutOff && !node.relations.locked
+    ? detachOffers(node, context).map(({ actions }) =>
+        offer('switchOver', { who: node }, ...actions, { type: 'repoint', id: node.name }),
+      )
+    : [];
+
+export function followOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (!mayChange(node, context)) return [];
+  const own = behind(node, context);
+  return context.servers
+    .filter((other) => isUp(other) && !own.has(other.name) && other.name !== node.master)
+    .toSorted((a, b) => b.slots.length - a.slots.length)
+    .map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom))));
+}
+
+export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
+  const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) => [
+    ...promotions(each, context),
+    ...rewatchOffers(each, context),
+  ]);
+  const isFreed = promoted.some(({ actions: [first] }) => first && 'id' in first && first.id === node.name);
+  const tellers = context.sentinels.filter(({ follows }) => follows === node.name);
+  return [
+    ...promoted,
+    ...(isFreed ? [] : detachOffers(node, context)),
+    ...repointOffers(node),
+    ...priorityOffers(node, context),
+    ...preferOffers(node, context),
+    ...tellers.flatMap((teller) => replaceOffers(teller, context)).slice(0, 1),
+    ...followOffers(node, context),
+  ];
+}

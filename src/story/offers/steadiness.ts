@@ -1,0 +1,81 @@
+// Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
+// Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
+import { traitsOf } from '../../engine/versions';
+import { isUp } from '../../scene/run';
+import type { NodeView } from '../../scene/run';
+import { hasSlots } from '../../scene/diagram/servers';
+import { isMaster, isPrompt, replicasOf, serverNamed } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { reachOf } from './reach';
+
+/** A cut still parts two running processes. */
+function leavesCut(
+  { kind, who, whom }: Offer,
+  running: ReadonlySet<string>,
+  { cuts }: OfferContext,
+): boolean {
+  if (kind === 'healAll') return false;
+  const stays = (name: string): boolean => running.has(name) && !(kind === 'heal' && name === who);
+  const isHealed = (a: string, b: string): boolean =>
+    kind === 'healLink' && [a, b].includes(who) && [a, b].includes(whom);
+  return cuts.some((cut) => {
+    const to = cut.to.filter(stays);
+    return cut.from.filter(stays).some((a) => to.some((b) => !isHealed(a, b)));
+  });
+}
+
+/** The owner of some slots is away, and lacks writes that another master has. Its return decides their fate. */
+function hasLesserOwner({ servers }: OfferContext): boolean {
+  const masters = new Set(servers.filter(isMaster).map(({ name }) => name));
+  return servers.some(
+    (node) => hasSlots(node) && !isUp(node) && node.relations.lacksWritesOf.some((name) => masters.has(name)),
+  );
+}
+
+/** A thawed master stays marked as failed for a while. It refreshes a replica that was too stale to stand, and the others can elect that one. */
+function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean {
+  const master = kind === 'thaw' && context.deployment === 'cluster' && serverNamed(context, who);
+  if (!master || !master.failed || !hasSlots(master)) return false;
+  const voters = context.servers.filter(hasSlots);
+  const heirs = replicasOf(master, context).filter(isUp);
+  // E3. A replica that did not wait has forced the vote, so its own master gives it one as it thaws.
+  const isForced = heirs.some((one) => one.election !== null && traitsOf(one).electionDelay === 'scaled');
+  return 2 * (voters.filter(isUp).length + Number(isForced)) > voters.length && heirs.length > 0;
+}
+
+/** A forced failover does not pause the master, which takes writes until it hears of the result. */
+function overtakesMaster({ kind, who, actions: [first] }: Offer, context: OfferContext): boolean {
+  // Even if no client writes to it yet: sentinels send clients there until they have switched.
+  if (kind === 'replace')
+    return context.servers.some((one) => one.name === who && isUp(one) && isMaster(one));
+  if (first?.type !== 'command' || !['FORCE', 'TAKEOVER'].includes(first.argv.at(-1) ?? '')) return false;
+  const master = serverNamed(context, serverNamed(context, who)?.master ?? null);
+  return master !== undefined && isUp(master) && hasSlots(master) && master.downBecause === null;
+}
+
+/** A master that shuts down may be gone before its replicas have caught up. A pause of writes also holds back a sentinel's PINGs. */
+function isPausedIntoFailover(node: NodeView, { deployment }: OfferContext): boolean {
+  if (node.role === 'sentinel' || node.pausedBy === null) return false;
+  return node.pausedBy === 'shutdown' || deployment === 'sentinel';
+}
+
+export function leavesSteady(offer: Offer, context: OfferContext): boolean {
+  if (thawsIntoElection(offer, context) || overtakesMaster(offer, context)) return false;
+  const { kind, who, whom } = offer;
+  const nodes = context.nodes.filter(reachOf(offer, context).runs);
+  const running = new Set(nodes.map(({ name }) => name));
+  function isTroubled(node: NodeView): boolean {
+    const { name, relations } = node;
+    const cures = (...kinds: readonly Offer['kind'][]): boolean => name === who && kinds.includes(kind);
+    const isRestored = (other: string): boolean =>
+      kind === 'restoreLink' && [name, other].includes(who) && [name, other].includes(whom);
+    return (
+      relations.manualFailover ||
+      ((relations.handsOver || isPausedIntoFailover(node, context)) && !cures('unpause', 'abortFailover')) ||
+      relations.slowTo.some((other) => running.has(other) && !isRestored(other)) ||
+      (isUp(node) && !isPrompt(node) && !cures('processor')) ||
+      (relations.locked && node.process !== 'dead' && !cures('unlock', 'reboot'))
+    );
+  }
+  return !nodes.some(isTroubled) && !hasLesserOwner(context) && !leavesCut(offer, running, context);
+}

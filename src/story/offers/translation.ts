@@ -1,0 +1,76 @@
+// An action for the other of two compared worlds, whose version may need other words for it. Pure.
+import type { Action } from '../../engine/record';
+import { canShareCluster, cancelOrder, migratesAtomically, migrationOrder } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
+import type { Note, ServerView } from '../../scene/run';
+import { operate } from './offer';
+import { MOVE_SLOTS } from './typed';
+
+export interface Cluster {
+  /** The version that the world has, or is upgraded to. */
+  readonly version: Version;
+  readonly servers: readonly Pick<ServerView, 'name' | 'id' | 'version' | 'slots'>[];
+  readonly notes: readonly Note[];
+}
+
+type Command = Extract<Action, { type: 'command' }>;
+
+const migrationsAt = (name: string, { notes }: Cluster) =>
+  notes.flatMap((note) => (note.type === 'slotMigrationStarted' && note.process === name ? [note] : []));
+
+/** The names of source and target, and the ranges of slots. No ranges: the command cancels. */
+function migrationOf({ id, argv }: Command, own: Cluster, at: number) {
+  const line = argv.join(' ');
+  const [, pulled] = /^CLUSTER MIGRATION IMPORT((?: \d+ \d+)+)$/i.exec(line) ?? [];
+  const [, pushed, target] = /^CLUSTER MIGRATESLOTS SLOTSRANGE((?: \d+ \d+)+) NODE (\w+)$/i.exec(line) ?? [];
+  const ranges = [...(pulled ?? pushed ?? '').matchAll(/(\d+) (\d+)/g)].map(([, a, b]) => [
+    Number(a),
+    Number(b),
+  ]);
+  if (pushed) return { from: id, to: own.servers.find((node) => node.id === target)?.name, ranges };
+  if (pulled) {
+    const slot = ranges[0]?.[0] ?? 0;
+    const past = migrationsAt(id, own).find(
+      (note) => note.at >= at && Number.parseInt(note.slots, 10) === slot,
+    );
+    const owner = own.servers.find(({ slots }) =>
+      slots.some(([first, last]) => first <= slot && slot <= last),
+    );
+    return { from: past?.from ?? owner?.name, to: id, ranges };
+  }
+  if (!/^CLUSTER (MIGRATION CANCEL ALL|CANCELSLOTMIGRATIONS)$/i.test(line)) return null;
+  const running = migrationsAt(id, own).findLast((note) => note.at <= at);
+  return { from: running?.from, to: running?.to, ranges };
+}
+
+function translatedCommand(command: Command, own: Cluster, other: Cluster, at: number): Action {
+  const migration = migrationOf(command, own, at);
+  const endsIn = ({ servers }: Cluster) =>
+    [migration?.from, migration?.to].map((name) => servers.find((node) => node.name === name));
+  const [from, to] = endsIn(own);
+  const [source, target] = endsIn(other);
+  if (!migration || !from || !to || !source || !target || !migratesAtomically(from, to)) return command;
+  const { ranges } = migration;
+  const orderOf = (a: typeof from, b: typeof to) =>
+    ranges.length > 0 ? migrationOrder(a, b, ranges) : cancelOrder(a, b);
+  if (orderOf(from, to).id !== command.id) return command; // its own world refuses it
+  if (migratesAtomically(source, target)) return { ...command, ...orderOf(source, target) };
+  if (ranges.length === 0) return command;
+  const slots = ranges.map((range) => range.join('-')).join();
+  return operate(MOVE_SLOTS, from.name, slots, '--cluster-from', from.name, '--cluster-to', to.name);
+}
+
+/** A server starts as the version that its own cluster can have. */
+export function withVersionFor(action: Action, version: Version): Action {
+  if ((action.type !== 'restart' && action.type !== 'add') || !action.version) return action;
+  return canShareCluster([action.version, version]) ? action : { ...action, version };
+}
+
+/**
+ * An atomic migration begins and is cancelled with that version's
+ * command, or else moves key by key. `at` is the instant of an action that `own` has already had.
+ */
+export function translated(action: Action, own: Cluster, other: Cluster, at = Infinity): Action {
+  if (action.type === 'command') return translatedCommand(action, own, other, at);
+  return withVersionFor(action, other.version);
+}

@@ -1,0 +1,115 @@
+// The commands of a gesture as lines for a shell, with real addresses and node IDs. Pure.
+import type { Action } from '../../engine/record';
+import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
+import type { GestureTexts } from '../../i18n/gestures';
+import { toText } from '../../runs/transcript/bytes';
+import { hasSlots } from '../../scene/diagram/servers';
+import type { ServerView } from '../../scene/run';
+import { placeOf, serverNamed } from './offer';
+import type { OfferContext } from './offer';
+
+/** The operator's word for a move by hand (SPEC O10). It is no subcommand of redis-cli. */
+export const MOVE_SLOTS = 'move-slots';
+
+/** The same for one more master with its share of the slots (SPEC O16). */
+export const SCALE_OUT = 'scale-out';
+
+export const isAtomicMove = (argv: readonly string[]): boolean =>
+  argv.includes('--cluster-use-atomic-slot-migration');
+
+/** The operator's program. */
+export const cliIn = (config: OfferContext['config']): string =>
+  `${traitsOf(config ?? { version: DEFAULT_VERSION }).programPrefix}-cli`;
+
+function lineAt(node: ServerView, command: string): string {
+  const [host, port] = placeOf(node);
+  return `${traitsOf(node).programPrefix}-cli ${host === '127.0.0.1' ? '' : `-h ${host} `}-p ${port} ${command}`;
+}
+
+export function typedLine(action: Action, context: OfferContext): string {
+  const node = action.type === 'command' ? serverNamed(context, action.id) : undefined;
+  if (action.type === 'command' && node) return lineAt(node, action.argv.join(' '));
+  if (action.type !== 'operate') return '';
+  const words = action.argv.map((word, at) => {
+    const named = serverNamed(context, word);
+    return (action.argv[at - 1] === '--cluster-master-id' ? named?.id : named?.address) ?? word;
+  });
+  return `${cliIn(context.config)} --cluster ${words.join(' ')}`;
+}
+
+export interface TypedMove {
+  /** Set for a move by hand: the lines move this slot, and are sent again for each other one. */
+  readonly slot: number | null;
+  readonly lines: readonly string[];
+}
+
+interface SeenMove {
+  /** The words in the note of the operator's command. */
+  readonly argv: readonly string[];
+  readonly migrated: { readonly slot: number; readonly keys: readonly string[] } | null;
+}
+
+/** With more masters, only so many are shown being told. */
+const mostTold = 4;
+
+/** Of the keys of a MIGRATE, only so many are shown, and a comment counts the rest. */
+const mostKeys = 3;
+
+const inHex = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
+
+/** A key, given as bytes, as one word for bash. */
+function shellKey(bytes: string): string {
+  if (/^[\w:./@%+=-]+$/.test(bytes)) return bytes;
+  const text = toText(bytes);
+  return text === null || /[\p{C}']/u.test(text)
+    ? `$'${bytes.replace(/[^ -~]|['\\]/g, inHex)}'`
+    : `'${text}'`;
+}
+
+function keysText(keys: readonly string[], texts: GestureTexts): string {
+  const more = keys.length > mostKeys ? ` # ${texts.moreKeys(keys.length - mostKeys)}` : '';
+  return keys.slice(0, mostKeys).map(shellKey).join(' ') + more;
+}
+
+/** O14. The source is told once, and then asked how far it has come. */
+function atomicLines(from: ServerView, to: ServerView, slots: string): readonly string[] {
+  const ranges = slots
+    .split(',')
+    .map((range) => (range.includes('-') ? range.replace('-', ' ') : `${range} ${range}`));
+  return [
+    lineAt(from, `CLUSTER MIGRATESLOTS SLOTSRANGE ${ranges.join(' ')} NODE ${to.id}`),
+    lineAt(from, 'CLUSTER GETSLOTMIGRATIONS'),
+  ];
+}
+
+/** A move by hand is shown by its first slot with keys. Slots without keys need no MIGRATE. */
+export function typedMove(
+  { argv, migrated }: SeenMove,
+  context: OfferContext,
+  texts: GestureTexts,
+): TypedMove {
+  if (argv[0] !== MOVE_SLOTS) return { slot: null, lines: [argv.join(' ')] };
+  const valueOf = (option: string) =>
+    argv.includes(option) ? (argv[argv.indexOf(option) + 1] ?? null) : null;
+  const [from, to] = ['--cluster-from', '--cluster-to'].map((option) =>
+    serverNamed(context, valueOf(option)),
+  );
+  const slot = migrated?.slot ?? Number.parseInt(argv[2] ?? '', 10);
+  if (!from || !to) return { slot: null, lines: [] };
+  if (isAtomicMove(argv)) return { slot: null, lines: atomicLines(from, to, argv[2] ?? '') };
+  const told = [
+    to,
+    from,
+    ...context.servers.filter((node) => hasSlots(node) && node !== from && node !== to),
+  ];
+  const lines = [
+    lineAt(to, `CLUSTER SETSLOT ${slot} IMPORTING ${from.id}`),
+    lineAt(from, `CLUSTER SETSLOT ${slot} MIGRATING ${to.id}`),
+    lineAt(from, `CLUSTER GETKEYSINSLOT ${slot} ${valueOf('--cluster-pipeline') ?? 10}`),
+    ...(migrated
+      ? [lineAt(from, `MIGRATE ${placeOf(to).join(' ')} "" 0 60000 KEYS ${keysText(migrated.keys, texts)}`)]
+      : []),
+    ...told.slice(0, mostTold).map((node) => lineAt(node, `CLUSTER SETSLOT ${slot} NODE ${to.id}`)),
+  ];
+  return { slot, lines: told.length > mostTold ? [...lines, '…'] : lines };
+}

@@ -1,0 +1,67 @@
+// A world played with the page's own eyes: what the store would hold of it at each look, and what the page says. For tests.
+import { create } from '../../engine';
+import type { Action, Instant, Note } from '../../engine';
+import type { Catalogue } from '../../i18n';
+import { isShown } from '../../worker/frames/story';
+import { createStrip, markNote } from '../../worker/frames/strip';
+import { eyes } from '../headline/eyes';
+import type { Look } from '../headline/eyes';
+import { headlineOf } from '../headline/headline';
+
+export interface Played {
+  readonly config?: object;
+  readonly seed?: number;
+  readonly acts?: readonly (readonly [seconds: number, action: Action])[];
+  /** Seconds. */
+  readonly until: number;
+}
+
+/** One look at least so often, and one after every event that people are told of. */
+const EVERY = 0.2;
+const micros = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
+
+export function* play({ config, seed = 7, acts = [], until }: Played): Generator<Look> {
+  const sentence = new Map<string, number>();
+  const strip = createStrip();
+  const notes: Note[] = [];
+  const listener = {
+    withContext: true,
+    note(note: Note): void {
+      markNote(strip, note);
+      if (isShown(note, sentence)) notes.push(note);
+    },
+  };
+  const simulation = create({ rate: 20, 'cluster-node-timeout': 1000, ...config }, seed, { listener });
+  const look = eyes(simulation, strip, notes);
+  const due = acts.map(([seconds, action]) => ({ at: micros(seconds), action }));
+  for (let next = EVERY; simulation.now < micros(until);) {
+    const seen = notes.length;
+    const act = due[0];
+    const end = Math.min(micros(next), act?.at ?? Infinity) as Instant;
+    while (notes.length === seen && simulation.step(end));
+    if (notes.length === seen) {
+      simulation.runUntil(end);
+      if (act?.at === end) {
+        simulation.act(act.action); // one that makes no sense is refused, as on the page
+        due.shift();
+      } else next += EVERY;
+    }
+    yield look();
+  }
+}
+
+/** The page as it reads: each thing that it says, with the second at which it begins to say it. */
+export function pageOf(played: Played, languages: readonly Catalogue[]): string {
+  const lines: string[] = [];
+  let last = '';
+  for (const known of play(played)) {
+    const text = languages
+      .map((words) => headlineOf(known, words))
+      .flatMap((sentence) => [sentence?.headline, `  ${sentence?.line}`])
+      .join('\n         ');
+    const wording = text.replaceAll(/\d[\d.,]*/g, '#'); // a figure that grows is no other sentence
+    if (wording !== last) lines.push(`${(known.at / 1_000_000).toFixed(3).padStart(6)}   ${text}`);
+    last = wording;
+  }
+  return lines.join('\n');
+}

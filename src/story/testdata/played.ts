@@ -1,0 +1,77 @@
+// A preset played in the engine, as the page would hear of it: for tests of the story.
+import { create } from '../../engine';
+import type { Action, Instant, Note } from '../../engine/record';
+import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../../scene/run';
+import { presetNamed } from '../../runs/share/presets';
+import type { PresetName } from '../../runs/share/presets';
+import { isShown } from '../../worker/frames/story';
+
+export interface Played {
+  readonly run: Pick<RunInfo, 'config' | 'preset'>;
+  readonly notes: readonly Note[];
+  readonly nodes: readonly NodeView[];
+  readonly outlook: readonly Outlook[];
+  readonly ring: readonly Segment[];
+  readonly cuts: readonly Cut[];
+}
+
+const at = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
+
+interface Playing {
+  run(untilSeconds: number): void;
+  act(action: Action): void;
+  look(): Played;
+}
+
+/** What the preset's own script does comes at its instants. */
+export function begin(name: PresetName): Playing {
+  const preset = presetNamed(name);
+  if (!preset) throw new Error(`there is no preset ${name}`);
+  const notes: Note[] = [];
+  const before = new Map<string, number>();
+  const note = (heard: Note): void => void (isShown(heard, before) && notes.push(heard));
+  const simulation = create(preset.config, preset.seed, { listener: { note, withContext: true } });
+  const script = [...preset.timeline];
+  return {
+    run(seconds) {
+      for (let next = script[0]; next && next.at <= at(seconds); next = script[0]) {
+        simulation.runUntil(next.at);
+        simulation.act(next.action);
+        script.shift();
+      }
+      simulation.runUntil(at(seconds));
+    },
+    act: (action) => void simulation.act(action),
+    look() {
+      const { nodes, sentinels, outlook, cuts, ring } = simulation.survey();
+      const { config } = simulation;
+      const run = { config, preset: name };
+      return { run, ring, notes: [...notes], nodes: [...nodes, ...sentinels], outlook, cuts };
+    },
+  };
+}
+
+/** `acts` are what a person does, each at its second. */
+export function play(
+  name: PresetName,
+  acts: readonly (readonly [seconds: number, action: Action])[],
+  until: number,
+): Played {
+  const playing = begin(name);
+  for (const [seconds, action] of acts) {
+    playing.run(seconds);
+    playing.act(action);
+  }
+  playing.run(until);
+  return playing.look();
+}
+
+export const kill = (id: string): Action => ({ type: 'kill', id });
+export const restart = (id: string): Action => ({ type: 'restart', id });
+export const heal: Action = { type: 'heal' };
+export const say = (id: string, line: string): Action => ({ type: 'command', id, argv: line.split(' ') });
+export const operate = (line: string): Action => ({
+  type: 'operate',
+  argv: line.split(' '),
+  answers: ['yes'],
+});
