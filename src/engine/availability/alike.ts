@@ -1,5 +1,5 @@
-// Scattered slots make thousands of stretches, but only a few kinds of them. So a client's way is followed once for each kind.
-// Source: SPEC V3. Boundary: gives the answers of cluster.ts, only sooner.
+// Caches a client's verdicts by kind of slot range. Scattered slots make thousands of stretches, but only a
+// few kinds, so a request is traced once for each kind.
 import type { ClusterState, NodeState } from '../cluster/cluster';
 import { SLOTS, eachRun, perMap } from '../cluster/slots';
 import type { Ownership } from '../cluster/slots';
@@ -13,7 +13,10 @@ interface Pieces {
   readonly maps: readonly Ownership[];
   /** The last slot of the piece. */
   readonly lasts: Uint16Array;
-  /** Two pieces are of one kind if each map gives them the same owner, and ends a run with both or with neither. */
+  /**
+   * The kind of the piece. Two pieces are of one kind if each map gives them the same owner, and ends a run
+   * with both or with neither.
+   */
   readonly kinds: Uint16Array;
 }
 
@@ -54,7 +57,10 @@ function piecesOf(clusters: readonly ClusterState[]): Pieces {
   return (latest.pieces = cut(maps));
 }
 
-/** With fewer runs in every map, it is faster to look at each stretch. */
+/**
+ * The number of runs in a slot map from which the cache pays. With fewer in every map, it is faster to look
+ * at each stretch.
+ */
 const MANY_RUNS = 1000;
 
 /** Returns `stretchFrom` for this caller. It holds until the run changes. */
@@ -74,7 +80,7 @@ export function stretchesFor(caller: Caller): (slot: number) => Stretch {
       [...migrating.keys()].flatMap((slot) => [lasts[slot - 1], lasts[slot]]),
     ),
   );
-  /** By kind, and by the node that the client asks first. */
+  /** The cached verdicts, by kind, and by the node that the client asks first. */
   const verdicts: (Blocker | null | undefined)[][] = [];
   return (slot) => {
     const last = lasts[slot] as number;

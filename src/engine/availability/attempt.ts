@@ -21,13 +21,16 @@ export interface Caller {
   readonly run: RunState;
   /** Its process, or -1 for the assumed client of a world without clients. */
   readonly index: number;
-  /** Null for the assumed client and for real programs. They know all addresses and passwords. */
+  /**
+   * The client's state. Null for the assumed client and for real programs, which know all addresses and
+   * passwords.
+   */
   readonly client: ClientState | null;
   readonly writes: boolean;
   readonly timeout: number;
   /** The requirepass of the world's start. */
   readonly password: string;
-  /** By process index. */
+  /** Each server's present episode, by process index. */
   readonly episodes: readonly (Episode | null)[];
   /** The processes that are cut off from `*`, and so from the assumed client. */
   readonly isolated: ReadonlySet<number>;
@@ -45,7 +48,7 @@ export const blocker = ({ run, index }: Caller, cause: OutageCause, at: number):
 export const peerOf = (run: RunState, link: Link): number =>
   link.connection === null ? listenerAt(run, link) : processAt(run.connections, link.connection, SERVER);
 
-/** N1, N2. Half of all round trips take at least so long. */
+/** N1, N2. Returns the median round-trip time of a path. */
 export function roundTrip({ latency, jitter, loss }: Path): number {
   let time = 2 * latency + jitter;
   for (let lost = loss, wait = RETRANSMISSION_US; (1 - lost) * (1 - lost) < 0.5 && wait < 1e9; wait *= 2) {
@@ -77,13 +80,15 @@ export function networkCause(caller: Caller, at: number, link: Link | null): Out
   return arrival - Math.max(run.now, process.busyUntil) >= timeout ? 'slowLink' : null;
 }
 
-/** C30. Its queue is longer than the client waits, or so long that the client drops requests. */
+/**
+ * C30. Whether the server's queue is longer than the client waits, or so long that the client drops requests.
+ */
 function isTooSlow({ client, timeout }: Caller, process: ProcessRecord): boolean {
   const isFull = client?.pool === null && client.exchanges.length >= 0.9 * MOST_UNANSWERED;
   return isFull || queueTime(process, timeout) >= timeout;
 }
 
-/** C33, C89. */
+/** C33, C89. Returns why the server would turn the client away, by maxclients or a password, or null. */
 function admissionCause(
   { run, index, client, password }: Caller,
   process: ProcessRecord,
@@ -146,13 +151,17 @@ const final: ReadonlySet<OutageCause> = new Set([
 /** Answers that come at once and make a client look elsewhere. */
 const prompt: ReadonlySet<OutageCause> = new Set(['clusterDown', 'readOnly', 'oldAddress', 'redirectLoop']);
 
-/** C25. Trouble makes a client refresh its slot table. If it has not done so lately, the trouble is over, or it no longer asks there. */
+/**
+ * C25. Whether a client's trouble with a node is out of date. Trouble makes it refresh its slot table. If it
+ * has not done so lately, the trouble is over, or it no longer asks there.
+ */
 const isTroubleOld = ({ table, refreshedAt, timeout }: ClientState, now: number): boolean =>
   table.length > 0 && refreshedAt !== null && now - refreshedAt > timeout + TROUBLE_PAUSE;
 
 /**
- * V3. The client stays at this server for now: it gets a final error, or its requests wait there for an answer. A
- * workload that has just waited there in vain and has learned of no other server will wait there again.
+ * V3. Whether the client stays at this server for now: it gets a final error, or its requests wait there for
+ * an answer. A workload that has just waited there in vain and has learned of no other server will wait there
+ * again.
  */
 export function staysAt({ run, index, client }: Caller, cause: OutageCause, at: number, link: Link): boolean {
   if (final.has(cause)) return true;

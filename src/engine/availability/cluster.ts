@@ -61,7 +61,7 @@ function atClaimant(caller: Caller, at: number, slot: number, link: Link | null)
   return there === null ? null : blocker(caller, there, to);
 }
 
-/** Some node that the client knows and reaches would give it the address of this one. */
+/** Whether some node that the client knows and reaches would give it the address of this one. */
 function canFind(caller: Caller, at: number, slot: number): boolean {
   const { run, client } = caller;
   const texts = { textOf: (interned: number): string => run.texts[interned] ?? '' };
@@ -77,7 +77,10 @@ function canFind(caller: Caller, at: number, slot: number): boolean {
   return client === null || client.nodes.some(tells);
 }
 
-/** S28, S35. */
+/**
+ * S28, S35. Returns why a client cannot find a node: it has an old address, or the node announces a wrong
+ * one.
+ */
 function whyNotFound(run: RunState, { server: { parameters } }: NodeState, at: number): OutageCause {
   const real = processAtIndex(run, at).addresses.client;
   const ip =
@@ -113,7 +116,10 @@ function likelyOwner(run: RunState, slot: number): number {
   return running ? (run.claims.get(ownerOf((running.state as NodeState).cluster.ownership, slot)) ?? -1) : -1;
 }
 
-/** Any node that claims the slot will do. If none serves it, the cause is that of the claim with the highest config epoch. */
+/**
+ * Looks for any node that claims the slot and serves it. If none does, the cause is that of the claim with
+ * the highest config epoch.
+ */
 function search(caller: Caller, slot: number): Stretch {
   const { run } = caller;
   let last = SLOTS - 1;
@@ -138,7 +144,7 @@ function search(caller: Caller, slot: number): Stretch {
   return { last, blocker: worst };
 }
 
-/** C74. Null unless a replica that the client knows would answer its read. */
+/** C74. Returns a served stretch if a replica that the client knows would answer its read, or else null. */
 function atReplica(caller: Caller, slot: number): Stretch | null {
   const { run, client, writes } = caller;
   if (writes || client === null || client.readFrom === 'master') return null;

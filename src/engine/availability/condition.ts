@@ -10,9 +10,9 @@ import type { ServerProcess, ServerState } from '../server/state';
 import type { ServerCondition } from '../survey/view';
 import type { NodeState } from '../cluster/cluster';
 
-/** A shorter wait is latency, not an outage, µs. */
+/** The shortest wait that counts as an outage, µs. A shorter one is latency. */
 export const LONG_WAIT = 100_000;
-/** Fewer waiting requests are no queue, however long each of them takes. */
+/** The fewest waiting requests that count as a queue, however long each of them takes. */
 const SHORTEST_QUEUE = 8;
 /** A pool's queue is long from so many requests on. A server that keeps up has a shorter one by chance. */
 const LONG_POOL_QUEUE = 16;
@@ -21,7 +21,7 @@ const LONG_POOL_QUEUE = 16;
 export interface Episode {
   readonly immutable: true;
   readonly condition: ServerCondition;
-  /** It counts from then on. A wait of unknown length counts once it is long. */
+  /** The instant from which it counts. A wait of unknown length counts once it is long. */
   readonly from: number;
   /** The end of a disk's stall, else Infinity. */
   readonly until: number;
@@ -29,7 +29,7 @@ export interface Episode {
   readonly command: string | null;
 }
 
-/** `queued` requests wait for the server in the workload's pool. */
+/** An instant, and how many requests wait for the server in the workload's pool then. */
 interface Moment {
   readonly now: number;
   readonly queued: number;
@@ -47,7 +47,10 @@ export function queueTime(process: ProcessRecord, limit: number): number {
   return time;
 }
 
-/** A queue has to shrink to a quarter before it is over, so that the condition does not flicker. */
+/**
+ * Whether the server's queue is long enough for an overload. It has to shrink to a quarter before that is
+ * over, so that the condition does not flicker.
+ */
 function isOverloaded(
   process: ProcessRecord,
   { serviceTime }: ServerState,
@@ -76,7 +79,7 @@ export function refusalOf(server: ServerState): ServerCondition | null {
   return lacksReplicas(server) ? 'noReplicas' : null;
 }
 
-/** D14. It waits for its disk, or would at its next write. */
+/** D14. Whether the server waits for its stalled disk, or would at its next write. */
 function waitsForDisk({ busyUntil }: ProcessRecord, server: ServerState): boolean {
   const { persistence, parameters, serviceTime } = server;
   const { aof, stalledUntil } = persistence;
@@ -84,7 +87,7 @@ function waitsForDisk({ busyUntil }: ProcessRecord, server: ServerState): boolea
   return isWaiting || (aof.state === 'on' && parameters.appendfsync === 'always');
 }
 
-/** A node without slots redirects a write before it could refuse it. */
+/** Whether this is a node without slots. It redirects a write before it could refuse it. */
 function takesNoKeys({ kind, state }: ProcessRecord): boolean {
   if (kind !== 'node') return false;
   const { table, id, importing } = (state as NodeState).cluster;

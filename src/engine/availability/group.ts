@@ -32,7 +32,7 @@ const gone: ReadonlySet<OutageCause | undefined> = new Set([
   'readOnly',
 ] as const);
 
-/** Another server has been made a master, or is copied by others, and the client could reach it. */
+/** Whether another server has been made a master, or is copied by others, and the client could reach it. */
 const hasSuccessor = (caller: Caller): boolean =>
   caller.run.processes.some((process, at) => {
     if (process.kind !== 'server' || networkCause(caller, at, null) !== null) return false;
@@ -40,7 +40,9 @@ const hasSuccessor = (caller: Caller): boolean =>
     return master === null && (secondOffset >= 0 || replicas > 0);
   });
 
-/** Without sentinels, nothing tells a client of another master. */
+/**
+ * Tries the request at the configured address. Without sentinels, nothing tells a client of another master.
+ */
 function atFixedAddress(caller: Caller, address: Address & { readonly name: string }): Attempt {
   const { run, client } = caller;
   const link = client?.nodes[client.group?.master ?? -1] ?? null;
@@ -78,7 +80,10 @@ function bySentinels(caller: Caller): Attempt {
   return failed;
 }
 
-/** The client looks for the master, and waits for a process that does not answer. */
+/**
+ * Returns the failed attempt of a client that looks for the master and waits for a process that does not
+ * answer, or null.
+ */
 function stuckSearch(caller: Caller): Attempt | null {
   const { run, client } = caller;
   const search = client?.group?.search;
@@ -109,7 +114,7 @@ function withSentinels(caller: Caller, address: Address): Attempt {
 
 const refused: ReadonlySet<OutageCause> = new Set(['dead', 'oldAddress'] as const);
 
-/** C74. Returns null if the read would go to the master. */
+/** C74. Tries a read at the replicas. Returns null if it would go to the master. */
 function atReplicas(caller: Caller): Attempt | null {
   const { run, client, writes } = caller;
   if (writes || !client?.group || client.readFrom === 'master') return null;
@@ -128,7 +133,10 @@ function atReplicas(caller: Caller): Attempt | null {
     : null;
 }
 
-/** `address` is that of the master to which the assumed client is connected. */
+/**
+ * Returns where a request would end in a world without a cluster, and why it would fail. `address` is that of
+ * the master to which the assumed client is connected.
+ */
 export function attemptInGroup(caller: Caller, address: Address & { readonly name: string }): Attempt {
   const hasSentinels = caller.run.processes.some(({ kind }) => kind === 'sentinel');
   return (

@@ -8,10 +8,10 @@ import { LONG_WAIT } from './condition';
 import type { Episode } from './condition';
 
 interface Period extends Omit<PastCondition, 'overAt'> {
-  /** It is told if it lasts until then. */
+  /** The instant until which the period must last to be reported. */
   readonly countsAt: number;
   readonly to: number | null;
-  /** It ended because the server got better, not because it died or something worse came. */
+  /** Whether it ended because the server got better, not because it died or something worse came. */
   readonly recovered: boolean;
   /** The first key of a long DEL. */
   readonly deletes: string | null;
@@ -23,7 +23,7 @@ export interface History {
 }
 
 const MOST_PERIODS = 20;
-/** A condition that returns so soon has never ended, µs. */
+/** The time within which a returning condition counts as never having ended, µs. */
 const RELAPSE = 1_000_000;
 
 interface Change {

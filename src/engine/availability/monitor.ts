@@ -22,7 +22,7 @@ import type { Outages } from './outages';
 
 export interface Monitor {
   isCluster: boolean;
-  /** L1. False in a lab until it has served for the first time. The time before is no outage. */
+  /** L1. Whether outages count yet. False in a lab until it has served for the first time. */
   isSetUp: boolean;
   readonly timeout: number;
   /** The requirepass of the world's start. */
@@ -35,7 +35,10 @@ export interface Monitor {
   slot: number;
   readonly episodes: (Episode | null)[];
   readonly histories: (History | null)[];
-  /** Of the assumed client: the processes that it cannot reach, and without a cluster the master that it is connected to. */
+  /**
+   * The processes that the assumed client cannot reach, and without a cluster the master that it is connected
+   * to.
+   */
   readonly isolated: Set<number>;
   master: Endpoint;
   /** L4. After a failover by hand, a client process may be given another address than the assumed client has. */
@@ -46,7 +49,10 @@ export interface Monitor {
 
 /** V4. Besides at each change, service is checked so often: during an outage, for a while after a change, and at rest. µs. */
 const EVERY = { outage: 10_000, unsettled: LONG_WAIT, settled: 1_000_000 } as const;
-/** A check during an outage looks at every node, so larger worlds do not check more often then. */
+/**
+ * The most processes of a world that is checked more often during an outage. Such a check looks at every
+ * node.
+ */
 const SMALL_WORLD = 100;
 const NOWHERE: Endpoint = { ip: '127.0.0.1', port: 0, name: '' };
 const SETTLES_AFTER = 60_000_000;
@@ -78,7 +84,10 @@ export function createMonitor(run: RunState, config: Config): Monitor {
 export const hasPrograms = ({ processes }: RunState): boolean =>
   processes.some(({ kind }) => kind === 'sockets');
 
-/** V1. A person's redis-cli talks to one server of their choice, so it does not count. Once real programs connect, c1 … do not count. */
+/**
+ * V1. Returns the clients whose service counts. A person's redis-cli talks to one server of their choice, so
+ * it does not count. Once real programs connect, c1 … do not count.
+ */
 export function callersIn(
   { timeout, password, episodes, isolated }: Monitor,
   run: RunState,
@@ -96,7 +105,7 @@ export function callersIn(
   return callers;
 }
 
-/** Reads can fail while writes succeed. */
+/** Whether some client may read from replicas. Then reads can fail while writes succeed. */
 export const readsElsewhere = (callers: readonly Caller[]): boolean =>
   callers.some(({ client }) => client !== null && client.readFrom !== 'master');
 
@@ -137,7 +146,7 @@ function anyBlocker(monitor: Monitor, callers: readonly Caller[]): Blocker | nul
   return null;
 }
 
-/** A stall ends without an input. Returns when the next one does. */
+/** Ends the disk stalls whose time is up, since no input does. Returns when the next one ends. */
 function endStalls(monitor: Monitor, run: RunState): number {
   let next = Infinity;
   monitor.episodes.forEach((episode, index) => {

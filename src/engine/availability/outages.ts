@@ -12,7 +12,7 @@ export interface Outages {
 
 export const noOutages: Outages = { immutable: true, ended: [], total: 0, since: null };
 
-/** Returns `outages` itself if nothing has changed. */
+/** Opens or closes a period without service. Returns `outages` itself if nothing has changed. */
 export function record(outages: Outages, isDown: boolean, now: number): Outages {
   const { ended, total, since } = outages;
   if (since === null) return isDown ? { ...outages, since: now } : outages;

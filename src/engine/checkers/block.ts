@@ -14,9 +14,9 @@ export interface Block {
   /** Number of the first row; the others follow without a gap. */
   readonly first: number;
   readonly keys: readonly string[];
-  /** Null if no real program has written. */
+  /** The sender of each row. Null if no real program has written. */
   readonly senders: readonly (Sender | null)[] | null;
-  /** Null if no write has several keys. */
+  /** The other keys of each row. Null if no write has several keys. */
   readonly furtherKeys: readonly (readonly string[] | null)[] | null;
   readonly origins: readonly Origin[];
   /** For each row the index of its origin. The other columns hold the row's numbers. */

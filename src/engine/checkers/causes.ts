@@ -65,7 +65,10 @@ export function causesOf(
   return [...taken.map(({ note }) => note), gone.note, start].filter((note) => note !== NO_NOTE);
 }
 
-/** Called once a second while something is cut. Looks at the masters with acknowledged writes that some replica may lack. */
+/**
+ * Records which masters are cut off from most other processes. It is called once a second while something is
+ * cut, and looks at masters with acknowledged writes that some replica may lack.
+ */
 export function watchSides({ apart }: Past, world: Observed, pending: readonly Write[]): void {
   if (isWhole(world.paths)) return;
   const masters = new Set(pending.map(({ by }) => by));
@@ -116,7 +119,7 @@ export function circumstancesOf(world: Observed, gone: Gone): Circumstances | nu
   return { gone, at, source: source ?? null, hadCompany, others, servers };
 }
 
-/** W4. */
+/** W4. Returns the reason why a write is lost. */
 export function whyLost(
   { apart, departures }: Past,
   histories: Histories,

@@ -34,7 +34,7 @@ export function packColumn(values: readonly (number | null)[]): Column {
   return { base, above, none };
 }
 
-/** If all values are null, `base` is infinity and equals `none`. */
+/** Returns the value at that index. If all values are null, `base` is infinity and equals `none`. */
 export function valueIn({ base, above, none }: Column, i: number): number | null {
   const value = above === null ? base : (above[i] as number);
   if (value === none) return null;

@@ -8,7 +8,10 @@ import { unwatched } from './watchers';
 import { mastersIn, nodesOf, serversOf } from './world';
 import type { SeenNode, SeenServer, Observed } from './world';
 
-/** P5. True, or the first thing that is missing, in words. Frozen and dead nodes do not count. */
+/**
+ * P5. Returns true if the world has converged, or else the first thing that is missing, in words. Frozen and
+ * dead nodes do not count.
+ */
 export function converged(world: Observed): true | string {
   const servers = serversOf(world).filter(({ cluster }) => cluster === null);
   if (servers.length > 0) return servedTogether(servers) ?? unwatched(world) ?? true;
@@ -22,7 +25,10 @@ export function converged(world: Observed): true | string {
   return running.length > 0 ? true : 'no node runs';
 }
 
-/** Without a cluster there is one master, and every other server has its data, directly or through a chain. */
+/**
+ * Returns what keeps a world without a cluster from having converged, or null. It needs one master, whose
+ * data every other server has, directly or through a chain.
+ */
 function servedTogether(servers: readonly SeenServer[]): string | null {
   const masterOf = mastersIn(servers);
   const running = servers.filter(({ status }) => status === 'up');
@@ -40,7 +46,7 @@ function servedTogether(servers: readonly SeenServer[]): string | null {
   return null;
 }
 
-/** A spare node that has met no other does not count either. */
+/** Whether this is a spare node that has met no other. It does not count for convergence. */
 const isAlone = ({ cluster: { table, id } }: SeenNode): boolean =>
   table.members.ids.length === 1 && table.slots[id] === 0;
 

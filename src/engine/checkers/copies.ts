@@ -25,7 +25,7 @@ interface Seen extends Extent {
   readonly files: readonly Extent[];
 }
 
-/** By process index. */
+/** Each server as it was last seen, by process index. */
 export type Sightings = (Seen | null)[];
 
 /**
@@ -45,7 +45,10 @@ export interface Departure {
   readonly unread?: RdbFile;
 }
 
-/** By value: a checkpoint shares the files, but copies the extents that were seen of them. */
+/**
+ * Whether the list has an equal extent. It compares by value, because a checkpoint shares the files, but
+ * copies the extents that were seen of them.
+ */
 export const isAmong = (
   extents: readonly Extent[],
   { replid, offset, unheard, erased, local }: Extent,

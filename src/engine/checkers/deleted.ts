@@ -49,7 +49,7 @@ export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (writ
   };
 }
 
-/** K26. A server that evicts has given up the key's slot, and no longer had the key. */
+/** K26. Whether a server that evicts has given up the key's slot, and no longer had the key then. */
 const wasEvictedFromSlot = ({ gone, at }: Circumstances, write: Write): boolean =>
   gone.way === 'slots' && wasGoneFromSlot(at.server, write);
 
@@ -64,7 +64,10 @@ function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Data
   return found.filter((dataset) => dataset !== undefined);
 }
 
-/** The older value may be in any memory or on any disk, unless it is a leftover in another shard. */
+/**
+ * Returns a test of whether a removal is undone by a remaining copy. The older value may be in any memory or
+ * on any disk, unless it is a leftover in another shard.
+ */
 function undoing(ledger: Ledger, world: Observed, isKept: Given['isKept']): IsUndone {
   const owners = ownersIn(world);
   const servers = new Map(

@@ -11,14 +11,17 @@ import type { Write } from './write';
 
 export interface Drained {
   readonly immutable: true;
-  /** It has taken the last element. */
+  /** The write that took the last element. */
   readonly last: Write;
   /** The settled writes of the collection before it, oldest first. */
   readonly before: readonly Write[];
 }
 
 interface Remembering {
-  /** By database and key, oldest first. Each copy may have another collection under one key. */
+  /**
+   * The emptied collections by database and key, oldest first. Each copy may have another collection under
+   * one key.
+   */
   readonly drained: Map<string, readonly Drained[]>;
   readonly histories: Histories;
 }
@@ -30,7 +33,10 @@ function store({ drained }: Remembering, place: string, all: readonly Drained[])
   else drained.delete(place);
 }
 
-/** Those that some copy has, or has gone on with. Of several in one history, a copy can have only the oldest. */
+/**
+ * Returns the emptied collections that some copy still has, or has gone on with. Of several in one history, a
+ * copy can have only the oldest.
+ */
 function inOlderCopies(histories: Histories, stores: readonly Store[], all: readonly Drained[]): Drained[] {
   const mayHave = ({ extent, dataset }: Store, { last, before: [first] }: Drained): boolean =>
     !holds(histories, extent, last) &&
@@ -48,7 +54,7 @@ export function rememberDrained(ledger: Remembering, world: Observed, next: Drai
   store(ledger, place, inOlderCopies(ledger.histories, storesToComeIn(world), all));
 }
 
-/** Forgets those that no older copy can bring back. */
+/** Forgets the emptied collections that no older copy can bring back. */
 export function pruneDrained(ledger: Remembering, stores: readonly Store[]): void {
   for (const [place, all] of ledger.drained)
     store(ledger, place, inOlderCopies(ledger.histories, stores, all));

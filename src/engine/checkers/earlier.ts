@@ -10,7 +10,7 @@ import { placeOf } from './write';
 import type { Write } from './write';
 
 export interface Earlier {
-  /** By database and key, in the order of acknowledgement. */
+  /** The writes by database and key, in the order of acknowledgement. */
   readonly writes: Map<string, Write[]>;
   /** How many have been added since they were last folded. */
   added: number;
@@ -34,7 +34,7 @@ export function dropEarlier({ writes }: Earlier, place: string, isOver: (write: 
   else if (left) writes.delete(place);
 }
 
-/** The write of that row, if it is among them. */
+/** Returns the earlier write that belongs to that row, if there is one. */
 export function findEarlier(earlier: Earlier, row: Write): Write | undefined {
   const writes = earlier.writes.get(placeOf(row));
   const found = writes?.[positionOf(writes, row.number)];
@@ -53,10 +53,13 @@ function positionOf(writes: readonly Write[], number: number): number {
   return low;
 }
 
-/** W5. So many are added between two foldings, or one for each key if that is more. */
+/** W5. How many writes are added between two foldings. With more keys than that, it is one for each key. */
 const FOLD_AFTER = 10_000;
 
-/** W5. Up to that number, neighbours that the same copies hold become one write with a count. */
+/**
+ * W5. Merges neighbouring writes that the same copies hold into one write with a count, up to the number
+ * `upTo`.
+ */
 export function foldEarlier(earlier: Earlier, histories: Histories, world: Observed, upTo: number): void {
   if (earlier.added < Math.max(FOLD_AFTER, earlier.writes.size)) return;
   earlier.added = 0;
@@ -74,10 +77,13 @@ export function foldEarlier(earlier: Earlier, histories: Histories, world: Obser
   }
 }
 
-/** A write of several keys is counted with its first. */
+/** Returns how many writes an entry counts as. A write of several keys is counted with its first. */
 const countOf = ({ folded = 0, isFurther }: Write): number => folded + (isFurther ? 0 : 1);
 
-/** Also the files that are being written, and what a loss of power would leave. */
+/**
+ * Returns the extent of every copy, including files that are being written, and what a loss of power would
+ * leave.
+ */
 const everyExtentIn = (world: Observed): readonly Extent[] =>
   serversOf(world).flatMap(({ server }) => {
     const { aof, child } = server.persistence;

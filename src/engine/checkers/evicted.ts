@@ -22,7 +22,7 @@ interface Remembering {
   readonly histories: Histories;
 }
 
-/** A server has handled an input. */
+/** Records the keys that a server has evicted in the input that it has just handled. */
 export function learnEvictions({ evicted }: Remembering, by: string, server: ServerState, now: number): void {
   for (const { at, mark, keys } of server.evictions ?? []) {
     if (at < now) continue;
@@ -39,8 +39,9 @@ export function wasEvicted({ evicted, histories }: Remembering, write: Written):
 }
 
 /**
- * `dataset` was the data of a master. A key in it has come back, or was evicted only by a rival, so it can be lost again.
- * The eviction stands if one of `copies` has been through it.
+ * Forgets the evictions of the keys in `dataset`, the former data of a master. Such a key has come back, or
+ * was evicted only by a rival, so it can be lost again. The eviction is kept if one of `copies` has been
+ * through it.
  */
 export function forgetEvictionsIn(
   { evicted, histories }: Remembering,

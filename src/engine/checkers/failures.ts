@@ -28,7 +28,7 @@ export interface Failures {
 
 export const createFailures = (): Failures => ({ blocks: [], open: [], count: 0 });
 
-/** W10. */
+/** W10. Records a client's failed writes, and drops the oldest block if there are too many. */
 export function addFailures(
   failures: Failures,
   { now }: Pick<Observed, 'now'>,

@@ -13,7 +13,7 @@ import type { SeenServer, Observed } from './world';
 
 /** What decides whether a master keeps its place. */
 interface Succession {
-  /** The others will replace it if some replica can take over. */
+  /** Whether the others will replace this master if some replica can take over. */
   isInTrouble(master: SeenServer): boolean;
   couldReplace(replica: SeenServer, master: SeenServer): boolean;
   isReplaced(master: SeenServer): boolean;
@@ -50,7 +50,10 @@ const LONGEST_CHAIN = 10;
 const isMaster = ({ cluster, server }: SeenServer): boolean =>
   cluster === null ? server.master === null : iAmMaster(cluster);
 
-/** The source has all of its data, or already sends it the rest, so no full copy will replace them. */
+/**
+ * Whether a replica will keep its data. It will if the source has all of them or already sends it the rest,
+ * since no full copy then replaces them.
+ */
 function goesOn(histories: Histories, { server }: SeenServer, source: SeenServer): boolean {
   if (server.master?.state === 'connected') return true;
   const [has] = extentsOf(source.server);
@@ -62,7 +65,10 @@ const canTalk = ({ paths }: Observed, { index }: { readonly index: number }, oth
   index === other.index ||
   (other.status === 'up' && !isCut(paths, index, other.index) && !isCut(paths, other.index, index));
 
-/** F3, E1. A majority of masters replaces a master that it cannot reach. */
+/**
+ * F3, E1. Returns a cluster's rules of succession: a majority of masters replaces a master that it cannot
+ * reach.
+ */
 function amongNodes(world: Observed): Succession {
   const nodes = nodesOf(world);
   const voters = nodes.filter(({ cluster: { table, id } }) => isVoter(table, id));
@@ -88,7 +94,10 @@ function amongNodes(world: Observed): Succession {
   };
 }
 
-/** FAIL needs a quorum, so the first table that shows it is enough. */
+/**
+ * Returns the ids of the nodes that are marked FAIL. FAIL needs a quorum, so the first table that shows it is
+ * enough.
+ */
 function failedIn(clusters: readonly ClusterState[]): ReadonlySet<number> {
   const failed = new Set<number>();
   const table = clusters.find((cluster) => cluster.table.failed > 0)?.table;
@@ -104,7 +113,10 @@ function knowsOwners({ ownership }: ClusterState): boolean {
   return knows;
 }
 
-/** It claims slots, and owns none of them. In a reshard, the target owns a slot before the source hears of that. */
+/**
+ * Whether the node claims slots, and owns none of them. In a reshard, the target owns a slot before the
+ * source hears of that.
+ */
 function hasLostAll({ ownership, id }: ClusterState, owns: (slot: number) => boolean): boolean {
   let claims = false;
   let keeps = false;

@@ -30,7 +30,10 @@ export function learnHistory(histories: Histories, before: Mark | null, server: 
   histories.parents.set(server.replid, parent);
 }
 
-/** A file that names its history is continued at its offset. */
+/**
+ * Returns the parent of a history that began by loading a file. A file that names its history is continued at
+ * its offset.
+ */
 function parentOnDisk({ persistence: { restored, loading } }: ServerState): Parent | null {
   if (restored === null) return null;
   const { replid, offset, unheard } = restored;
@@ -38,7 +41,10 @@ function parentOnDisk({ persistence: { restored, loading } }: ServerState): Pare
   return { replid, offset, unheard, shared };
 }
 
-/** After a promotion the parent counts up to the promotion's offset. If only the backlog is new, all of the parent counts. */
+/**
+ * Returns the parent of a history that began while the server ran. After a promotion the parent counts up to
+ * the promotion's offset. If only the backlog is new, all of the parent counts.
+ */
 function parentInLife(server: ServerState, { replid, offset, unheard }: Mark): Parent | null {
   if (server.master !== null || server.persistence.restored?.replid === server.replid) return null;
   if (server.replid2 !== replid) return { replid, offset, unheard, shared: false };
@@ -64,7 +70,10 @@ export function reaches(histories: Histories, from: Mark, mark: Mark): boolean {
 const isUpTo = (mark: Mark, limit: Mark): boolean =>
   mark.offset < limit.offset || (mark.offset === limit.offset && mark.unheard <= limit.unheard);
 
-/** W2. The same for a data set, which may also have writes that a replica took. */
+/**
+ * W2. Whether the history of a data set contains `mark`. The data set may also have writes that a replica
+ * took.
+ */
 export const includes = (histories: Histories, extent: Extent, mark: Mark): boolean =>
   reaches(histories, extent, mark) ||
   extent.local.some(({ replid, unheard }) => replid === mark.replid && mark.unheard <= unheard);
@@ -121,11 +130,11 @@ function holdsAt(histories: Histories, extent: Extent, write: Written): boolean 
   );
 }
 
-/** W2. The write had reached a replica, and a client has deleted it there. */
+/** W2. Whether the write had reached a replica, and a client has deleted it there. */
 export const hasDeleted = (histories: Histories, { erased }: Extent, write: Written): boolean =>
   erased.some((each) => each.deleted && concerns(each, write) && reaches(histories, each.upTo, write));
 
-/** A deletion is still there when further keys have gone. */
+/** Whether an erasure has removed this write. A deletion is still there when further keys have gone. */
 function concerns({ slots, deleted }: Erasure, write: Written): boolean {
   if (slots === null) return true;
   if (write.slot === undefined || isDeletion(write)) return false;
@@ -133,6 +142,9 @@ function concerns({ slots, deleted }: Erasure, write: Written): boolean {
   return deleted.has(`${write.db}`) || deleted.has(`${write.db} ${write.key}`);
 }
 
-/** K26. When the server last gave up the key's slot, it had evicted or deleted the key. Known only of servers that evict. */
+/**
+ * K26. Whether the server had evicted or deleted the key when it last gave up the key's slot. Known only of
+ * servers that evict.
+ */
 export const wasGoneFromSlot = ({ erased }: Pick<Extent, 'erased'>, { slot, key = '' }: Written): boolean =>
   erased.findLast(({ slots }) => slots?.includes(slot ?? -1))?.held?.has(key) === false;

@@ -58,7 +58,7 @@ interface Turn {
 
 export interface CheckerState {
   readonly ledger: Ledger;
-  /** null if only the ledger is kept. */
+  /** The state of the invariant checks, or null if only the ledger is kept. */
   readonly promises: Promises | null;
   turns: Turn[];
   /** P7. Processes that were promoted with another shard's data, because they had not yet copied their new master. */
@@ -103,7 +103,10 @@ interface TurnBody {
   readonly offset: number;
 }
 
-/** W11. After these, a write may be where no client looks for it, although all servers run and replicate. */
+/**
+ * W11. The notes after which a write may be where no client looks for it, although all servers run and
+ * replicate.
+ */
 const upheavals: ReadonlySet<string> = new Set([
   'slotOpened',
   'slotClosed',
@@ -122,7 +125,10 @@ const upheavals: ReadonlySet<string> = new Set([
   'replicaLinkUp',
 ]);
 
-/** W18. After these, a master has other data at once. Slots move one by one, so other upheavals wait for the next sweep. */
+/**
+ * W18. The notes after which a master has other data at once. Slots move one by one, so other upheavals wait
+ * for the next sweep.
+ */
 const bringData: ReadonlySet<string> = new Set(['loaded', 'promoted', 'becameMaster']);
 
 /** Remembers notes about decisions. */
@@ -186,7 +192,7 @@ function remember(
   if (!copy) turns.push({ type, process, note, epoch, by: by || to || whom, replicas, offset });
 }
 
-/** A process has handled an input. */
+/** Updates the ledger and runs the checks after a process has handled an input. */
 export function afterInput(state: CheckerState, watch: Watch, index: number, input: Input): void {
   const { world, say, checks } = watch;
   const { ledger } = state;
@@ -218,19 +224,22 @@ function lookForRecovered(state: CheckerState, world: Observed): void {
 
 const isTakeover = ({ type }: Turn): boolean => type === 'slotsTakenOver';
 
-/** W14. */
+/** W14. Records the atomic slot migration that this node has just completed. */
 function learnHandover({ histories }: Ledger, world: Observed, index: number): void {
   const handover = serverAt(world, index)?.cluster?.migrations?.handover;
   if (handover) histories.handovers.push(handover);
 }
 
-/** A person's action has been carried out. */
+/** Runs the checkers after a person's action has been carried out. */
 export function afterAction(state: CheckerState, watch: Watch): void {
   lookAtAll(state.ledger, watch);
   if (state.turns.length > 0) judgeTurns(state, watch, null, -1);
 }
 
-/** N8. A process that has noted its end ends when its work is done, which is between two inputs. */
+/**
+ * N8. Looks for lost copies while a process is ending. One that has noted its end ends when its work is done,
+ * which is between two inputs.
+ */
 function lookAtEnd(state: CheckerState, watch: Watch): void {
   state.ending = watch.world.processes.some(({ busyUntil }) => busyUntil === Infinity);
   lookAtAll(state.ledger, watch);
@@ -311,7 +320,10 @@ function judge(
   }
 }
 
-/** The client's note names the server. The reply that it has just handled has the place in the history. */
+/**
+ * Enters an acknowledged write into the ledger. The client's note names the server, and the reply that it has
+ * just handled has the place in the history.
+ */
 function judgeAcknowledgement(
   { ledger, promises }: Pick<CheckerState, 'ledger' | 'promises'>,
   { world, say, checks }: Watch,
@@ -335,7 +347,10 @@ function judgeAcknowledgement(
 
 const isClient = (kind: string): boolean => kind === 'workload' || kind === 'client' || kind === 'plain';
 
-/** W6. The target's reply has the key's place in the target's history. The target may have ended since. */
+/**
+ * W6. Moves a migrated key's writes to their place in the target's history, which the target's reply has. The
+ * target may have ended since.
+ */
 function judgeMigration(
   ledger: Ledger,
   world: Observed,

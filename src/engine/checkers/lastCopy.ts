@@ -24,7 +24,7 @@ export function compareWrites(
   return { shared: own.filter((write) => theirs.has(write)).length, surplus: own.length - theirs.size };
 }
 
-/** It has a write or preloaded keys, in memory or on its disk, that none of `others` has. */
+/** Whether the server has a write or preloaded keys, in memory or on its disk, that none of `others` has. */
 export function hasLastCopy(ledger: Ledger, server: ServerState, others: readonly ServerState[]): boolean {
   const { histories, pending, last, deletions, earlier, preloaded } = ledger;
   const theirs = others.flatMap(extentsOf);

@@ -57,7 +57,7 @@ export interface Ledger {
   pending: Write[];
   /** By database and key: settled deletions, which an older copy may still undo. */
   readonly deletions: Map<string, Write>;
-  /** How many of them and of `drained` were left at the last look. */
+  /** How many entries of `deletions` and `drained` were left at the last look. */
   deletionsLeft: number;
   /** How many entries the last search for vanished keys has left. */
   entriesLeft: number;
@@ -77,7 +77,7 @@ export interface Ledger {
 
 export type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
 
-/** W5. If there are more, the oldest are settled unseen. */
+/** W5. The most pending writes. If there are more, the oldest are settled unseen. */
 const MOST_PENDING = 10_000;
 
 export const createLedger = (): Ledger => ({
@@ -127,7 +127,10 @@ interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
   readonly asked?: Asked | null;
 }
 
-/** W1. An acknowledgement has reached its client. Returns the write for each of its keys; the first is its row. */
+/**
+ * W1. Records a write whose acknowledgement has reached its client. Returns the write for each of its keys;
+ * the first is its row.
+ */
 export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Acknowledged): readonly Write[] {
   ledger.acknowledged += 1;
   const writes = changesOf(acknowledged.write).map((change, i): Write => {
@@ -165,7 +168,7 @@ function hadBefore(ledger: Ledger, world: Observed, write: Write): (other: Write
 const previousOf = ({ pending, last }: Ledger, place: string): Write | undefined =>
   pending.findLast((each) => placeOf(each) === place) ?? last.get(place);
 
-/** A person may clear away a key that was last written by hand. */
+/** Whether a write counts as deleting data. A person may clear away a key that was last written by hand. */
 function deletesData(ledger: Ledger, write: Write): boolean {
   if (write.leaves !== 'nothing') return isDeletion(write);
   const before = previousOf(ledger, placeOf(write));
@@ -227,7 +230,10 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
   return withAdds(isGone ? { ...write, leaves: 'gone' } : write, adds ? { adds } : change);
 }
 
-/** W5. The server has dropped the key with its slot, and its replicas have not. For them a write that creates it only adds. */
+/**
+ * W5. Whether the master has dropped the key with its slot, and its replicas have not. For them a write that
+ * creates it only adds.
+ */
 function hasGivenUp(ledger: Ledger, world: Observed, master: SeenServer, write: Write): boolean {
   const { server } = master;
   if (!server.erased.some(({ slots, told, deleted }) => !told && !deleted && slots?.includes(write.slot)))
@@ -247,7 +253,10 @@ export function isInMemory({ histories }: Ledger, { server }: SeenServer, write:
   return memory !== null && holds(histories, memory, write);
 }
 
-/** W6. Looks where the write was acknowledged, and where a MIGRATE has put its key since. */
+/**
+ * W6. Whether a copy has the write. It looks where the write was acknowledged, and where a MIGRATE has put
+ * its key since.
+ */
 export function isAmong({ histories, handed }: Ledger, extent: Extent, write: Write): boolean {
   if (holds(histories, extent, write)) return true;
   const copy = handed.size > 0 ? handed.get(placeOf(write)) : undefined;
@@ -258,11 +267,14 @@ export function isAmong({ histories, handed }: Ledger, extent: Extent, write: Wr
 const settledAt = ({ last, deletions }: Ledger, place: string): Write | undefined =>
   last.get(place) ?? deletions.get(place);
 
-/** The server that took `write` had `other` by then. */
+/** Whether the server that took `write` had `other` by then. */
 const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
   isAmong(ledger, { ...NOTHING, replid: write.replid, offset: write.offset, unheard: write.unheard }, other);
 
-/** W5. `later` has replaced the whole value, on a server that had `write`. Two replies may overtake each other. */
+/**
+ * W5. Whether `later` has replaced the whole value, on a server that had `write`. Two replies may overtake
+ * each other.
+ */
 function supersedes(ledger: Ledger, later: Write, write: Write): boolean {
   if (!replaces(later, write)) return false;
   // A replica's own writes have no place in a history to tell by.
@@ -270,7 +282,7 @@ function supersedes(ledger: Ledger, later: Write, write: Write): boolean {
   return hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later));
 }
 
-/** W5. Every server concerned has the write, so the writes that it supersedes no longer matter. */
+/** W5. Records a write that every server concerned has, and forgets the writes that it supersedes. */
 function settle(ledger: Ledger, world: Observed, write: Write): void {
   const { last, deletions, earlier } = ledger;
   const place = placeOf(write);
@@ -294,7 +306,10 @@ function settle(ledger: Ledger, world: Observed, write: Write): void {
 export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
   [ledger.earlier.writes.get(place) ?? [], settledAt(ledger, place) ?? []].flat();
 
-/** W11. Whether a known write supersedes it, or would have left the same value with or without it. Of unsettled ones only those that `count`. */
+/**
+ * W11. Returns a test of whether a known write supersedes a write, or would have left the same value with or
+ * without it. An unsettled write is considered only if `count` accepts it.
+ */
 export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Write) => boolean) => boolean {
   let waiting: ReadonlyMap<string, readonly Write[]> | undefined;
   return (write, count = () => true) => {
@@ -361,7 +376,10 @@ export function forgetSafe(ledger: Ledger, world: Observed): void {
   });
 }
 
-/** W3. Wherever the write is stored, a settled write has replaced it: a master's write has followed a replica's own. */
+/**
+ * W3. Returns a test of whether a settled write has replaced a write wherever it is stored: a master's write
+ * has followed a replica's own.
+ */
 function overwriting(ledger: Ledger, world: Observed): (write: Write) => boolean {
   let extents: readonly Extent[] | undefined;
   return (write) => {
@@ -372,10 +390,13 @@ function overwriting(ledger: Ledger, world: Observed): (write: Write) => boolean
   };
 }
 
-/** For a server that has just ended, or not begun. */
+/** The empty extent, for a server that has just ended, or not begun. */
 const NOTHING: Extent = { replid: '', offset: -1, unheard: 0, erased: [], local: [] };
 
-/** In a cluster, the slot's owner and all its running replicas must have the write; elsewhere, every running server. */
+/**
+ * Returns a test of whether a write is safe. In a cluster, the slot's owner and all its running replicas must
+ * have it; elsewhere, every running server.
+ */
 function safety({ histories }: Ledger, world: Observed): (write: Write) => boolean {
   const servers = serversOf(world);
   const running = servers.filter(({ status }) => status !== 'dead');

@@ -19,7 +19,10 @@ import type { Say, Observed } from './world';
 export const memoriesIn = (world: Observed): Memories =>
   world.processes.map((_, index) => serverAt(world, index)?.server.dataset);
 
-/** W12. Called at time 0: a server may lose its keys before it has handled any input. */
+/**
+ * W12. Records the initial keys and every server's copies. It is called at time 0, since a server may lose
+ * its keys before it has handled any input.
+ */
 export function watchPreloaded(ledger: Ledger, world: Observed): void {
   ledger.preloaded = preloadedIn(world);
   for (const { index, server } of serversOf(world)) sight(ledger.sightings, ledger.histories, index, server);
@@ -37,7 +40,7 @@ function look(ledger: Ledger, index: number, server: ServerState): Departure | n
   return sight(ledger.sightings, ledger.histories, index, server);
 }
 
-/** Called when a server has handled an input. */
+/** Checks whether a server has lost copies in the input that it has just handled. */
 export function lookAfter(
   ledger: Ledger,
   looking: Looking,
@@ -56,7 +59,7 @@ export function lookAfter(
   if (looking.memories[index] !== server.dataset) looking.memories[index] = server.dataset;
 }
 
-/** Called after an action, which may have ended several servers at once. */
+/** Checks all servers for lost copies after an action, which may have ended several at once. */
 export function lookAtAll(ledger: Ledger, looking: Looking): void {
   const { world, memories } = looking;
   const servers = serversOf(world);
@@ -85,7 +88,10 @@ function explained({ past }: Ledger, world: Observed, departure: Departure): Gon
   return { ...departure, note: notes[departure.way] };
 }
 
-/** W6. The target of a MIGRATE has the key before its owner knows, and the owner may die before it gets the reply. */
+/**
+ * W6. Records that the target of a MIGRATE has restored a key. It has the key before the owner knows, and the
+ * owner may die before it gets the reply.
+ */
 function noteHandover(ledger: Ledger, server: ServerState, { argv }: Request, at: number): void {
   if (argv.length > 3 && argv[0]?.startsWith('RESTORE'))
     handOver(ledger, { db: 0, key: argv[1] ?? '', at, ...markOf(server) });

@@ -23,7 +23,10 @@ import type { Say, Observed } from './world';
 import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
 
-/** W3. Copies are gone. Their writes are lost if no other copy exists, unless they were deleted or may still arrive. */
+/**
+ * W3. Decides which writes are lost now that these copies are gone: those without another copy, unless they
+ * were deleted or may still arrive.
+ */
 export function judgeDepartures(
   ledger: Ledger,
   { world, memories, say }: { readonly world: Observed; readonly memories: Memories; readonly say: Say },
@@ -76,7 +79,10 @@ export function judgeDepartures(
 const isWritten = ({ last, deletions, pending }: Ledger, key: string): boolean =>
   last.has(key) || deletions.has(key) || pending.some((write) => write.key === key);
 
-/** W3. A reply may outlive its server. Then the write can be gone before it enters the ledger. */
+/**
+ * W3. Reports a write as lost if it was gone before it entered the ledger, because its reply outlived its
+ * server.
+ */
 export function judgeLateReply(ledger: Ledger, world: Observed, write: Write, say: Say): void {
   const { departures } = ledger.past;
   const by = departures.length > 0 ? serverNamed(world, write.by) : null;
@@ -97,7 +103,10 @@ function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
   const copies = serversOf(world).flatMap(({ server }) =>
     extentsOf(server).map((extent) => ({ extent, memory: memoryOf(server) })),
   );
-  /** W3. The server has given up the key's slot since it wrote this file, and its stream has the deletion. */
+  /**
+   * W3. Whether the write is only a leftover in a file: the server has given up the key's slot since, and its
+   * stream has the deletion.
+   */
   const isLeftover = (memory: Extent | null, write: Write): boolean =>
     memory !== null &&
     memory.erased.some(({ told }) => told !== undefined) &&

@@ -23,7 +23,7 @@ export interface Recoveries {
   readonly missing: Map<string, { readonly immutable: true; readonly writes: readonly MissingWrite[] }>;
   /** The numbers of the writes that have ever come back. */
   readonly numbers: Set<number>;
-  /** By server and event. */
+  /** The recovered writes, by server and event. */
   readonly groups: Map<string, Recovery>;
 }
 

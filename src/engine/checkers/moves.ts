@@ -13,12 +13,15 @@ import type { Write } from './write';
 
 const MAX_FORMER_PLACES = 4;
 
-/** W6. The target of a MIGRATE has the key. Remembers its place there, while the owner's copy still counts. */
+/** W6. Records a key's place at the target of a MIGRATE, while the owner's copy still counts. */
 export function handOver({ handed }: Ledger, to: Handed): void {
   handed.set(placeOf(to), to);
 }
 
-/** W6. The key has moved, so only its place in the target's history counts. Returns the writes that it took along. */
+/**
+ * W6. Records that a key has moved, so that only its place in the target's history counts. Returns the writes
+ * that it took along.
+ */
 export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): Write[] {
   const { by, offset, replid, unheard } = to;
   const place = placeOf(to);

@@ -28,7 +28,7 @@ interface Share {
 export interface KeyLoss {
   readonly immutable: true;
   readonly index: number;
-  /** µs */
+  /** When they were lost, µs. */
   readonly at: number;
   readonly keys: number;
 }
@@ -45,7 +45,7 @@ export interface Preloaded {
   shares: readonly Share[];
   /** Where a key is in the history of the last server that it was migrated to. Null for a key that is lost. */
   readonly places: Map<string, (Written & { readonly immutable: true }) | null>;
-  /** A loss whose keys have all come back stays here, with no keys. */
+  /** The losses so far. One whose keys have all come back stays here, with no keys. */
   readonly losses: KeyLoss[];
   /** For each lost key, the index of its loss. */
   readonly lostKeys: Map<string, number>;
@@ -68,7 +68,10 @@ export const preloadedIn = (world: Observed): Preloaded => ({
     .map(({ server }) => ({ immutable: true, mark: markOf(server), dataset: freezeDataset(server.dataset) })),
 });
 
-/** W12. Called while a server loads a file. If no server of this deployment has written it, its keys become initial keys. */
+/**
+ * W12. Makes the keys of a file initial keys if no server of this deployment has written it. It is called
+ * while a server loads the file.
+ */
 export function watchForeignFile(
   { preloaded, histories }: Pick<Watching, 'preloaded' | 'histories'>,
   { aside: { replid, offset, unheard }, dataset }: RdbFile | AppendOnlyFile,
@@ -95,14 +98,17 @@ const has = (dataset: Dataset, key: string): boolean => findEntry(databaseAt(dat
 const placeAt = ({ replid, offset, unheard }: Mark, key: string) =>
   ({ immutable: true, replid, offset, unheard, db: 0, key, slot: keySlot(key) }) as const;
 
-/** Null if the key is lost, or is not one of time 0. */
+/** Returns an initial key's place in a history. Null if the key is lost, or is not one of time 0. */
 function placeOf({ shares, places }: Preloaded, key: string): Written | null {
   if (places.has(key)) return places.get(key) ?? null;
   const share = shares.find(({ dataset }) => has(dataset, key));
   return share ? placeAt(share.mark, key) : null;
 }
 
-/** W12. As with a write (W6), only the target's history counts from now on. Older files of the source are leftovers. */
+/**
+ * W12. Records that an initial key has migrated. As with a write (W6), only the target's history counts from
+ * now on. Older files of the source are leftovers.
+ */
 export function moveKey(
   { preloaded }: Watching,
   to: Mark & { readonly db: number; readonly key: string },
@@ -132,7 +138,10 @@ interface Looking {
   readonly isWritten: (key: string) => boolean;
 }
 
-/** W12. Copies are gone. A key is lost unless a server has it, or has gone on from that copy and deleted it. */
+/**
+ * W12. Counts the initial keys that are lost with these copies. A key is lost unless a server has it, or has
+ * gone on from that copy and deleted it.
+ */
 export function countLostKeys(watching: Watching, looking: Looking, gone: readonly Gone[]): void {
   const { world } = looking;
   const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
@@ -159,7 +168,9 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
   const copies = serversOf(world).flatMap(({ server }) =>
     extentsOf(server).map((extent) => ({ extent, memory: memoryOf(server) })),
   );
-  /** The file of a server that has given up the key's slot since is a leftover. */
+  /**
+   * Whether some copy has the key. The file of a server that has given up the key's slot since is a leftover.
+   */
   const isHeld = (place: Written): boolean =>
     copies.some(
       ({ extent, memory }) =>
@@ -188,7 +199,7 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
   }
 }
 
-/** W18. A lost key is no longer counted once its master has it with its first value again. */
+/** W18. Stops counting a lost key once its master has it with its first value again. */
 export function recoverKeys(preloaded: Preloaded, servedData: (slot: number) => readonly Store[]): void {
   const { places, losses, lostKeys } = preloaded;
   for (const [key, index] of lostKeys) {

@@ -80,7 +80,10 @@ function checkAfter(promises: Promises, world: Observed, index: number, say: Say
   checkHistory(promises, world, seen, say);
 }
 
-/** If a node is no longer in the table, its config epoch there may start anew when it comes back. */
+/**
+ * Forgets the config epochs of nodes that have left the table. They may start anew when such a node comes
+ * back.
+ */
 function forgetStrangers(memory: Memory, table: PeerTable): void {
   memory.members = table.members;
   memory.epochs.forEach((_, id) => {
@@ -119,7 +122,10 @@ const noteRestart = (promises: Promises, world: Observed, process: string): void
 
 const ownEpoch = ({ table, id }: ClusterState): number => table.configEpoch[id] as number;
 
-/** P1. At most one master claims a slot in one config epoch, each by its own table. Epochs noted by `noteByHand` do not count. */
+/**
+ * P1. Checks that at most one master claims a slot in one config epoch, each by its own table. Epochs noted
+ * by `noteByHand` do not count.
+ */
 function checkOwner(
   promises: Promises,
   world: Observed,
@@ -141,13 +147,19 @@ function checkOwner(
   }
 }
 
-/** P1. The node has taken its config epoch without votes, or has been given slots under it by hand. */
+/**
+ * P1. Records that the node has taken its config epoch without votes, or has been given slots under it by
+ * hand.
+ */
 function noteByHand(promises: Promises, world: Observed, name: string): void {
   const seen = nodeNamed(world, name);
   if (seen) memoryOf(promises, seen).byHand = ownEpoch(seen.cluster);
 }
 
-/** P2. A node votes once in an epoch, and never in an earlier one again. Called for every `voted` note. */
+/**
+ * P2. Checks that a node votes once in an epoch, and never in an earlier one again. Called for every `voted`
+ * note.
+ */
 function checkVote(promises: Promises, world: Observed, name: string, epoch: number, say: Say): void {
   const seen = nodeNamed(world, name);
   if (!seen) return;
@@ -159,7 +171,10 @@ function checkVote(promises: Promises, world: Observed, name: string, epoch: num
   memory.voted = Math.max(memory.voted, epoch);
 }
 
-/** P2, P3. Neither votes nor epochs go back. A restart may forget a currentEpoch that was only heard of, since that is not saved. */
+/**
+ * P2, P3. Checks that neither votes nor epochs go back. A restart may forget a currentEpoch that was only
+ * heard of, since that is not saved.
+ */
 function checkEpochs(promises: Promises, world: Observed, seen: SeenNode, memory: Memory, say: Say): void {
   const { cluster } = seen.node;
   const { currentEpoch, lastVoteEpoch } = cluster;
@@ -183,7 +198,7 @@ function checkEpochs(promises: Promises, world: Observed, seen: SeenNode, memory
   memory.configEpoch = ownEpoch(cluster);
 }
 
-/** P3. A master's config epoch shrinks in no table. */
+/** P3. Checks that no master's config epoch shrinks in this node's table. */
 function checkTable(promises: Promises, world: Observed, seen: SeenNode, memory: Memory, say: Say): void {
   const { table } = seen.node.cluster;
   if (memory.epochs.length < table.configEpoch.length) {
@@ -203,7 +218,7 @@ function checkTable(promises: Promises, world: Observed, seen: SeenNode, memory:
   });
 }
 
-/** P4. A replica has no more of a history than the master that writes it. */
+/** P4. Checks that a replica has no more of a history than the master that writes it. */
 function checkHistory(promises: Promises, world: Observed, seen: SeenServer, say: Say): void {
   const { server, name } = seen;
   if (server.master === null || server.replid === '') return;
@@ -223,10 +238,13 @@ function copied({ indexes }: Promises, world: Observed, { cluster, server }: See
   return serversOf(world).find(at) ?? null;
 }
 
-/** A replica that died or restarted may have had an offset and lost it. Its master may not have noticed for this long. */
+/** How long a master may take to notice that a replica has died or restarted, and so lost its offset. */
 const UNNOTICED_US = 60_000_000;
 
-/** P9. WAIT counts nobody who never had that much of the history. What real programs have, nobody here knows. */
+/**
+ * P9. Checks that WAIT counts no replica that never had that much of the history. The offsets of real
+ * programs are unknown, so they always count.
+ */
 function checkCount(
   promises: Promises,
   histories: Histories,
@@ -251,7 +269,7 @@ function checkCount(
   report(promises, world, at.name, { rule: 'P9', detail }, say);
 }
 
-/** P13. The ledger reports every loss, and no other. */
+/** P13. Checks that the ledger reports every loss, and no other. */
 function checkLedger(promises: Promises, world: Observed, ledger: Ledger, say: Say): void {
   for (const detail of checkSurvival(promises.survival, world, ledger))
     report(promises, world, '', { rule: 'P13', detail }, say);

@@ -11,8 +11,10 @@ const claims = ({ cluster }: SeenServer, slot: number): boolean =>
 const epochOf = ({ cluster }: SeenServer): number => cluster?.table.configEpoch[cluster.id] ?? 0;
 
 /**
- * W11. Who may answer at each stop of a request: the owner of the slot, and then the target of its ASK.
- * `lasting` are the servers that will keep their data. `describe` says what the caller wants to know of a group of them.
+ * W11. Returns a function that says who may answer at each stop of a request for a slot: its owner, and then
+ * the target of its ASK.
+ * `lasting` are the servers that will keep their data. `describe` says what the caller wants to know of a
+ * group of them.
  */
 export function stopsIn<T>(
   world: Observed,
@@ -27,7 +29,10 @@ export function stopsIn<T>(
   const alone = new Map(serving.map((seen) => [seen.index, [describe([seen])]]));
   const isServing = ({ index }: SeenServer): boolean => alone.has(index);
 
-  /** While a master is in trouble, any server may be the one, except those of working shards that will not take the slot. */
+  /**
+   * A cache for `heirs`. While a master is in trouble, any server may take a slot, except those of working
+   * shards that do not import it.
+   */
   const known = new Map<number | null, T>();
   const heirs = (slot: number): T => {
     const mayAnswer = ({ cluster }: SeenServer): boolean =>
@@ -37,7 +42,9 @@ export function stopsIn<T>(
     known.set(special, found);
     return found;
   };
-  /** A third node's table may name a master that does not claim the slot itself. */
+  /**
+   * Returns the owner of a slot. A third node's table may name a master that does not claim the slot itself.
+   */
   const ownerAt = (slot: number): SeenServer | null => {
     const named = owners.of(slot);
     if (named === null || named.status !== 'up' || claims(named, slot)) return named;

@@ -13,7 +13,7 @@ import type { Observed } from './world';
 import { byPlace } from './write';
 import type { Write } from './write';
 
-/** W18. Writes that are lost after so many others stay lost. */
+/** W18. The most lost writes that are remembered for recovery. Later ones stay lost. */
 const MAX_REMEMBERED_LOSSES = 100_000;
 
 /** The lost writes that have not come back. */
@@ -86,7 +86,10 @@ function asBeforeMove({ histories }: Ledger, extent: Extent, write: Write): Writ
   return null;
 }
 
-/** `find` returns a write at the place where it is again, or null. */
+/**
+ * Takes back the losses of the writes to these keys that have returned. `find` returns a write at the place
+ * where it is again, or null.
+ */
 function recover(ledger: Ledger, places: Iterable<string>, find: (write: Write) => Write | null): void {
   const { missing } = ledger.recoveries;
   const found: MissingWrite[] = [];

@@ -89,7 +89,10 @@ function makersOf(writes: readonly Write[], had: Renaming['had']): readonly Writ
 
 const originOf = (write: Write): string => write.origin ?? placeOf(write);
 
-/** A master's write that a replica renames is under the new key only in the copies that have the renaming. */
+/**
+ * Returns the write under its new key. A master's write that a replica renames is there only in the copies
+ * that have the renaming.
+ */
 function carried(write: Write, to: Place, row: Write): Write {
   const moved = {
     ...write,
@@ -105,8 +108,8 @@ function carried(write: Write, to: Place, row: Write): Write {
 }
 
 /**
- * W5. A master's write that a replica has renamed is watched twice, under the master's key and under the replica's.
- * Finds the other forms of a write. It lasts if any of them does.
+ * W5. Returns a function that finds the other forms of a write. A master's write that a replica has renamed
+ * is watched twice, under the master's key and under the replica's. It lasts if any form does.
  */
 export function twinsIn({ earlier, last, pending }: Watched): (write: Write) => readonly Write[] {
   const settled = allEarlier(earlier);

@@ -17,12 +17,15 @@ import type { SeenServer, Observed } from './world';
 import type { Write } from './write';
 import { isSlotHidden } from '../server/keyspace/imports';
 
-/** True, or the first thing that is wrong: a text that begins with the rule. */
+/** Checks P6 to P8. Returns true, or the first thing that is wrong, as a text that begins with the rule. */
 export function atRest(world: Observed, ledger: Ledger, strangers: readonly number[]): true | string {
   return missingWrite(world, ledger) ?? strayKeyIn(world, strangers) ?? unequalCopy(world) ?? true;
 }
 
-/** P6. The owner has the last acknowledged write of every key, unless a note has reported it lost, or it is evicted or stranded elsewhere. */
+/**
+ * P6. Describes a key whose last acknowledged write the owner lacks, or returns null. A write does not count
+ * if a note has reported it lost, or it is evicted or stranded elsewhere.
+ */
 function missingWrite(world: Observed, ledger: Ledger): string | null {
   const owners = ownersIn(world);
   for (const write of latestIn(ledger)) {
@@ -39,7 +42,10 @@ function missingWrite(world: Observed, ledger: Ledger): string | null {
   return null;
 }
 
-/** P7, D6. Nodes of other shards may have the write without serving it, as may a file that only the next start reads. */
+/**
+ * P7, D6. Whether the write exists without being served: on a node of another shard, or in a file that only
+ * the next start reads.
+ */
 function isStranded(world: Observed, owner: SeenServer, write: Write): boolean {
   const isElsewhere = ({ cluster }: SeenServer): boolean =>
     cluster !== null && myShard(cluster) !== owner.cluster?.id;
@@ -51,7 +57,10 @@ function isStranded(world: Observed, owner: SeenServer, write: Write): boolean {
   );
 }
 
-/** P7. A master has keys only of slots that it owns or has declared open. */
+/**
+ * P7. Describes a key that a master has in a slot that it neither owns nor has declared open, or returns
+ * null.
+ */
 function strayKeyIn(world: Observed, strangers: readonly number[]): string | null {
   for (const seen of nodesOf(world)) {
     if (seen.status !== 'up' || strangers.includes(seen.index)) continue;
@@ -77,7 +86,10 @@ export function strayKey({ cluster, server }: SeenServer): string | null {
   return null;
 }
 
-/** P8. At the same offset of the same history, a replica has the same data as its master in that master's slots. */
+/**
+ * P8. Describes a replica whose data differ from its master's in that master's slots, at the same offset of
+ * the same history. Null if there is none.
+ */
 function unequalCopy(world: Observed): string | null {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
@@ -111,7 +123,10 @@ function differingKey(world: Observed, { server: copy }: SeenServer, master: See
 const text = (entry: Entry | null | undefined): string =>
   entry ? JSON.stringify([plain(replicated(entry.value)), entry.expiresAt]) : '';
 
-/** K66. Of a stream's groups, replicas are not told each consumer, time and count. */
+/**
+ * K66. Returns as much of a value as replication carries. Replicas are not told each consumer, time and count
+ * of a stream's groups.
+ */
 function replicated(value: Entry['value']): unknown {
   if (typeof value === 'string' || value.type !== 'stream') return value;
   const groups = itemsOf(value.groups).map(({ key, lastId, pending }) => [

@@ -25,7 +25,7 @@ import { hasOpenSlots } from '../cluster/cluster';
 
 type Acting = () => SeenServer | undefined;
 
-/** Null if no write can be at risk. */
+/** Returns a test of whether a write is at risk now. Null if none can be. */
 function riskNow(
   ledger: Ledger,
   world: RunState,
@@ -41,16 +41,16 @@ function riskNow(
   return riskIn(ledger, world, keeping);
 }
 
-/** W11. */
+/** W11. Counts the acknowledged writes that are at risk. */
 export function writesAtRisk(ledger: Ledger, world: RunState, choices: Choices, acting: Acting): number {
   const isAtRisk = riskNow(ledger, world, choices, acting);
   return isAtRisk ? countAll(ledger, isAtRisk) : 0;
 }
 
-/** `count` includes the older writes that are folded into it. */
+/** A callback for a write at risk. `count` includes the older writes that are folded into it. */
 export type RiskVisitor = (write: Write, server: string, count: number) => void;
 
-/** W13. The same writes, each with the name of the server at which it is shown. */
+/** W13. Visits each write at risk, with the name of the server at which it is shown. */
 export function eachAtRiskOn(
   ledger: Ledger,
   world: RunState,
@@ -69,10 +69,13 @@ export function eachAtRiskOn(
   });
 }
 
-/** Usually a write is settled by then, µs. */
+/** The age by which a write is usually settled, µs. */
 const OVERDUE_US = 1_000_000;
 
-/** W11. Called once a second. A calm world is searched after each upheaval, until every write is where clients look for it. */
+/**
+ * W11. Updates whether the ledger needs a search for writes at risk; called once a second. A calm world is
+ * searched after each upheaval, until every write is where clients look for it.
+ */
 export function reviewRisk(ledger: Ledger, world: Observed): void {
   const isOverdue = world.now - (ledger.pending[0]?.at ?? world.now) > OVERDUE_US;
   if (!ledger.isShaken && !isOverdue) return;
@@ -83,7 +86,9 @@ export function reviewRisk(ledger: Ledger, world: Observed): void {
   else ledger.isShaken = ledger.pending.some(riskInCalm(ledger, world));
 }
 
-/** All processes run and can talk, and every replica receives its master's stream and nothing else. */
+/**
+ * Whether all processes run and can talk, and every replica receives its master's stream and nothing else.
+ */
 function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]): boolean {
   if (!isWhole(paths) || processes.some(({ status }) => status !== 'up')) return false;
   const masters = servers.filter(({ server }) => server.master === null).length;
@@ -93,7 +98,10 @@ function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]):
   });
 }
 
-/** A write of several keys counts once. `count` includes the older writes that are folded into it. */
+/**
+ * Visits each watched write that passes `isAtRisk`. A write of several keys counts once. `count` includes the
+ * older writes that are folded into it.
+ */
 function eachAtRisk(
   ledger: Ledger,
   isAtRisk: (write: Write) => boolean,
@@ -131,7 +139,7 @@ function riskInCalm(ledger: Ledger, world: Observed): (write: Write) => boolean 
 const shownBy = (group: readonly SeenServer[]): readonly Store[] =>
   group.flatMap(({ server }) => storesOf(server).slice(0, server.runId === '' ? undefined : 1));
 
-/** `keeping` are the servers whose data will last. */
+/** Returns a test of whether a write is at risk, if only the data of the `keeping` servers will last. */
 function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[]): (write: Write) => boolean {
   const servers = serversOf(world);
   const shown = shownBy(servers);
@@ -146,7 +154,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
   const haveKey = (stores: readonly Store[], write: Write): boolean =>
     stores.some((store) => hasRemoved(ledger, store, write, nowMs));
 
-  /** It has not been deleted or evicted since, where it was stored. */
+  /** Whether the write's key is still where it was stored, neither deleted nor evicted since. */
   const isLeftOver = (write: Write): boolean => {
     const holders = (hold(shown, write) ? shown : everywhere).filter((store) => hold([store], write));
     return holders.length > 0 && holders.every(({ dataset }) => hasKey(dataset, write, nowMs));
@@ -176,7 +184,7 @@ function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[])
   return (write) => isAtRisk(write) && !(twinsOf ??= twinsIn(ledger))(write).some(lasts);
 }
 
-/** Writes whose keys have been deleted or evicted are not at risk. */
+/** Whether some store has the write's key. Writes whose keys have been deleted or evicted are not at risk. */
 const isStored = (stores: readonly Store[], { db, key, slot }: Write): boolean =>
   stores.some(({ dataset }) =>
     slotEntries(databaseAt(dataset, db), slot)?.some((entry) => entry.key === key),

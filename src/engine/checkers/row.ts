@@ -18,7 +18,7 @@ export type Why =
 
 /** One write as it is at present. Values that only acknowledged writes have are null or empty for others (W10). */
 export interface LedgerRow {
-  /** From 1, in the order of acknowledgement. */
+  /** The write's number, from 1, in the order of acknowledgement. */
   readonly number: number | null;
   /** Virtual time at which its client got the reply, or gave up, µs. */
   readonly at: number;
@@ -26,7 +26,10 @@ export interface LedgerRow {
   readonly sentAt: number | null;
   /** For a real program, the name of its connection, if that has one. */
   readonly client: string;
-  /** Only of a real program: the beginning of its command, in redis-cli's quoting. For a script or EXEC, the keys that it has changed. */
+  /**
+   * The beginning of a real program's command, in redis-cli's quoting. For a script or EXEC, the keys that it
+   * has changed.
+   */
   readonly command?: string;
   readonly db: number | null;
   readonly key: string;
@@ -41,7 +44,7 @@ export interface LedgerRow {
   readonly failed: string | null;
 }
 
-/** `from` is the number of a write. */
+/** A request for `count` rows, beginning at the write with the number `from`. */
 export interface RowsWanted {
   readonly from: number;
   readonly count: number;

@@ -59,14 +59,14 @@ export interface Rows {
   blocks: Block[];
   /** Writes that do not yet fill a block. */
   open: Write[];
-  /** By number of the write. */
+  /** The lost writes, by their number. */
   readonly losses: Map<number, Loss>;
   /** Counts of the rows that have been dropped, as they were at that moment. */
   readonly folded: Places;
   foldedRows: number;
-  /** The same by replid. */
+  /** The number of dropped rows, by replid. */
   readonly foldedIn: Map<string, number>;
-  /** The lost writes among them, in no order. */
+  /** The lost writes among the dropped rows, in no order. */
   olderLosses: OlderLoss[];
 }
 
@@ -136,7 +136,10 @@ export function unmarkLost(rows: Rows, writes: readonly Write[]): Set<number> {
   return unmarked;
 }
 
-/** W8. Writes whose rows have been dropped are lost. Where they were counted is forgotten, so the least safe places give way. */
+/**
+ * W8. Subtracts lost writes from the counts of dropped rows. Where they were counted is forgotten, so the
+ * least safe places give way.
+ */
 export function loseFolded({ folded }: Rows, writes: number): void {
   let left = writes;
   let alive = 0;
@@ -165,7 +168,7 @@ interface Lookup {
   markOf(write: Write): Write;
   has(seen: SeenServer, mark: Mark): boolean;
   keeps(seen: SeenServer, mark: Mark): boolean;
-  /** W5. False once its key has been overwritten or deleted for good. */
+  /** W5. Whether the write is still watched. False once its key has been overwritten or deleted for good. */
   isWatched(write: Write): boolean;
   readonly servers: readonly SeenServer[];
   /** The owner of the write's slot, and its running replicas, also those in a chain. Empty if the owner is no master. */

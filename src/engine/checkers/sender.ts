@@ -8,7 +8,7 @@ import type { Sender, Write } from './write';
 const MOST_WORDS = 8;
 const LONGEST_WORD = 48;
 
-/** The arguments of these do not tell what they have written. */
+/** The commands whose arguments do not tell what they have written. */
 const indirect = /^(?:eval|evalsha|exec)$/i;
 
 const shortened = (word: string): string =>

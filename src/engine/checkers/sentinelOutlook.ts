@@ -52,9 +52,12 @@ export interface SentinelOutlook {
   /** The server that is being replaced, or would be. Null if no server is at the address that the sentinels watch. */
   readonly master: string | null;
   readonly step: SentinelStep;
-  /** By SENTINEL FAILOVER, which needs neither agreement nor votes. */
+  /** Whether it is a SENTINEL FAILOVER, which needs neither agreement nor votes. */
   readonly forced: boolean;
-  /** Q19. It needs votes but no agreement, and the master hands over by itself. */
+  /**
+   * Q19. Set for a coordinated failover: it needs votes but no agreement, and the master hands over by
+   * itself.
+   */
   readonly coordinated?: true;
   /** The candidate with the most votes, or the leader; and the replica that it has chosen. */
   readonly leader: string | null;
@@ -69,7 +72,10 @@ export interface SentinelOutlook {
   readonly obstacle: SentinelObstacle | null;
   /** No new attempt begins before then (µs): twice failover-timeout after the last one, or at the end of TILT. */
   readonly delay: { readonly why: 'retry' | 'tilt'; readonly until: number; readonly isLong: boolean } | null;
-  /** False if timing decides, as with a busy server, a slow link or a cut that has just healed. Then promise nothing. */
+  /**
+   * Whether the outcome is certain. False if timing decides, as with a busy server, a slow link or a cut that
+   * has just healed. Then promise nothing.
+   */
   readonly certain: boolean;
 }
 
@@ -88,7 +94,10 @@ const stepOf = ({ group: { failover, forced } }: Watcher): SentinelStep | null =
 const votesOf = ({ sentinel, group }: Watcher): number => votesFor(sentinel, group, sentinel.myId);
 const nameAt = (run: RunState, index: number): string | null => run.processes[index]?.name ?? null;
 
-/** Null while the master answers all running sentinels that watch it, and none of them doubts or replaces it. */
+/**
+ * Returns how far the sentinels are with replacing their master, and what is in their way. Null while it
+ * answers all running sentinels that watch it, and none of them doubts or replaces it.
+ */
 export function sentinelOutlook(run: RunState): SentinelOutlook | null {
   const all = watchersIn(run);
   const newest = newestOf(all);
@@ -143,7 +152,10 @@ export function sentinelOutlook(run: RunState): SentinelOutlook | null {
 /** What would keep the sentinels from replacing a master if it died now. `need`: the fewest votes that elect a leader. */
 export type Readiness = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'need' | 'certain'>;
 
-/** Null if no sentinel watches anything. */
+/**
+ * Returns what would keep the sentinels from replacing this master if it died now. Null if no sentinel
+ * watches anything.
+ */
 export function readiness(run: RunState, master: number): Readiness | null {
   const all = watchersIn(run);
   if (all.length === 0) return null;
@@ -157,7 +169,10 @@ function misses(run: RunState, watcher: Watcher, at: number, isDown: boolean): b
   return answer === 'none' || (answer === 'late' && isDown) || serverAt(run, at)?.server.master != null;
 }
 
-/** A replica's priority has changed to or from 0, and the next INFO may come before or after the choice. */
+/**
+ * Whether a replica's priority has changed to or from 0 without the sentinel's knowing. The next INFO may
+ * come before or after the choice.
+ */
 const hasOldPriority = (run: RunState, { group }: Watcher): boolean =>
   group.odown &&
   [...group.replicas.values()].some(({ address, priority }) => {
@@ -190,7 +205,10 @@ const isPredictable = (run: RunState, running: readonly Watcher[]): boolean =>
     ),
   );
 
-/** An elected leader needs no other sentinel, and goes on even if the master is back. */
+/**
+ * Returns the outlook of the failover that this sentinel is attempting. An elected leader needs no other
+ * sentinel, and goes on even if the master is back.
+ */
 function attemptOf(
   run: RunState,
   leader: Watcher,
@@ -227,7 +245,10 @@ const LONG_DELAY = 10_000_000;
 
 type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'certain'>;
 
-/** Q8. A sentinel that starts now holds the master down later than those that run. A frozen one may have done so earlier. */
+/**
+ * Q8. Whether the replicas are too stale even for a sentinel that starts now. It holds the master down later
+ * than those that run, while a frozen one may have done so earlier.
+ */
 function isTooLate(run: RunState, all: readonly Watcher[], at: number): boolean {
   const running = all.filter(({ status }) => status === 'up');
   return (
@@ -238,7 +259,10 @@ function isTooLate(run: RunState, all: readonly Watcher[], at: number): boolean 
   );
 }
 
-/** Q6 to Q8. A sentinel needs 1) a quorum that misses the master, 2) the votes of a majority, 3) a suitable replica. */
+/**
+ * Q6 to Q8. Predicts what will prevent or delay a failover. A sentinel needs 1) a quorum that misses the
+ * master, 2) the votes of a majority, 3) a suitable replica.
+ */
 function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watcher[], at: number): Forecast {
   const running = all.filter(({ status }) => status === 'up');
   const certain = isPredictable(run, running);
@@ -293,7 +317,10 @@ function forecast(run: RunState, all: readonly Watcher[], missing: readonly Watc
   };
 }
 
-/** Q7, Q13. A sentinel in TILT neither begins a failover nor tells others that the master is down. */
+/**
+ * Q7, Q13. Returns when a sentinel may begin its next failover, and why it waits. In TILT it neither begins
+ * one nor tells others that the master is down.
+ */
 function earliestAttempt(
   watcher: Watcher,
   witnesses: readonly Watcher[],

@@ -41,10 +41,12 @@ export const newestOf = (watchers: readonly Watcher[]): Watcher | undefined =>
 export const toInstant = ({ startTimeMs }: Watcher, clockMs: number): number =>
   (clockMs - startTimeMs) * 1000;
 
-/** A longer wait for an answer can change the course of a failover, µs. */
+/**
+ * The longest wait for an answer that counts as prompt, µs. A longer one can change the course of a failover.
+ */
 const PROMPT = 200_000;
 
-/** Q1. That server or sentinel asks for another password than this sentinel sends. */
+/** Q1. Whether that server or sentinel asks for another password than this sentinel sends. */
 export function lacksPassword(run: RunState, { index, group, sentinel }: Watcher, at: number): boolean {
   const askedBy = (process: number): string =>
     (run.processes[process]?.state as ServerProcess | undefined)?.server.parameters.requirepass ?? '';
@@ -129,7 +131,7 @@ function reasonAgainst(run: RunState, watcher: Watcher, replica: Replica): Unsui
   return downAt - master.downSince > Number(downAfter) * 10_000 ? 'stale' : null;
 }
 
-/** Null if the sentinel has a replica that it could promote in the place of `master`. */
+/** Returns why the sentinel has no replica to promote in the place of `master`, or null if it has one. */
 export function unsuitability(run: RunState, watcher: Watcher, master: number): Unsuitable | null {
   const known = new Map(
     [...watcher.group.replicas.values()].map((each) => [listenerAt(run, each.address), each]),
@@ -142,19 +144,22 @@ export function unsuitability(run: RunState, watcher: Watcher, master: number): 
   return found.includes(null) ? null : (reasons.find((reason) => found.includes(reason)) ?? 'none');
 }
 
-/** By process index. */
+/** Returns the process indexes of the replicas that the sentinel could promote. */
 export const suitableReplicas = (run: RunState, watcher: Watcher): number[] =>
   [...watcher.group.replicas.values()]
     .filter((replica) => reasonAgainst(run, watcher, replica) === null)
     .map(({ address }) => listenerAt(run, address));
 
-/** A sentinel sends SLAVEOF in a transaction, and a server that is out of memory queues no command. */
+/**
+ * Whether the server would refuse a sentinel's SLAVEOF. That comes in a transaction, and a server that is out
+ * of memory queues no command.
+ */
 function refusesRole(run: RunState, index: number): boolean {
   const seen = serverAt(run, index);
   return !seen || isOutOfMemory(seen.server);
 }
 
-/** Q10. Some sentinel will make this second master copy the real one. */
+/** Q10. Whether some sentinel will make this second master copy the real one. */
 export const willConvert = (run: RunState, rival: number, master: number): boolean =>
   !refusesRole(run, rival) &&
   watchersIn(run).some((watcher) => {

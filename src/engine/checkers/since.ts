@@ -10,7 +10,10 @@ import type { Observed, SeenServer } from './world';
 import { isDeletion, placeOf } from './write';
 import type { Write } from './write';
 
-/** `gone`: the key no longer exists. `superseded`: one of the two, but no running server can show which. */
+/**
+ * What has happened to a write's key. `gone`: it no longer exists. `superseded`: it is gone or overwritten,
+ * but no running server can show which.
+ */
 export type Since = 'overwritten' | 'gone' | 'superseded';
 
 /** W7. By number: the remembered writes that are not lost, but whose value is no longer under their key. */

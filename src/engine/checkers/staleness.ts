@@ -15,7 +15,7 @@ export interface Leaders {
   readonly acting: SeenServer | null;
 }
 
-/** W9. In µs; 0 if no acknowledged write is missing. */
+/** W9. Returns the age of the oldest acknowledged write that the replica lacks, µs; 0 if it lacks none. */
 export function stalenessOf(
   kept: Kept,
   world: Observed,
@@ -34,7 +34,10 @@ export function stalenessOf(
   return Math.max(ageAgainst(kept, world, replica, head), ...ages);
 }
 
-/** W9. Lost writes count here: no other server needs to have it. */
+/**
+ * W9. Whether the replica lacks the last write that this master acknowledged. Lost writes count here: no
+ * other server needs to have it.
+ */
 export function lacksLastWrite({ rows, histories }: Kept, replica: SeenServer, master: SeenServer): boolean {
   for (let at = rowCount(rows) - 1; at >= 0; at--) {
     const write = rowAt(rows, at);
@@ -46,13 +49,19 @@ export function lacksLastWrite({ rows, histories }: Kept, replica: SeenServer, m
   return false;
 }
 
-/** W9. What the master took as a writable replica is in no stream, so only a full copy brings it. */
+/**
+ * W9. Whether the replica lacks writes that its master took as a writable replica. They are in no stream, so
+ * only a full copy brings them.
+ */
 export function lacksLocalWrites({ histories }: Kept, replica: SeenServer, master: SeenServer): boolean {
   const memory = memoryOf(replica.server);
   return memory !== null && master.server.local.some((mark) => !includes(histories, memory, mark));
 }
 
-/** Rows of one history are in the order of their offsets. */
+/**
+ * Returns the age of this master's oldest write that the replica lacks, µs. A binary search finds it, since
+ * rows of one history are in the order of their offsets.
+ */
 function ageAgainst(kept: Kept, world: Observed, replica: SeenServer, master: SeenServer | null): number {
   if (master === null) return 0;
   const { rows, histories } = kept;

@@ -40,7 +40,10 @@ export const createSurvival = (): Survival => ({
 
 const nameOf = ({ key, version }: Pick<Write, 'key' | 'version'>): string => `${key} ${version}`;
 
-/** W3. A server has handled a request. A client that gets no reply sends it again, so it may be carried out twice. */
+/**
+ * W3. Counts a SET that a server has carried out. A client that gets no reply sends it again, so it may be
+ * carried out twice.
+ */
 export function noteRequest({ unanswered }: Survival, server: ServerState, { argv }: Request): void {
   const [command, key = '', value] = argv;
   const entry = command === 'SET' ? findEntry(databaseAt(server.dataset, 0), key) : null;
@@ -49,7 +52,10 @@ export function noteRequest({ unanswered }: Survival, server: ServerState, { arg
   unanswered.set(name, (unanswered.get(name) ?? 0) + 1);
 }
 
-/** Only a workload's writes can be told apart by their values. */
+/**
+ * Records an acknowledged write as the last of its key. Only a workload's writes are kept, since only they
+ * can be told apart by their values.
+ */
 export function noteWritten({ written, lost, unanswered }: Survival, write: Write): void {
   const others = (unanswered.get(nameOf(write)) ?? 0) - 1;
   if (others > 0) unanswered.set(nameOf(write), others);
@@ -61,7 +67,10 @@ export function noteWritten({ written, lost, unanswered }: Survival, write: Writ
   else written.set(place, write);
 }
 
-/** K26. A key that a server has lost in an input in which it has evicted need not be anywhere. */
+/**
+ * K26. Stops tracking the keys that a server has lost in an input in which it has evicted. They need not be
+ * anywhere.
+ */
 export function noteEvictions({ written, caches }: Survival, { index, server }: SeenServer): void {
   if (!mayEvict(server) && !caches.has(index)) return;
   const before = caches.get(index);
@@ -100,7 +109,7 @@ function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
   return next;
 }
 
-/** P13. Returns what is wrong, as texts. */
+/** P13. Checks the ledger against the data on all servers, and returns what is wrong, as texts. */
 export function checkSurvival(
   { written, lost, unanswered }: Survival,
   world: Observed,
@@ -132,7 +141,10 @@ export function checkSurvival(
   return wrong;
 }
 
-/** Its client has sent it twice, so that the first request counts again. Or it is in a file that does not count (W3, W6). */
+/**
+ * Whether a lost write may exist all the same. Its client may have sent it twice, so that the first request
+ * counts again. Or it is in a file that does not count (W3, W6).
+ */
 const mayReturn = (world: Observed, write: Write): boolean =>
   isComing(world, write) ||
   serversOf(world).some(({ server, cluster }) => {
@@ -146,7 +158,10 @@ const mayReturn = (world: Observed, write: Write): boolean =>
     );
   });
 
-/** A later write without a reply may have overwritten it on the master that carried it out. */
+/**
+ * Whether the write has reached this copy. A later write without a reply may have overwritten it on the
+ * master that carried it out.
+ */
 const hasSeen = (copy: Copy, write: Write): boolean => {
   const version = versionIn(copy.dataset, write);
   const { replid, offset } = copy.server ?? { replid: '', offset: 0 };

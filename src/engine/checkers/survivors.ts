@@ -21,7 +21,10 @@ export interface Choices {
 const isRunningMaster = ({ status, server }: SeenServer): boolean =>
   status === 'up' && server.master === null;
 
-/** `acting` is the master that clients use. While no master runs and none is coming, any server may be the one. */
+/**
+ * Returns the servers whose data will last. `acting` is the master that clients use. While no master runs and
+ * none is coming, any server may be the one.
+ */
 export function survivors(
   run: RunState,
   { preferred, spares }: Choices,
@@ -37,7 +40,10 @@ export function survivors(
   return [...masters, ...servers.filter(({ name }) => spares.has(name))];
 }
 
-/** Sentinels never promote the server that they watch. If it replicates its own replica, it will copy that one. */
+/**
+ * Leaves out the watched server if it replicates its own replica. Sentinels never promote the server that
+ * they watch, so it will copy that one.
+ */
 function withoutDemoted(run: RunState, servers: readonly SeenServer[]): readonly SeenServer[] {
   const newest = newestOf(watchersIn(run));
   const watched =
@@ -79,7 +85,10 @@ function bySentinels(run: RunState, servers: readonly SeenServer[]): readonly Se
     });
 }
 
-/** Q8. Sentinels read no offset from a master. They rank it by what it has last reported as a replica, if it ever was one. */
+/**
+ * Q8. Returns the offset by which sentinels rank a server. They read none from a master, so it is what it
+ * last reported as a replica, if it ever was one.
+ */
 function reportedOffset(run: RunState, watchers: readonly Watcher[], { index }: SeenServer): number {
   const reports = watchers
     .flatMap(({ group }) => [...group.replicas.values()])

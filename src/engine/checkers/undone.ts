@@ -16,13 +16,16 @@ import type { Observed } from './world';
 import { byPlace, overwrites, placeOf } from './write';
 import type { Write } from './write';
 
-/** The key of the write exists there, and has not expired. */
+/** Whether the key of the write exists in the data set, and has not expired. */
 export function hasKey(dataset: Dataset, { db, key }: Write, nowMs: number): boolean {
   const entry = findEntry(databaseAt(dataset, db), key);
   return entry !== null && (entry.expiresAt === null || entry.expiresAt > nowMs);
 }
 
-/** W3. For a copy that lacks the write. A flush names no key, so it concerns only data of the same origin or server. */
+/**
+ * W3. Whether a copy that lacks the write still has what the write removed. A flush names no key, so it
+ * concerns only data of the same origin or server.
+ */
 export function hasRemoved(
   { histories, last }: Ledger,
   { extent, dataset }: Store,
@@ -55,8 +58,9 @@ interface Remaining {
 }
 
 /**
- * W3. For a write that they lack, and whose key has been deleted, emptied, evicted or has expired: whether that is undone.
- * With `drained`, only for one of those that have emptied a collection.
+ * W3. A test of whether a removal is undone, for a write that the remaining copies lack, and whose key has
+ * been deleted, emptied, evicted or has expired. With `drained`, only writes that have emptied a collection
+ * count.
  */
 export type IsUndone = (write: Write, only?: 'drained') => boolean;
 
@@ -102,10 +106,13 @@ interface Turns {
   readonly repeated: ReadonlySet<Write>;
 }
 
-/** A folded write may stand for one that has replaced the value. */
+/** Whether a write may have replaced the whole value. A folded write may stand for one that has. */
 const isWhole = ({ adds, folded }: Write): boolean => !adds || folded !== undefined;
 
-/** The reply to a blocked pop may overtake the reply to the push that it has waited for. */
+/**
+ * Compares writes by the order of their execution. The reply to a blocked pop may overtake the reply to the
+ * push that it has waited for.
+ */
 const byExecution = (a: Write, b: Write): number =>
   a.offset - b.offset || a.unheard - b.unheard || Number(a.empties ?? false) - Number(b.empties ?? false);
 

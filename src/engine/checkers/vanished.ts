@@ -19,7 +19,10 @@ const entriesIn = ({ last, earlier, evicted, handed, rows }: Ledger): number =>
 
 const countKeys = ({ databases }: Dataset): number => databases.reduce((sum, each) => sum + keysIn(each), 0);
 
-/** W5. It searches again when the entries have grown by a third, unless the stored keys account for them. */
+/**
+ * W5. Forgets the ledger's entries for keys that no copy has. It searches again when the entries have grown
+ * by a third, unless the stored keys account for them.
+ */
 export function forgetVanished(ledger: Ledger, world: Observed): void {
   const entries = entriesIn(ledger);
   if (entries <= Math.max(FEW_ENTRIES, (4 / 3) * ledger.entriesLeft)) return;
@@ -33,7 +36,10 @@ export function forgetVanished(ledger: Ledger, world: Observed): void {
   ledger.entriesLeft = entriesIn(ledger);
 }
 
-/** A write stays for as long as its row does, which shows what has become of it. */
+/**
+ * Forgets the keys that are not in use. A write stays for as long as its row does, which shows what has
+ * become of it.
+ */
 function forgetKeys({ last, earlier, evicted, handed, rows }: Ledger, inUse: ReadonlySet<string>): void {
   const isOld = (write: Write): boolean => rankOf(write) <= rows.foldedRows;
   for (const [place, write] of last) if (isOld(write) && !inUse.has(place)) last.delete(place);
@@ -43,7 +49,10 @@ function forgetKeys({ last, earlier, evicted, handed, rows }: Ledger, inUse: Rea
     for (const place of places.keys()) if (isOver(place) && !earlier.writes.has(place)) places.delete(place);
 }
 
-/** W3. A loss without a row is needed only while another key of its write can be lost, so that the write counts once. */
+/**
+ * W3. Forgets the losses without a row. One is needed only while another key of its write can be lost, so
+ * that the write counts once.
+ */
 function forgetLosses(ledger: Ledger): void {
   const { losses, foldedRows } = ledger.rows;
   const drained = allDrained(ledger).flatMap(({ before, last }) => [...before, last]);

@@ -19,8 +19,9 @@ export function sentinelsOf({ processes }: Observed): SeenSentinel[] {
 }
 
 /**
- * P5. Every running sentinel watches the only master and knows all its replicas and all other sentinels. They have the same
- * configuration, suspect no process and lead no failover. Returns null, or the first thing that is missing.
+ * P5. Returns the first thing that keeps the sentinels from having converged, or null. Every running sentinel
+ * must watch the only master and know all its replicas and all other sentinels. They must have the same
+ * configuration, suspect no process and lead no failover.
  */
 export function unwatched(world: Observed): string | null {
   const seen = sentinelsOf(world).filter(({ status }) => status === 'up');
@@ -58,20 +59,20 @@ export const selfWatchers = (world: Observed): string[] =>
 
 /** What each sentinel was last seen with. It outlives restarts, because sentinel.conf has it. */
 interface Memory {
-  /** A sentinel with another id is another sentinel. */
+  /** The sentinel's id. With another id it is another sentinel. */
   readonly id: string;
   life: number;
   currentEpoch: number;
   /** The highest epoch that a restart must not forget. */
   savedEpoch: number;
-  /** By name of the group. */
+  /** Its config epoch for each group, by name. */
   readonly configEpochs: Map<string, number>;
   /** P11. By name of the group: when it last tried a failover or voted for another sentinel, ms. */
   readonly patience: Map<string, number>;
 }
 
 export interface Watchers {
-  /** By process index. */
+  /** What is remembered of each sentinel, by process index. */
   readonly memory: Map<number, Memory>;
   /** `group epoch` -> name of the sentinel that was elected. */
   readonly leaders: Map<string, string>;
@@ -106,13 +107,18 @@ function memoryOf(watchers: Watchers, { index, life, sentinel }: SeenSentinel): 
   return fresh;
 }
 
-/** Q11. It has taken its epoch for a failover of its own, and saves it only with its vote. */
+/**
+ * Q11. Whether the sentinel has taken its epoch for a failover of its own and has yet to vote. It saves that
+ * epoch only with its vote.
+ */
 const awaitsOwnVote = ({ currentEpoch, masters }: SentinelState): boolean =>
   [...masters.values()].some(
     (group) => group.failoverEpoch === currentEpoch && group.leaderEpoch < currentEpoch,
   );
 
-/** P12. Neither a sentinel's currentEpoch nor the config epoch that it has for a group shrinks. */
+/**
+ * P12. Checks that neither a sentinel's currentEpoch nor the config epoch that it has for a group shrinks.
+ */
 export function checkSentinelEpochs(watchers: Watchers, world: Observed, tell: Tell): void {
   for (const seen of sentinelsOf(world)) {
     const { name, sentinel } = seen;
@@ -150,7 +156,10 @@ export interface SentinelNote {
   readonly by: string;
 }
 
-/** P10, P11. They do not cover a person's SENTINEL FAILOVER, which needs no votes and does not wait. */
+/**
+ * Checks P10 and P11 for a sentinel's note. They do not cover a person's SENTINEL FAILOVER, which needs no
+ * votes and does not wait.
+ */
 export function checkSentinelNote(watchers: Watchers, world: Observed, note: SentinelNote, tell: Tell): void {
   const seen = sentinelsOf(world).find(({ name }) => name === note.process);
   if (!seen) return;
@@ -179,7 +188,7 @@ export function checkSentinelNote(watchers: Watchers, world: Observed, note: Sen
   }
 }
 
-/** P12. After SENTINEL REMOVE, a group that is monitored again starts anew. */
+/** P12. Forgets a sentinel's groups. After SENTINEL REMOVE, a group that is monitored again starts anew. */
 function forgetGroups({ configEpochs, patience }: Memory): void {
   configEpochs.clear();
   patience.clear();
@@ -198,7 +207,10 @@ function checkLeader(
   leaders.set(place, process);
 }
 
-/** P11. A restarted sentinel has forgotten when it last tried: sentinel.conf has only its votes and epochs. */
+/**
+ * P11. Forgets when a restarted sentinel last tried a failover, as it does itself: sentinel.conf has only its
+ * votes and epochs.
+ */
 export function forgetPatience({ memory }: Watchers, world: Observed, process: string): void {
   const seen = sentinelsOf(world).find(({ name }) => name === process);
   if (seen) memory.get(seen.index)?.patience.clear();

@@ -96,7 +96,10 @@ export const serverNamed = (world: Observed, name: string): SeenServer | null =>
     world.processes.findIndex((process) => process.name === name),
   );
 
-/** W1. A client that a redirect has sent to a new master knows only its address. The history of the write tells which it is. */
+/**
+ * W1. Returns the name of the master that acknowledged a write. A client that a redirect has sent to a new
+ * master knows only its address, so the history of the write tells which it is.
+ */
 export function writerOf(world: Observed, by: string, replid: string): string {
   if (!by.includes(':')) return by;
   return (
@@ -137,7 +140,7 @@ interface Owners {
   of(slot: number): SeenServer | null;
 }
 
-/** `asked` are the nodes whose tables count. */
+/** Returns a look-up of each slot's owner. `asked` says which nodes' tables count. */
 export function ownersIn(world: Observed, asked: 'running' | 'all' = 'running'): Owners {
   const nodes = nodesOf(world);
   if (nodes.length === 0) {

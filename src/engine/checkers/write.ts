@@ -5,10 +5,13 @@ import type { Mark } from '../server/persistence/shapes';
 import { isLocalMark } from '../server/replication/localWrites';
 import type { Why } from './row';
 
-/** Its mark is its place in its master's history. A write of several keys is watched once for each, under one number. */
+/**
+ * An acknowledged write to one key. Its mark is its place in its master's history. A write of several keys is
+ * watched once for each, under one number.
+ */
 export interface Write extends Mark {
   readonly immutable: true;
-  /** From 1, in the order of acknowledgement. */
+  /** Its number, from 1, in the order of acknowledgement. */
   readonly number: number;
   /** When its client got the reply, µs, and the client's name. */
   readonly at: number;
@@ -20,21 +23,24 @@ export interface Write extends Mark {
   readonly slot: number;
   /** Name of the master that acknowledged it. */
   readonly by: string;
-  /** Unix time in milliseconds, or null if the value does not expire. */
+  /** When the value expires, as Unix time in milliseconds, or null if it does not. */
   readonly expiresAt: number | null;
   /** The number of a workload's write, read from its value. */
   readonly version: number | null;
-  /** Left out if it gave its key a value. `gone`: it did, but the key had gone when the reply arrived. */
+  /**
+   * What it left of its key; absent if it gave the key a value. `gone`: it did, but the key had gone when the
+   * reply arrived.
+   */
   readonly leaves?: 'nothing' | 'noKeys' | 'gone';
-  /** W5. It has changed only a part of the value, so it supersedes no earlier write. */
+  /** W5. Set if it has changed only a part of the value, so it supersedes no earlier write. */
   readonly adds?: true;
-  /** W11. It would have added to a value, but found none. */
+  /** W11. Set if it would have added to a value, but found none. */
   readonly creates?: true;
-  /** W5. It has taken the last element of a collection. */
+  /** W5. Set if it has taken the last element of a collection. */
   readonly empties?: true;
   /** W2. A writable replica has deleted the key, and its value has not moved to another one. */
   readonly erases?: true;
-  /** This is not the first key of its write. */
+  /** Set if this is not the first key of its write. */
   readonly isFurther?: true;
   /** W5. How many older writes of its key share its fate, and are only counted. */
   readonly folded?: number;
@@ -44,7 +50,7 @@ export interface Write extends Mark {
   readonly origin?: string;
   /** W18. Where it was before MIGRATE moved its key, the latest first. */
   readonly formerPlaces?: readonly FormerPlace[];
-  /** W7. Only in the row of a real program's write. */
+  /** W7. The connection and command, only in the row of a real program's write. */
   readonly sender?: Sender;
   /** W7. Only in a row: the other keys of the write, as `placeOf` names them. */
   readonly further?: readonly string[];
@@ -70,11 +76,14 @@ export const rankOf = ({ number, movedBy }: Write): number => movedBy ?? number;
 export const isDeletion = ({ leaves }: Pick<Write, 'leaves'>): boolean =>
   leaves === 'nothing' || leaves === 'noKeys';
 
-/** W5. `later` has replaced the whole value. What a replica deletes is still its master's to keep (W2). */
+/**
+ * W5. Whether `later` has replaced the whole value. What a replica deletes is still its master's to keep
+ * (W2).
+ */
 export const replaces = (later: Write, write: Write): boolean =>
   later.number > rankOf(write) && !later.adds && (!later.erases || isLocalMark(write));
 
-/** W11. It would have left the same value with or without `write`. */
+/** W11. Whether `later` would have left the same value with or without `write`. */
 export const overwrites = (later: Write, write: Write): boolean =>
   replaces(later, write) && !later.creates && !later.empties;
 

@@ -31,7 +31,10 @@ export interface Beliefs {
   readonly ring: readonly Segment[];
 }
 
-/** A process does not see what the others send each other. */
+/**
+ * Removes the other processes' messages from a survey. A process does not see what the others send each
+ * other.
+ */
 function withOwnMessages(all: Survey, as: string): Survey {
   const own = <View extends ServerView | SentinelView>(view: View): View =>
     view.sent && view.name !== as ? { ...view, sent: [] } : view;
@@ -110,7 +113,10 @@ const unknown = {
   relations: noRelations,
 } as const;
 
-/** A node knows nearly everything about itself, but not that it is cut off, nor what others hold against it. */
+/**
+ * Returns a node's view of itself. It knows nearly everything, but not that it is cut off, nor what others
+ * hold against it.
+ */
 const itself = (truth: ServerView, { cluster }: SeenNode, slots: Slots): ServerView => ({
   ...truth,
   slots: slots.get(cluster.id) ?? [],
@@ -154,7 +160,10 @@ const votes = ({ cluster }: SeenNode): boolean => iAmMaster(cluster) && isVoter(
 
 // ── A client ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A slot table says which node serves which slot. It has no replicas, suspicions or epochs. */
+/**
+ * Returns the nodes and the ring as a client's slot table has them. Such a table has no replicas, suspicions
+ * or epochs.
+ */
 function ofClient({ table, nodes: links, group }: ClientState, { nodes }: Survey): Held {
   const byName = new Map(nodes.map((view) => [view.name, view]));
   const ring: Segment[] = [];
@@ -202,7 +211,10 @@ const unsuspected = { suspectedBy: [], suspicions: 0, needed: 0, failed: false }
 
 // ── A sentinel ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The server that the sentinel follows is the master; all others copy it. Of other sentinels it only knows that they exist. */
+/**
+ * Returns the world as a sentinel believes it. The server that it follows is the master, and all others copy
+ * it. Of other sentinels it only knows that they exist.
+ */
 function ofSentinel(as: string, { nodes, sentinels }: Survey): ReturnType<typeof withoutSlots> {
   const own = sentinels.find(({ name }) => name === as);
   const master = own?.follows ?? null;

@@ -11,7 +11,7 @@ export interface SeenCommand {
   readonly kind: 'command';
   readonly isKnown: boolean;
   readonly isBlocking: boolean;
-  /** The first decides the slot, and is known before the command is complete. */
+  /** The command's keys. The first decides the slot, and is known before the command is complete. */
   readonly keys: readonly string[];
 }
 

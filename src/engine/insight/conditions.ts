@@ -10,7 +10,7 @@ export interface Voter {
   readonly status: ProcessStatus;
 }
 
-/** Times are milliseconds. */
+/** One condition, with its values and whether it is met. Times are milliseconds. */
 export type Condition = { readonly met: boolean } & (
   | { readonly what: 'runs'; readonly status: ProcessStatus }
   /** This node holds its master FAIL. */
@@ -24,7 +24,7 @@ export type Condition = { readonly met: boolean } & (
   /** cluster-replica-no-failover is off. */
   | { readonly what: 'allowed' }
   | { readonly what: 'masterHasSlots'; readonly master: string; readonly slots: number }
-  /** `limit` is null if any age is allowed. */
+  /** The replica's data are recent enough. `limit` is null if any age is allowed. */
   | { readonly what: 'dataAge'; readonly age: number; readonly limit: number | null }
   /** The delay before the election is over. */
   | { readonly what: 'delay'; readonly left: number; readonly rank: number; readonly shardRank?: number }
@@ -49,7 +49,7 @@ export type Condition = { readonly met: boolean } & (
   | { readonly what: 'isMaster'; readonly master: string }
   /** The whole data set is in memory. `left` is the time for the rest. */
   | { readonly what: 'loaded'; readonly loaded: number; readonly bytes: number; readonly left: number }
-  /** In bytes. A limit of 0 means none. */
+  /** The memory in use is within the limit, in bytes. A limit of 0 means none. */
   | { readonly what: 'memory'; readonly used: number; readonly limit: number; readonly policy: string }
   /** The replica has a link to its master, or may answer from old data. */
   | {

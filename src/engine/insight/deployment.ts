@@ -55,7 +55,10 @@ export function readDeployment({ run, config }: Looked): DeploymentSnapshot {
   };
 }
 
-/** A line of the world's configuration that still holds keeps its spelling, such as `4mb`. */
+/**
+ * Returns the redis.conf lines for a server's present settings. A line of the world's configuration that
+ * still holds keeps its spelling, such as `4mb`.
+ */
 function settingsOf({ name: serverName, server }: SeenServer, config: Config): Config['parameters'] {
   const { parameters, version, digits } = server;
   const listed = config.servers.find(({ name }) => name === serverName);
@@ -78,14 +81,20 @@ function settingsOf({ name: serverName, server }: SeenServer, config: Config): C
   return Object.fromEntries([...simulated, ...unsimulated]);
 }
 
-/** A sentinel rewrites its file at every change, so the file is up to date whether or not it runs. */
+/**
+ * Returns the words of each `sentinel` line in sentinel.conf. A sentinel rewrites its file at every change,
+ * so the file is up to date whether or not it runs.
+ */
 const linesOf = ({ sentinel }: SentinelProcess): readonly (readonly string[])[] =>
   sentinel.file.text.split('\n').flatMap((line) => {
     const [directive, ...words] = splitArguments(line) ?? [];
     return directive === 'sentinel' ? [words] : [];
   });
 
-/** A stopped node cannot forget another, so it counts only if the node knows no running one. */
+/**
+ * Returns the first peer that the node knows and that knows it, as a list of one or none. A stopped node
+ * cannot forget another, so it counts only if the node knows no running one.
+ */
 function peerOf(node: SeenNode, nodes: readonly SeenNode[]): readonly SeenNode[] {
   const isKnown = (other: SeenNode): boolean => other !== node && knows(node.cluster.table, other.cluster.id);
   const running = nodes.filter((other) => other.status === 'up' && isKnown(other));

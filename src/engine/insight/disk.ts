@@ -73,7 +73,10 @@ const shownFile = ({ dataset, baseBytes, appendedBytes, changes }: AppendOnlyFil
   changes,
 });
 
-/** D4. With appendonly in redis.conf, a start reads only the append-only file. */
+/**
+ * D4. Counts the keys that a start would load from this disk. With appendonly in redis.conf, it reads only
+ * the append-only file.
+ */
 const keysKept = ({ rdb, aof }: Disk, appendonly: boolean): number => {
   const file = appendonly ? aof : rdb;
   return file === null ? 0 : countKeys(file.dataset);

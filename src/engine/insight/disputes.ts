@@ -13,12 +13,15 @@ export interface DisputesQuestion {
   readonly kind: 'disputes';
 }
 
-/** myself: the process itself · none: an unknown process · sdown, odown: a sentinel's verdicts. */
+/**
+ * One process's verdict on another. `myself`: the process itself. `none`: an unknown process. `sdown` and
+ * `odown` are a sentinel's.
+ */
 export type Held = 'ok' | 'pfail' | 'fail' | 'none' | 'myself' | 'sdown' | 'odown';
 
 interface Suspicions {
   readonly by: string;
-  /** In the order of `about`. */
+  /** Its verdict on each process, in the order of `about`. */
   readonly holds: readonly Held[];
 }
 
@@ -73,7 +76,7 @@ function held(seen: SeenNode, { cluster: { id } }: SeenNode): Held {
 
 const stateOf = (seen: SeenNode, about: SeenNode): string | null => held(seen, about);
 
-/** null if the node does not know the other. */
+/** Returns the role that one node's table gives another, or null if it does not know that node. */
 function roleOf(
   run: RunState,
   { cluster: { table } }: SeenNode,

@@ -20,7 +20,7 @@ export interface FactsQuestion {
 export interface SeenFacts {
   readonly kind: 'facts';
   readonly at: number;
-  /** In the order of the question. */
+  /** The result for each fact, in the order of the question. */
   readonly facts: readonly { readonly holds: boolean; readonly number: number | null }[];
 }
 
@@ -85,7 +85,7 @@ function isSo(
 const sizeOf = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-/** Null if there is no such server, or nothing to count there. */
+/** Returns the present value of a count. Null if there is no such server, or nothing to count there. */
 function numberOf(
   { count, name }: Extract<Fact, { kind: 'count' }>,
   seen: Survey,
@@ -113,7 +113,7 @@ function numberOf(
     : notes.reduce((sum, { type }) => sum + (type === count ? 1 : 0), 0);
 }
 
-/** Whole numbers. A rate is rounded up, so that 0 means none. */
+/** Returns a gauge's value for a server, as a whole number. A rate is rounded up, so that 0 means none. */
 function gaugeOf(gauge: Gauge, { load, memory, maxmemory }: ServerView): number | null {
   switch (gauge) {
     case 'load':

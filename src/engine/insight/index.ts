@@ -50,7 +50,7 @@ import type { SeenWhy, WhyQuestion } from './why';
 import { readWhyNot } from './whyNot';
 import type { SeenWhyNot, WhyNotQuestion } from './whyNot';
 
-/** Each kind of question has its own file here, a member in both unions, and a case below. */
+/** A query to a run. Each kind has its own file here, a member in both unions, and a case below. */
 export type Question =
   | BeliefsQuestion
   | CommandQuestion
@@ -103,7 +103,7 @@ export type Answer =
   | Wire
   | SeenWhy
   | SeenWhyNot;
-/** The answer's `kind` is that of its question. */
+/** The type of the answer to a question, which has the same `kind`. */
 export type AnswerTo<Q extends Question> = Extract<Answer, { readonly kind: Q['kind'] }>;
 
 export type { Looked } from './looked';
@@ -127,7 +127,7 @@ export type { Cause, SeenWhy } from './why';
 export type { Condition, Voter } from './conditions';
 export type { SeenWhyNot } from './whyNot';
 
-/** null if there is no process or thing of that name. */
+/** Answers a question about a run. Null if there is no process or thing of that name. */
 export function answer(question: Question, looked: Looked): Answer | null {
   switch (question.kind) {
     case 'beliefs':

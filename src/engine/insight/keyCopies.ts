@@ -36,17 +36,23 @@ export interface KeyCopy {
   readonly isMaster: boolean;
   /** The server that it copies, if there is one. */
   readonly follows: string | null;
-  /** It is a master that takes the key for its own, rightly or not. */
+  /** Whether it is a master that takes the key for its own, rightly or not. */
   readonly claims: boolean;
-  /** S11. It is a replica whose table does not give the slot to its master, so it answers MOVED even after READONLY. */
+  /**
+   * S11. Whether it is a replica whose table does not give the slot to its master, so it answers MOVED even
+   * after READONLY.
+   */
   readonly redirectsReads: boolean;
   /** The replication ID. Null for a writable replica, which may have values that are in no master's history. */
   readonly history: string | null;
   /** The node to which it is moving the key's slot. */
   readonly movesTo: string | null;
-  /** It has evicted the key in this instant. The ledger knows that only when the input has been handled. */
+  /**
+   * Whether it has evicted the key in this instant. The ledger knows that only when the input has been
+   * handled.
+   */
   readonly hasJustEvicted: boolean;
-  /** It has started, and is not reading a file. */
+  /** Whether it has started, and is not reading a file. */
   readonly isLoaded: boolean;
 }
 

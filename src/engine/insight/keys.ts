@@ -15,7 +15,7 @@ export interface KeysQuestion {
   readonly db: number;
   /** A pattern as KEYS takes it. */
   readonly match: string;
-  /** From 0. */
+  /** The number of the page, from 0. */
   readonly page: number;
 }
 

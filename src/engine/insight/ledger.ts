@@ -24,7 +24,7 @@ export interface LedgerQuestion {
 
 interface WriteRow extends LedgerRow {
   readonly since: Since | null;
-  /** It is among the `superseded` of the totals. */
+  /** Set if the write is among the `superseded` of the totals. */
   readonly isReplaced?: true;
 }
 

@@ -25,7 +25,10 @@ import type { Looked } from './looked';
 
 export interface LinksQuestion {
   readonly kind: 'links';
-  /** One process: all its links. Two processes: the link between them, even if no connection is open. */
+  /**
+   * The processes whose links are wanted. One gives all its links. Two give the link between them, even if no
+   * connection is open.
+   */
   readonly of: readonly [string] | readonly [string, string];
 }
 
@@ -47,7 +50,9 @@ export interface SeenConnection {
   /** The process that opened the connection. */
   readonly from: string;
   readonly to: string;
-  /** `unused`: that process has given it up, and no longer knows what it was for. */
+  /**
+   * What the connection is for. `unused`: that process has given it up, and no longer knows what it was for.
+   */
   readonly what: 'unused' | 'bus' | 'replication' | 'migrate' | 'command' | 'pubsub' | 'client';
   /** `closing`: one end has closed it. */
   readonly state: 'connecting' | 'open' | 'closing';

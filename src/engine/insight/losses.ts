@@ -18,7 +18,7 @@ interface Share {
 }
 
 interface Tally {
-  /** The largest first. */
+  /** The names with the most lost writes, the largest first. */
   readonly top: readonly Share[];
   /** How many more names there are, and how many writes have one of them. */
   readonly others: number;
@@ -27,7 +27,7 @@ interface Tally {
 
 export interface Losses {
   readonly kind: 'losses';
-  /** A write to several keys counts for each of them, as for a followed key. */
+  /** The losses by key. A write to several keys counts for each of them, as for a followed key. */
   readonly byKey: Tally;
   readonly hasFurtherKeys: boolean;
   readonly byClient: Tally;
@@ -35,10 +35,13 @@ export interface Losses {
   readonly forgotten: number;
 }
 
-/** With the line of the others. */
+/** The most lines of a tally, including the line for all others. */
 const MOST_LINES = 4;
 
-/** `places` has those of each write, named as by `placeOf`. */
+/**
+ * Counts writes by key, and returns the largest counts. `places` has the keys of each write, named as by
+ * `placeOf`.
+ */
 function tally(places: readonly (readonly string[])[]): Tally {
   const counts = new Map<string, number>();
   for (const own of places) for (const place of own) counts.set(place, (counts.get(place) ?? 0) + 1);

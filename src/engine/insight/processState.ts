@@ -8,7 +8,10 @@ import type { ServerProcess } from '../server/state';
 
 export type ProcessState = 'master' | 'replica' | 'up' | 'frozen' | 'dead';
 
-/** A running process that is no server is `up`. */
+/**
+ * Returns a running server's role, or else the status of the process. A running process that is no server is
+ * `up`.
+ */
 export function processStateOf({ status, kind, state }: ProcessRecord): ProcessState {
   if (status !== 'up' || !isServer(kind)) return status;
   const isMaster =

@@ -12,7 +12,7 @@ import { memoryUse } from '../server/reports/memory';
 import { nameOfId } from '../survey/survey';
 import type { Condition } from './conditions';
 
-/** Empty if the text of the error says everything. */
+/** Returns the conditions behind a server's error reply. Empty if the text of the error says everything. */
 export function ofError(server: string, error: string, run: RunState): readonly Condition[] {
   const [word] = error.split(' ', 1);
   const seen = serverNamed(run, server);
@@ -62,7 +62,10 @@ function ofState({ cluster, server }: SeenNode): readonly Condition[] {
   ];
 }
 
-/** M2. While a slot is open, the keys of one command may be on both sides. */
+/**
+ * M2. Returns an unmet condition for each open slot of the node. While a slot is open, the keys of one
+ * command may be on both sides.
+ */
 function ofOpenSlots({ cluster, server }: SeenNode, run: RunState): readonly Condition[] {
   return (['migrating', 'importing'] as const).flatMap((how) =>
     [...cluster[how]].map(([slot, { peer }]): Condition => {

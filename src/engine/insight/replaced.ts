@@ -16,7 +16,7 @@ export interface Dropped {
   /** The server that had the last copies, and the number of the note that led to their end. */
   readonly node: string;
   readonly note: number;
-  /** Null once the ledger has forgotten rows. */
+  /** How many writes went, or null once the ledger has forgotten rows. */
   readonly writes: number | null;
   /** One of them looks like the taking of a lock. */
   readonly hasLock: boolean;
@@ -27,7 +27,7 @@ export interface Replaced {
   readonly dropped: readonly Dropped[];
 }
 
-/** SET with NX, or a script whose key expires. */
+/** Whether a write looks like the taking of a lock: SET with NX, or a script whose key expires. */
 const isLikeLock = ({ sender, expiresAt }: Write): boolean =>
   /^(?:setnx |set .* nx\b)/i.test(sender?.command ?? '') ||
   (expiresAt !== null && /^eval/i.test(sender?.command ?? ''));

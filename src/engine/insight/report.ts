@@ -19,7 +19,7 @@ export interface ReportQuestion {
 export interface Report {
   readonly kind: 'report';
   readonly at: number;
-  /** null if the process does not run. */
+  /** The report's text, or null if the process does not run. */
   readonly text: string | null;
 }
 
@@ -28,7 +28,10 @@ export function readReport({ name, which }: ReportQuestion, { run }: Looked): Re
   return text === undefined ? null : { kind: 'report', at: run.now, text };
 }
 
-/** undefined if there is no such process, or it has no such report. */
+/**
+ * Returns the text of a report. Null if the process does not run; undefined if there is no such process, or
+ * it has no such report.
+ */
 function textOf(run: RunState, name: string, which: ReportQuestion['which']): string | null | undefined {
   const texts = { textOf: (id: number) => run.texts[id] ?? '' };
   switch (which) {

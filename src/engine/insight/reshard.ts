@@ -37,11 +37,11 @@ export interface ReshardProgress {
   readonly down: DownEnd | null;
   /** In a move by hand: the first slot with keys, and the keys of its first MIGRATE. Null if none is sent. */
   readonly migrated: Migrated | null;
-  /** Only of a scale-out. */
+  /** What the operator has asked for so far, only in a scale-out. */
   readonly sent?: Sent;
-  /** Of make-cluster and scale-in: the commands that they have printed. */
+  /** The commands that make-cluster and scale-in have printed. */
   readonly echoed?: readonly string[];
-  /** Of a move key by key: the time that the rest takes at its speed so far, µs. */
+  /** The time that the rest of a move key by key takes at its speed so far, µs. */
   readonly timeLeft?: number;
 }
 
@@ -71,7 +71,7 @@ interface Migrated {
 const moves = ([first, , subcommand]: readonly string[]): boolean =>
   ownProgram(first) !== null || subcommand === 'reshard' || subcommand === 'rebalance';
 
-/** While one of these runs, the outermost job has its plan. */
+/** The programs during which the outermost job has its plan. */
 const planned: ReadonlySet<ProgramName> = new Set([
   'moveBatch',
   'migrateRanges',
@@ -94,7 +94,10 @@ function totalOf([job, batch]: readonly Job[]): number | null {
   return total;
 }
 
-/** A rebalance prints its error behind the marks of the slots that have moved. */
+/**
+ * Returns the error in a line of redis-cli's output. A rebalance prints its error after the marks of the
+ * slots that have moved.
+ */
 const errorIn = (line: string): string | undefined =>
   /(?:\*\*\*|\[ERR\]|clusterManagerMoveSlot failed(?!: \(null)|Atomic slot migration failed|Could not connect).*/.exec(
     line,
@@ -178,7 +181,10 @@ function comingMigrate(argv: readonly string[], { run }: Looked): Migrated | nul
   return null;
 }
 
-/** `moved` are the keys that have arrived, in order. Those of one MIGRATE may not all have. */
+/**
+ * Returns the slot and keys of the first MIGRATE. `moved` are the keys that have arrived, in order, which may
+ * not yet be all of that MIGRATE.
+ */
 function firstMigrate(
   moved: readonly string[],
   argv: readonly string[],

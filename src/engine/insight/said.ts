@@ -14,7 +14,7 @@ type Reply = Extract<NoteContent, { readonly type: 'reply' }>['reply'];
 
 export type SaidLine = { readonly n: number; readonly at: number } & (
   | { readonly type: 'sent'; readonly to: string; readonly argv: readonly string[] }
-  /** `argv` is the command that got this reply. */
+  /** A reply. `argv` is the command that got it. */
   | {
       readonly type: 'answered';
       readonly by: string;
@@ -46,7 +46,10 @@ export function readSaid({ count }: SaidQuestion, { notes, run }: Looked): SaidP
   };
 }
 
-/** A reply comes directly after its command, even if other commands were sent in between. */
+/**
+ * Turns notes into lines of commands and replies. A reply comes directly after its command, even if other
+ * commands were sent in between.
+ */
 function linesOf(notes: readonly Note[]): SaidLine[] {
   const groups: SaidLine[][] = [];
   const sent = new Map<number, { readonly argv: readonly string[]; readonly group: SaidLine[] }>();

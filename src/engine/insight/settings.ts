@@ -17,7 +17,7 @@ export interface SeenSetting {
   readonly usual: string;
   /** The value in redis.conf, if it differs. The next start reads it. */
   readonly inFile: string | null;
-  /** It can only be set in redis.conf. */
+  /** Whether it can only be set in redis.conf. */
   readonly fixed: boolean;
   /** The allowed values, if they are a few words. */
   readonly words: readonly string[] | null;

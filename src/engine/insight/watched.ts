@@ -13,7 +13,7 @@ export interface WatchedQuestion {
 interface WatchedRow {
   readonly name: string;
   readonly role: AnyInstance['role'];
-  /** As SENTINEL prints them, without the role: `s_down,o_down`. */
+  /** The flags as SENTINEL prints them, without the role: `s_down,o_down`. */
   readonly flags: string;
   /** The last valid reply to a ping, ms ago. */
   readonly okPing: number;
@@ -26,7 +26,7 @@ interface WatchedRow {
 export interface Watched {
   readonly kind: 'watched';
   readonly at: number;
-  /** null if the sentinel does not run. */
+  /** A row for each instance, or null if the sentinel does not run. */
   readonly rows: readonly WatchedRow[] | null;
 }
 

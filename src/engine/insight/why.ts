@@ -34,7 +34,10 @@ export function readWhy({ note }: WhyQuestion, { run, notes }: Looked): SeenWhy 
 
 type ByNumber = (n: number) => Note | null;
 
-/** The numbers grow, but there may be gaps after a jump back in time. */
+/**
+ * Returns a function that finds a note by its number, by binary search. The numbers grow, but there may be
+ * gaps after a jump back in time.
+ */
 function notesByNumber(notes: readonly Note[]): ByNumber {
   return (n) => {
     let low = 0;
@@ -84,11 +87,11 @@ export function causeOf(asked: Note, notes: readonly Note[]): Cause {
   return tell(asked);
 }
 
-/** Ignores causes that are not older than their note. */
+/** Returns the notes that caused a note. Causes that are not older than the note are ignored. */
 const causesOf = ({ n, causes }: Note, byNumber: ByNumber): readonly Note[] =>
   causes.filter((cause) => cause < n).flatMap((cause) => byNumber(cause) ?? []);
 
-/** Only the main line: the note first, its first cause last. */
+/** Returns the main line of a tree of causes: the note first, its first cause last. */
 export function mainLine(cause: Cause): readonly Note[] {
   const [first] = cause.because;
   return first ? [cause.note, ...mainLine(first)] : [cause.note];

@@ -15,7 +15,10 @@ import type { Condition, Voter } from './conditions';
 import type { Looked } from './looked';
 import { ofError } from './refusals';
 
-/** About a note, by its number: why that was refused or failed. About a node, by its name: why it does not take over. */
+/**
+ * Asks why a note, given by its number, was refused or failed, or why a node, given by its name, does not
+ * take over.
+ */
 export interface WhyNotQuestion {
   readonly kind: 'whyNot';
   readonly about: number | string;
@@ -27,7 +30,10 @@ export interface SeenWhyNot {
   readonly conditions: readonly Condition[];
 }
 
-/** null if nothing was refused or failed, or if the reason is not known. */
+/**
+ * Returns the conditions that explain a refusal or a missing takeover. Null if nothing was refused or failed,
+ * or if the reason is not known.
+ */
 export function readWhyNot({ about }: WhyNotQuestion, looked: Looked): SeenWhyNot | null {
   const note = looked.notes.find(({ n }) => n === about);
   const found = typeof about === 'string' ? ofReplica(about, looked) : note ? conditionsOf(note, looked) : [];
@@ -72,7 +78,10 @@ type Run = Looked['run'];
 
 const masterOf = (seen: SeenNode, run: Run): string => mastersIn(serversOf(run))(seen)?.name ?? '';
 
-/** In the order in which stepElection checks them. Conditions after the first one that is not met are left out. */
+/**
+ * Returns the conditions for a replica's takeover, in the order in which stepElection checks them. Those
+ * after the first one that is not met are left out.
+ */
 function ofReplica(name: string, looked: Looked): readonly Condition[] {
   const { run } = looked;
   const seen = nodeNamed(run, name);

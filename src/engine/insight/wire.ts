@@ -15,7 +15,10 @@ import type { SlotSync } from '../cluster/migration/link';
 
 export interface WireQuestion {
   readonly kind: 'wire';
-  /** Empty: all messages. One process: those that it sends or receives. Two: those between them. */
+  /**
+   * The processes whose messages are wanted. None gives all messages, one gives those that it sends or
+   * receives, and two give those between them.
+   */
   readonly of: readonly string[];
   readonly count: number;
 }
@@ -109,7 +112,7 @@ const gossipOf = (run: RunState, gossip: readonly number[]): SeenMessage['gossip
     pong: gossipSecond(entry),
   }));
 
-/** For messages to and from a client port. */
+/** Returns the fields of a message to or from a client port. */
 function plainly(message: ServerMessage | SlotSync): SeenMessage['says'] {
   switch (message.kind) {
     case 'slotSync':

@@ -4,7 +4,10 @@ import { idle } from './load/load';
 import { noRelations } from './noRelations';
 import type { ServerView } from './view';
 
-/** All fields of a view, which begins as a copy of it: Node 20 takes ten times as long for an object that grows. Chromium does not. */
+/**
+ * A server view with every field at its default. Each view begins as a copy of it, because Node 20 takes ten
+ * times as long for an object that grows. Chromium does not.
+ */
 export const blank: ServerView = {
   index: 0,
   name: '',

@@ -12,7 +12,10 @@ const clientStates = (run: RunState): { name: string; state: ClientState }[] =>
     .filter(({ kind }) => kind === 'client' || kind === 'plain' || kind === 'workload')
     .map(({ name, state }) => ({ name, state: state as ClientState }));
 
-/** A server that has moved is no longer where the client sends its requests. */
+/**
+ * Returns the name of the process that listens at a link's address, or the address if none does, as after a
+ * server has moved.
+ */
 const targetOf = (run: RunState, link: Address | undefined): string | null =>
   link ? (run.processes[listenerAt(run, link)]?.name ?? `${link.ip}:${link.port}`) : null;
 

@@ -4,10 +4,13 @@ import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { Cut } from './view';
 
-/** Process -> the processes that it cannot send to. */
+/** For each process index, the processes that it cannot send to. */
 type Blocked = Map<number, Set<number>>;
 
-/** Takes the process with the most cuts, and all that share them, until no cut is left. */
+/**
+ * Groups blocked pairs into cuts, and empties `blocked`. Each round takes the process with the most cuts, and
+ * all that share them.
+ */
 function groups(blocked: Blocked, oneWay: boolean): [from: number[], to: number[]][] {
   const found: [number[], number[]][] = [];
   const ascending = (a: number, b: number): number => a - b;

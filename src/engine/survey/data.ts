@@ -19,7 +19,10 @@ import type { DataView, DiskView, HotKey, ServerView } from './view';
 /** Losses are shown until there has been none for so long, µs. */
 const LOSS_SHOWN_US = 60_000_000;
 
-/** `views` are those of a survey of the same instant. */
+/**
+ * Returns where the run's data is: a hot key, unreplicated, at-risk and lost writes, and a single server's
+ * disk. `views` must come from a survey of the same instant.
+ */
 export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   const servers = serversOf(run);
   const [first] = servers;
@@ -79,7 +82,10 @@ function hotKeyIn({ processes }: RunState): HotKey | null {
   return null;
 }
 
-/** A start reads the file that redis.conf names, whatever CONFIG SET has said since. */
+/**
+ * Describes the file that the server's next start would read. That is the one in redis.conf, whatever CONFIG
+ * SET has said since.
+ */
 function diskOf(run: RunState, { name, index, status, server }: SeenServer): DiskView {
   const now = run.now as Instant;
   const { aof, disk: found, loading } = server.persistence;

@@ -20,7 +20,7 @@ export const states = [
 ] as const;
 export type State = (typeof states)[number];
 
-/** In the place of a name, before `has`: any master, so that a goal does not tell which. */
+/** The word that stands for any master before `has`, so that a goal does not give away which one. */
 export const ANY_MASTER = 'master';
 
 /** How busy and how full a server is now. Without a name, each is the highest of any running server. */
@@ -71,7 +71,7 @@ export type Quantity = (typeof quantities)[number];
 export type QuantityOfServer = (typeof quantitiesOfServers)[number];
 
 export type Fact =
-  /** Keys and values are byte strings. */
+  /** A fact about a process's state. Keys and values are byte strings. */
   | {
       readonly kind: 'state';
       readonly name: string;
@@ -80,7 +80,10 @@ export type Fact =
       /** With `has`: the key has this string as its value, or has another value. */
       readonly value?: { readonly text: string; readonly isEqual: boolean };
     }
-  /** Times are microseconds, and shares are percent. Without `than` it only asks for the number. */
+  /**
+   * A fact about a count. Times are microseconds, and shares are percent. Without `than` it only asks for the
+   * number.
+   */
   | {
       readonly kind: 'count';
       readonly count: string;

@@ -82,7 +82,10 @@ export function masterToGrow(
   );
 }
 
-/** Of the acting master, or of the old one until `make-cluster` is done. */
+/**
+ * Returns whether the world can grow, and how far `make-cluster` is. It is shown on the acting master, or on
+ * the old one until `make-cluster` is done.
+ */
 export function growthOf(run: RunState, config: Config): GrowthView {
   const [noSentinels = null, noCluster = null] = (['sentinel', 'cluster'] as const)
     .map((into) => masterToGrow(run, config, into))

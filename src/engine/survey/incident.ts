@@ -27,7 +27,7 @@ export interface Incident {
   outageAt: number | null;
   /** The lost writes when all was last served. */
   lostBeforeOutage: number;
-  /** What writes have failed for in it, up to `countedAt`. */
+  /** The causes for which writes have failed in this incident, up to `countedAt`. */
   blockages: Blockage[];
   countedAt: number;
   /** The servers that were promoted in it. */
@@ -78,7 +78,10 @@ function begin(incident: Incident, { total, ended }: Outages): void {
 const isResumed = ({ since, ended }: Outages): boolean =>
   since !== null && since <= (ended.at(-1)?.[1] ?? -Infinity) + FOLLOWS_WITHIN;
 
-/** Any other outage begins an incident, whatever its cause. One that ends in the same instant is none. */
+/**
+ * Begins a new incident when an outage starts, whatever its cause, unless it closely follows a step or
+ * another outage. An outage that ends in the same instant does not count.
+ */
 export function followOutage(incident: Incident, writes: Outages, now: number): void {
   const { since } = writes;
   if (since === null || since === now || since === incident.outageAt) return;
@@ -86,18 +89,24 @@ export function followOutage(incident: Incident, writes: Outages, now: number): 
   if (since > incident.changedAt + FOLLOWS_WITHIN && !isResumed(writes)) begin(incident, writes);
 }
 
-/** Sentinels replace a master by themselves, so the incident began with its fault. */
+/** Whether sentinels are replacing a master by themselves. Then the incident began with its fault. */
 const isFaultAnswered = (run: RunState): boolean =>
   watchersIn(run).some(
     ({ status, group }) => status === 'up' && isFailingOver(group) && !group.forced && !group.coordinated,
   );
 
-/** Call it before service is checked, since that may begin an outage. */
+/**
+ * Records the number of lost writes while there is no outage. Call it before service is checked, since that
+ * may begin one.
+ */
 export function rememberLosses(incident: Incident, writes: Outages, lost: number): void {
   if (writes.since === null) incident.lostBeforeOutage = lost;
 }
 
-/** Call it before service is checked, since that may find another cause. */
+/**
+ * Adds the time since the last call to the present cause of the outage. Call it before service is checked,
+ * since that may find another cause.
+ */
 export function countBlockage(incident: Incident, { writes, blocker, slot }: Monitor, now: number): void {
   if (writes.since === null || blocker === null) return;
   const lasted = now - Math.max(incident.countedAt, writes.since);
@@ -111,10 +120,16 @@ export function countBlockage(incident: Incident, { writes, blocker, slot }: Mon
   else incident.blockages.push({ cause, node, slot, lasted });
 }
 
-/** Until a promotion, these follow from the failure of the old master. */
+/**
+ * Whether writes failed for lack of a slot's owner. Until a promotion, that follows from the failure of the
+ * old master.
+ */
 const isUncovered = ({ cause }: Blockage): boolean => cause === 'clusterDown' || cause === 'noOwner';
 
-/** Without a cluster, a promotion begins an incident too. During an outage, that incident began with the outage. */
+/**
+ * Updates the incident for a note, which may begin a new one. Without a cluster, a promotion begins one too.
+ * During an outage, that incident began with the outage.
+ */
 export function followIncident(
   incident: Incident,
   run: RunState,

@@ -16,7 +16,10 @@ import type { Roles } from './slotless/roles';
 const hasClientsIn = ({ processes }: RunState): boolean =>
   processes.some(({ kind }) => ['client', 'workload', 'sockets'].includes(kind));
 
-/** While its master does not serve, the assumed client moves to another master that has acknowledged a person's write. */
+/**
+ * Moves the assumed client to the master that has acknowledged a person's write, if its own master does not
+ * serve.
+ */
 export function followWrite(run: RunState, monitor: Monitor, { spares }: Roles, by: string): void {
   if (monitor.isCluster || monitor.blocker === null || run.endpoint !== null || spares.has(by)) return;
   if (hasClientsIn(run) || run.processes.some(({ kind }) => kind === 'sentinel')) return;
@@ -29,7 +32,10 @@ export function followWrite(run: RunState, monitor: Monitor, { spares }: Roles, 
   markChange(monitor, run.now);
 }
 
-/** A client process knows nothing of the assumed one, so its own first address counts from its start. */
+/**
+ * Resets the assumed client's address once a client process exists. That process knows nothing of the assumed
+ * one, so its own first address counts from its start.
+ */
 function yieldToClients(run: RunState, monitor: Monitor): void {
   if (!monitor.mayDiffer || !run.processes.some(({ kind }) => kind === 'client' || kind === 'workload'))
     return;
@@ -38,8 +44,9 @@ function yieldToClients(run: RunState, monitor: Monitor): void {
 }
 
 /**
- * The first master gets the clients. While the lab is set up, the assumed client goes with it when it begins to copy another.
- * Once it has had a replica, that is a failover, of which only sentinels tell a client.
+ * Updates which server the lab's clients use, and which servers are spare. The first master gets the clients.
+ * While the lab is set up, the assumed client goes with it when it begins to copy another. Once it has had a
+ * replica, that is a failover, of which only sentinels tell a client.
  */
 export function followLab(run: RunState, monitor: Monitor, { spares, copied }: Roles): void {
   yieldToClients(run, monitor);

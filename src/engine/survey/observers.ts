@@ -103,7 +103,7 @@ export interface Observers {
   onAct(action: Action, isRefused: boolean): void;
   /** L1. Makes a change to processes, perhaps within the handling of an input, whose own notes are judged afterwards. */
   onChange<T>(change: () => T): T;
-  /** The run has been restored to another instant. */
+  /** Called after the run has been restored to another instant. */
   onRestored(): void;
 }
 
@@ -271,7 +271,10 @@ export function historyOf(run: RunState, index: number): PastCondition[] {
 export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
 export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
 
-/** V1. The assumed client is among the processes that `*` stands for. */
+/**
+ * V1. Updates the cuts and the assumed client's reach after a `cut` or `heal`. The assumed client is among
+ * the processes that `*` stands for.
+ */
 function followCuts(run: RunState, config: Config, action: Extract<Action, { type: 'cut' | 'heal' }>): void {
   const state = stateOf(run);
   const { isolated } = state.monitor;
@@ -285,7 +288,10 @@ function followCuts(run: RunState, config: Config, action: Extract<Action, { typ
 }
 
 export interface Service {
-  /** µs in which some client could not write to some slot, and could not read from one. */
+  /**
+   * The time in which some client could not write to some slot, and that in which it could not read from one,
+   * µs.
+   */
   readonly missing: number;
   readonly missingReads: number;
   readonly readsFail: boolean;
@@ -332,7 +338,7 @@ export function ledgerTotals(run: RunState): LedgerTotals {
 export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRow[] =>
   rowsFrom(stateOf(run).checkers.ledger, run, wanted);
 
-/** W7. By number: the writes whose key has been overwritten or has gone since. */
+/** W7. Returns the writes whose key has been overwritten or has gone since, by their number. */
 export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
   outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
 
@@ -340,11 +346,11 @@ export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
 export const supersededWrites = (run: RunState): ReadonlySet<number> =>
   supersededIn(ledgerOf(run), run, masterWithoutSlots(run));
 
-/** W13. */
+/** W13. Visits each write that is at risk, with the server at which it is shown. */
 export const eachAtRiskOf = (run: RunState, visit: RiskVisitor): void =>
   eachAtRiskOn(ledgerOf(run), run, rolesOf(run), () => masterWithoutSlots(run), visit);
 
-/** W13. By server. */
+/** W13. Returns the number of writes at risk, by server name. */
 export function atRiskOf(run: RunState): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   eachAtRiskOf(run, (_, name, count) => counts.set(name, (counts.get(name) ?? 0) + count));

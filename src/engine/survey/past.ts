@@ -26,7 +26,7 @@ export interface Past {
   readonly shutDown: Set<string>;
   /** Replicas whose master has ended since they were told to copy it. */
   readonly outlived: Set<string>;
-  /** Only of processes that have ended once, since no other one can have moved. */
+  /** The first address of each process that has ended once. No other process can have moved. */
   readonly firstAddresses: Map<string, Address>;
   /** When each server last acknowledged a write that came from no workload, µs. */
   readonly writtenAt: Map<string, number>;
@@ -108,7 +108,10 @@ function replicasOf(run: RunState, name: string): readonly string[] {
   );
 }
 
-/** A promotion is noted before the server drops its master. */
+/**
+ * Returns the name of the master that a server copied before its promotion. The promotion is noted before the
+ * server drops its master.
+ */
 function masterBefore(run: RunState, name: string): string | undefined {
   const servers = serversOf(run);
   const seen = servers.find((each) => each.name === name);

@@ -6,20 +6,23 @@ import type { ProcessRecord, RunState } from '../kernel/state';
 import type { PastCondition } from './view';
 
 interface Period extends PastCondition {
-  /** It is told if it lasts until then. */
+  /** The instant until which the pause must last to be reported. */
   readonly countsAt: number;
   isOpen: boolean;
   overAt: number | null;
 }
 
-/** By the index of the server. */
+/** The pauses of each server, by its index. */
 export type Pauses = Map<number, Period[]>;
 
 const MOST_PERIODS = 20;
 
 const isShutdown = ({ condition }: Period): boolean => condition === 'awaitsReplicas';
 
-/** Runs after each input of a process, so the usual case must cost almost nothing. */
+/**
+ * Records the beginning or end of a server's pause. It runs after each input of a process, so the usual case
+ * must cost almost nothing.
+ */
 export function followPause(pauses: Pauses, { processes, now }: RunState, index: number): void {
   const process = processes[index];
   if (process === undefined || !isServer(process.kind)) return;
@@ -43,7 +46,10 @@ export function followPause(pauses: Pauses, { processes, now }: RunState, index:
   pauses.set(index, [...periods.slice(-MOST_PERIODS), begun]);
 }
 
-/** V2. The length of the wait is unknown, so it counts from its 100th ms, like the outage. The exit tells its end. */
+/**
+ * V2. Records the time in which SHUTDOWN waits for replicas. Its length is unknown, so it counts from its
+ * 100th ms, like the outage. The note of the exit reports its end.
+ */
 function followShutdown(
   pauses: Pauses,
   process: ProcessRecord,

@@ -8,7 +8,10 @@ import type { RunState } from '../kernel/state';
 import { messagesUnderWay } from '../kernel/tamper';
 import type { Flight } from '../record';
 
-/** The queue does not keep when a message was sent, so `sentAt` is one latency before its arrival, and now at the latest. */
+/**
+ * Returns the messages that are on the wire. The queue does not keep when one was sent, so `sentAt` is one
+ * latency before its arrival, and now at the latest.
+ */
 export function flightsIn(run: RunState): Flight[] {
   return messagesUnderWay(run).flatMap(({ connection, end, message, arrivesAt }) => {
     const from = processAt(run.connections, connection, end);
@@ -28,7 +31,7 @@ export interface StuckRequest {
   readonly how: 'waiting' | 'refused';
 }
 
-/** A request that is younger may just be on its way, µs. */
+/** The age from which a request counts as stuck, µs. A younger one may just be on its way. */
 const STUCK_AFTER = 100_000;
 
 /** The latest request that waits at one of these servers, or whose connection one of them has refused. */

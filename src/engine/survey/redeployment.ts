@@ -17,7 +17,10 @@ interface Memory {
   readonly rows: Rows;
 }
 
-/** Each node has its seat from its start, before it has its role. */
+/**
+ * Updates the observers' memory when the world gets sentinels or becomes a cluster. Each node has its shard
+ * and row from its start, before it has its role.
+ */
 export function followDeployment(
   { monitor, past, scalings, shards, rows }: Memory,
   run: RunState,

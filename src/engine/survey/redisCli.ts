@@ -24,7 +24,7 @@ function creates({ program, input }: Job): boolean {
 
 export const isCreating = (run: RunState): boolean => operatorsIn(run).some(({ jobs }) => jobs.some(creates));
 
-/** T4. The session that waits for this redirect will ask the other node. */
+/** T4. Whether the redis-cli session that waits for this redirect will ask the other node. */
 export function isFollowed(run: RunState, { process, causes }: Note): boolean {
   const follows = (one: Running): boolean =>
     one.kind === 'session' &&
@@ -51,7 +51,10 @@ function answererOf(run: RunState, note: Note): number {
   return session ? listenerAt(run, session.to) : -1;
 }
 
-/** Of a terminal's command on a key of database 0: who has answered, and in a cluster the slot. */
+/**
+ * Returns which server has answered a terminal's command on a key of database 0, and in a cluster the key's
+ * slot.
+ */
 export function routeOf(run: RunState, note: Extract<Note, { type: 'answered' }>): NoteContext {
   const key = firstKey(note.argv);
   const server = run.processes[answererOf(run, note)];
@@ -60,7 +63,7 @@ export function routeOf(run: RunState, note: Extract<Note, { type: 'answered' }>
   return { answeredBy: server.name, ...slots };
 }
 
-/** T15. The answer is CLUSTERDOWN from a node that only waits before it serves. */
+/** T15. Whether the answer is CLUSTERDOWN from a node that only waits before it serves. */
 export function isTooEarly(run: RunState, note: Note): boolean {
   if (note.type !== 'answered' || note.reply.type !== 'error') return false;
   if (!note.reply.text.startsWith('CLUSTERDOWN The cluster is down')) return false;
@@ -86,7 +89,7 @@ export function cutOffAnswerer(run: RunState, note: Note): string | undefined {
   return isCutOff ? processes[server]?.name : undefined;
 }
 
-/** The last line of redis-cli is a replica's refusal of SETSLOT, and no node has a slot open. */
+/** Whether the last line of redis-cli is a replica's refusal of SETSLOT, and no node has a slot open. */
 export function isRefusedByReplica({ processes }: RunState, last: Note | null): boolean {
   if (last?.type !== 'operatorSaid' || !/SETSLOT only with (?:masters|primaries)/.test(last.text))
     return false;

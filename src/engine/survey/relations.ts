@@ -57,7 +57,7 @@ function resending({ connections, paths, processes }: RunState): Map<number, str
   return held;
 }
 
-/** By the name of the server. */
+/** Counts the connections of real programs that wait in vain for an answer, by the name of the server. */
 function stalledIn({ processes, paths, connections }: RunState): Map<string, number> {
   const stalled = new Map<string, number>();
   const from = processes.findIndex(({ kind }) => kind === 'sockets');
@@ -119,7 +119,10 @@ const withoutAuthPass = (run: RunState): ReadonlySet<number> =>
 const isFed = (view: ServerView): boolean =>
   view.role === 'replica' && view.linkUp && !view.cutOff && view.lag !== null;
 
-/** Writes move between the shards of a cluster only with their slots, so there a replica is compared with its own master. */
+/**
+ * Returns a test of whether a server has acknowledged writes that no other master has. Writes move between
+ * the shards of a cluster only with their slots, so there a replica is compared with its own master.
+ */
 function lastCopiesIn(run: RunState, { nodes }: Survey): (view: NodeView) => boolean {
   const { isCluster } = monitorOf(run);
   const { promoted } = pastOf(run);
@@ -154,7 +157,7 @@ function outweighsEndpoint(run: RunState, view: NodeView, { nodes }: Survey): bo
     : surplus > 0;
 }
 
-/** Of a dead server. */
+/** Returns the name of the master that a dead server's redis.conf names, or null. */
 function masterAtStart(run: RunState, process: ProcessRecord): string | null {
   const [ip = '', port] = serverOf(process).configFile.parameters.replicaof.split(' ');
   if (process.status !== 'dead' || port === undefined) return null;
@@ -164,7 +167,10 @@ function masterAtStart(run: RunState, process: ProcessRecord): string | null {
   );
 }
 
-/** `own` is the client that carries a person's commands to it, if there is one yet. */
+/**
+ * Whether the server would run a person's command now. `own` is the client that carries those commands, if
+ * there is one yet.
+ */
 function takesCommands(
   { now, connections }: RunState,
   process: ProcessRecord,
@@ -193,13 +199,18 @@ const asksForMaster = ({ kind, state }: ProcessRecord): boolean =>
 
 const ROLE_CHANGE = /^(FAILOVER|REPLICAOF|SLAVEOF|CLUSTER (FAILOVER|REPLICATE|RESET))\b/i;
 
-/** A request stays in a frozen server's socket after its client has given up. */
+/**
+ * Whether an input is a command that changes the server's role. A request stays in a frozen server's socket
+ * after its client has given up.
+ */
 const changesRole = (input: Input): boolean =>
   input.type === 'message' &&
   input.message.kind === 'request' &&
   ROLE_CHANGE.test((input.message as Request).argv.slice(0, 2).join(' '));
 
-/** A running replica or sentinel expects its master at an address where this server was, and nothing is now. */
+/**
+ * Whether a running replica or sentinel expects its master at this old address, where nothing listens now.
+ */
 function isSoughtAt(run: RunState, old: Address): boolean {
   const isSought =
     serversOf(run).some(

@@ -6,7 +6,7 @@ import type { RunState } from '../kernel/state';
 import type { Shards } from './shards';
 import type { ServerView } from './view';
 
-/** By shard: the index of the server in each row, or null where one has left. */
+/** For each shard, the index of the server in each row, or null where one has left. */
 export type Rows = Map<number, (number | null)[]>;
 
 interface Seating {
@@ -34,7 +34,7 @@ function takeRow(rows: Rows, index: number, shard: number): void {
   rows.set(shard, members);
 }
 
-/** This process may be new, or in another shard than before. */
+/** Gives a server a row in its shard if it is new or has changed shards, and frees its old row. */
 export function followRow({ shards, rows }: Seating, run: RunState, index: number): void {
   const { kind } = processAtIndex(run, index);
   const shard = kind === 'node' ? (shards.get(index) ?? 0) : 0;

@@ -5,7 +5,10 @@ import type { RunState } from '../kernel/state';
 import type { NoteContent } from '../record';
 import type { Scaling } from './view';
 
-/** By name. A server that a person has never added, drained or removed has no entry. */
+/**
+ * The scaling state of each server, by name. A server that a person has never added, drained or removed has
+ * no entry.
+ */
 export type Scalings = Map<string, Scaling>;
 
 const none: Scaling = { isAdded: false, gaveSlots: false, hasLeft: false, isShutDown: false };
@@ -15,7 +18,10 @@ function set(scalings: Scalings, name: string, flag: keyof Scaling, value: boole
   if (before[flag] !== value) scalings.set(name, { ...before, [flag]: value });
 }
 
-/** Only the action `add` counts. In the lab, every server begins with the note `added`. */
+/**
+ * Marks the newest server as added. Only the action `add` counts, because in the lab every server begins with
+ * the note `added`.
+ */
 export function followAdd(scalings: Scalings, { processes }: RunState): void {
   const added = processes.findLast(({ kind }) => kind === 'node' || kind === 'server');
   if (added) set(scalings, added.name, 'isAdded', true);

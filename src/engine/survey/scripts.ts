@@ -6,11 +6,11 @@ import type { TerminalState } from '../terminal/state';
 const intervenes =
   /\b(?:shutdown|p?kill|killall|(?:redis|valkey)-(?:server|sentinel)|failover|replicaof|slaveof|debug)\b/i;
 
-/** The syntax that a frame may still run. */
+/** Returns the syntax that an entry of the shell's stack may still run. */
 const restOf = ({ node, at }: Frame): unknown =>
   node.type === 'list' ? node.items.slice(at) : node.type === 'for' ? node : null;
 
-/** What follows a server, an editor or `tail -f` waits for a person. */
+/** Whether a job will go on by itself. What follows a server, an editor or `tail -f` waits for a person. */
 const goesOn = ({ waits }: ShellJob): boolean => !['server', 'editor', 'tail'].includes(waits?.for ?? '');
 
 function restIn({ jobs, typed }: TerminalState): unknown[] {

@@ -9,7 +9,7 @@ import type { NoteBody } from '../kernel/process';
 import { processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 
-/** By the index of the server. */
+/** The number of each server's shard, by the index of the server. */
 export type Shards = Map<number, number>;
 
 export function createShards(run: RunState, config: Config): Shards {
@@ -20,7 +20,10 @@ export function createShards(run: RunState, config: Config): Shards {
   return shards;
 }
 
-/** In a formed cluster a shard has the number of its master. Every other node begins a shard of its own. */
+/**
+ * Returns the shard in which the node with that number begins. In a formed cluster a shard has the number of
+ * its master. Every other node begins a shard of its own.
+ */
 function firstShard({ masters, replicas, formed, servers, lab }: Config, number: number): number {
   if (lab) return number;
   if (servers.length > 0) {
@@ -33,7 +36,10 @@ function firstShard({ masters, replicas, formed, servers, lab }: Config, number:
   return number < settled ? Math.floor((number - masters) / replicas) : number - settled + masters;
 }
 
-/** Replicas have given up the numbers that they began with, and a reset node may have taken the next one. */
+/**
+ * Returns the lowest unused shard number from `least` on. Replicas have given up the numbers that they began
+ * with, and a reset node may have taken the next one.
+ */
 function freeShard(shards: Shards, least: number): number {
   const taken = new Set(shards.values());
   let shard = least;

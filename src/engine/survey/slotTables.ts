@@ -7,7 +7,7 @@ import type { RunState } from '../kernel/state';
 export interface BelievedRange {
   readonly first: number;
   readonly last: number;
-  /** Null if the client knows no owner. */
+  /** The owner of the range, or null if the client knows none. */
   readonly server: string | null;
 }
 

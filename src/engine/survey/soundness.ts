@@ -12,7 +12,9 @@ import { iAmMaster } from '../cluster/cluster';
 /** A replica that is so far behind does not keep up, µs. */
 const TOO_LATE = 1_000_000;
 
-/** In a cluster, a link that is slower than the node timeout is as bad as a cut. */
+/**
+ * Whether a cut separates two servers. In a cluster, a link that is slower than the node timeout is as bad.
+ */
 const areApart = ({ paths }: RunState, a: ServerView, b: ServerView): boolean =>
   isCut(paths, a.index, b.index) ||
   isCut(paths, b.index, a.index) ||
@@ -24,7 +26,10 @@ export function countCutOff(run: RunState, servers: readonly ServerView[]): numb
   return running.filter((a) => running.some((b) => a !== b && areApart(run, a, b))).length;
 }
 
-/** A replica believes for a while that its link is up, although it is cut or either end has stopped. `lag` knows the latter. */
+/**
+ * Counts the master's replicas that keep up. It does not trust `linkUp`: a replica believes for a while that
+ * its link is up, although it is cut or either end has stopped. `lag` knows the latter.
+ */
 export const countSynced = (run: RunState, master: ServerView, servers: readonly ServerView[]): number =>
   servers.filter(
     (one) =>
@@ -35,7 +40,10 @@ export const countSynced = (run: RunState, master: ServerView, servers: readonly
       !areApart(run, one, master),
   ).length;
 
-/** A node keeps its mark on a slot that it has given away, but no longer acts on it. */
+/**
+ * Returns the slots that a node is migrating or importing. It keeps its mark on a slot that it has given
+ * away, but no longer acts on it.
+ */
 const openSlotsOf = ({ migrating, importing, ownership, id }: ClusterState): readonly number[] => [
   ...[...migrating.keys()].filter((slot) => ownerOf(ownership, slot) === id),
   ...importing.keys(),

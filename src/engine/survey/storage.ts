@@ -16,7 +16,10 @@ const MOST_WORDS = 30;
 const MOST_BYTES = 120;
 const LOADED_US = 2_500_000;
 
-/** The followed keys come first. Among many, other names would change all the time. */
+/**
+ * Returns the number of keys and a few of them, the followed ones first. Among many keys no others are named,
+ * since they would change all the time.
+ */
 function sampleOf(dataset: Dataset, followed: readonly string[]): KeySample {
   const database = databaseAt(dataset, 0);
   const length = keysIn(database) > MOST_KEYS ? 0 : keysIn(database);
@@ -54,7 +57,7 @@ function loadedFrom(
   return loaded?.dirty === dirty && now - loaded.at < LOADED_US ? loaded.from : null;
 }
 
-/** Undefined unless the world is one server without slots. */
+/** Returns the server's memory and files. Undefined unless the world is one server without slots. */
 export function storageOf(run: RunState, followed: readonly string[]): StorageView | undefined {
   const [only, ...others] = serversOf(run);
   if (!only || only.cluster || others.length > 0) return undefined;

@@ -366,7 +366,10 @@ export function nameOfId(run: RunState, id: number): string {
 
 // ── Slots ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Nodes share one slot map until one of them learns something else, so each map is read once. */
+/**
+ * Returns a function that gives the slots a node claims by its own table. Nodes share one slot map until one
+ * of them learns something else, so each map is read once.
+ */
 function ownClaims(): Whole['claimsOf'] {
   const read = new Map<Ownership, ReadonlyMap<number, readonly Range[]>>();
   return ({ node: { cluster } }) => {

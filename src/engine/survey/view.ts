@@ -56,7 +56,7 @@ interface ProcessView extends Doubts, MessagesView {
 }
 
 export interface ServerView extends ProcessView {
-  /** By its own belief, as last known. */
+  /** Its role by its own belief, as last known. */
   readonly role: 'master' | 'replica';
   /** Name of the master it follows by its own belief, or null. */
   readonly master: string | null;
@@ -77,25 +77,29 @@ export interface ServerView extends ProcessView {
   /** W9. Age of the oldest acknowledged write that it lacks, µs; null for masters, dead servers, and during a full copy. */
   readonly behind: number | null;
   /**
-   * W9. Set if a replica's figures are no lag, because it does not follow a living master that acts for its group: it follows a
-   * replaced master, or lacks the last write that its dead master acknowledged, or neither. Or it has taken writes
-   * of its own, or lacks those that its master took as a replica.
+   * W9. Why a replica's `lag` and `behind` are no ordinary lag. Either it does not follow a living master
+   * that acts for its group: it follows a replaced master, or lacks the last write that its dead master
+   * acknowledged, or neither. Or it has taken writes of its own, or lacks those that its master took as a
+   * replica.
    */
   readonly unmeasured?: 'followsOld' | 'lacksWrites' | 'ownWrites' | 'unled' | null;
   readonly linkUp: boolean;
   /** A running master that refuses writes because too few replicas keep up (min-replicas-to-write). */
   readonly refusesWrites: boolean;
-  /** It is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
+  /** Whether it is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
   readonly outOfMemory?: boolean;
-  /** Only while it is out of memory. */
+  /** Its maxmemory-policy, only while it is out of memory. */
   readonly maxmemoryPolicy?: string;
-  /** Null unless its process is up. With `busy`, the command in capitals, if a client has sent it. */
+  /**
+   * Why it is slow or refuses; null unless its process is up. With `busy`, `busyWith` is the command in
+   * capitals, if a client has sent it.
+   */
   readonly condition: ServerCondition | null;
   readonly busyWith: string | null;
   /** With `overloaded`, a key that a third of its waiting requests ask for. With `paused`, the reason. */
   readonly hotKey: string | null;
   readonly pausedBy: 'command' | 'failover' | 'shutdown' | 'slotMigration' | null;
-  /** Set from its `exited` note until the process is gone. */
+  /** Its last work, from its `exited` note until the process is gone. */
   readonly ending?: Ending;
   /** Its latest conditions, the present one included. */
   readonly history?: readonly PastCondition[];
@@ -107,11 +111,11 @@ export interface ServerView extends ProcessView {
   readonly diskStalled: boolean;
   /** Its link has never been up, and nothing is wrong: it shakes hands, or its master has yet to begin the copy. */
   readonly awaitsCopy?: boolean;
-  /** The same of a replica with a history of its own, while it shakes hands. */
+  /** Like `awaitsCopy`, for a replica with a history of its own, while it shakes hands. */
   readonly connects?: boolean;
   /** Progress of a full copy, 0…1, or null. */
   readonly copying: number | null;
-  /** From its second full copy in a row on, also between the attempts. */
+  /** Its repeated full copies. Set from the second in a row on, also between the attempts. */
   readonly copyLoop: CopyLoop | null;
   readonly clusterState: 'ok' | 'fail';
   /** S7 to S10. Why a running master that claims slots has the state `fail`. M3: a slot that it imports misses a failover. */
@@ -136,21 +140,24 @@ export interface ServerView extends ProcessView {
   readonly maxmemory: number;
   readonly commandTime: number;
   readonly load: LoadView;
-  /** It has evicted keys in the last two seconds, and is still full. */
+  /** Whether it has evicted keys in the last two seconds, and is still full. */
   readonly isEvicting: boolean;
   readonly strains?: readonly Strain[];
   readonly election: ElectionView | null;
   readonly countdown?: Countdown;
   /** A sentinel has chosen it as the next master. */
   readonly chosen: boolean;
-  /** Only on the acting master of a world with sentinels, and null while they have nothing to do. */
+  /**
+   * Whether the sentinels will replace it. Set only on the acting master, and null while they have nothing to
+   * do.
+   */
   readonly sentinelOutlook: SentinelOutlook | null;
   /** Without a cluster: it was added, and has had nothing to do with the other servers or the clients. */
   readonly spare: boolean;
   readonly scaling?: Scaling | null;
-  /** Only one server has it: see growth.ts. */
+  /** Whether the world can grow. Only one server has it: see growth.ts. */
   readonly growth?: GrowthView;
-  /** Absent in a cluster. */
+  /** What a crash or a failover would mean for it. Absent in a cluster. */
   readonly prospects?: Prospects;
   /** C78. Clients are configured with its present address. Absent where a cluster or sentinels tell them the master. */
   readonly isEndpoint?: boolean;
@@ -161,9 +168,9 @@ export interface ServerView extends ProcessView {
 /** What has happened to a server on its way into the deployment, or out of it. */
 export interface Scaling {
   readonly isAdded: boolean;
-  /** It has migrated slots since the last failover. */
+  /** Whether it has migrated slots since the last failover. */
   readonly gaveSlots: boolean;
-  /** It was reset, as del-node does it, and has met no node since. */
+  /** Whether it was reset, as del-node does it, and has met no node since. */
   readonly hasLeft: boolean;
   readonly isShutDown: boolean;
 }
@@ -171,11 +178,11 @@ export interface Scaling {
 export interface Prospects {
   /** What a crash leaves: nothing, a snapshot, or an append-only file synced each second or at each write. Null if none fits. */
   readonly keeps: 'nothing' | 'rdb' | 'aof' | 'aofAlways' | null;
-  /** Of a replica: the way from the server that it copies. `blocked` also if that one does not run. */
+  /** The state of the path from a replica's master to it. `blocked` also if that master does not run. */
   readonly feed: 'open' | 'slow' | 'blocked' | null;
-  /** Of the acting master, if sentinels watch. */
+  /** Whether the sentinels could replace it. Set only for the acting master, if sentinels watch. */
   readonly readiness: Readiness | null;
-  /** Of a second master: a sentinel will make it a replica. */
+  /** Whether a sentinel will make this second master a replica. */
   readonly willFollow: boolean;
 }
 
@@ -257,21 +264,24 @@ export type { ClientView, ProgramView };
 export interface LedgerTotals {
   readonly sent: number;
   readonly acknowledged: number;
-  /** Sent and never acknowledged: answered with an error, or given up. */
+  /** The writes that were sent and never acknowledged: answered with an error, or given up. */
   readonly failed: number;
   readonly lost: number;
   readonly lostBy: Readonly<Record<LossReason, number>>;
-  /** Applied by the key's owner and all its running replicas, at least one; by the owner and some other servers; by the owner alone. */
+  /**
+   * The writes applied by the key's owner and all its running replicas, at least one; by the owner and some
+   * other servers; by the owner alone.
+   */
   readonly everywhere: number;
   readonly someReplicas: number;
   readonly masterOnly: number;
-  /** Not on a running owner, but on another server, on a disk or in flight. */
+  /** The writes that are not on a running owner, but on another server, on a disk or in flight. */
   readonly elsewhere: number;
   /** The part of `elsewhere` that another running master has. */
   readonly otherMaster: number;
-  /** Not on a running owner, and overwritten or deleted since. */
+  /** The writes that are not on a running owner, and were overwritten or deleted since. */
   readonly superseded: number;
-  /** On some disk, so a power cut everywhere would not lose them. */
+  /** The writes that are on some disk, so a power cut everywhere would not lose them. */
   readonly durable: number;
   /** Number of the first remembered row; the last one is `acknowledged`. */
   readonly firstRow: number;
@@ -320,7 +330,7 @@ export interface SentinelView extends ProcessView {
   readonly follows: string | null;
   /** Its ping to that process is overdue. */
   readonly isUnanswered?: boolean;
-  /** Only about servers and sentinels that it holds down. */
+  /** Its verdicts on the servers and sentinels that it holds down. */
   readonly verdicts: readonly SentinelVerdict[];
   readonly quorum: number;
   readonly knownReplicas: number;

@@ -6,7 +6,10 @@ import type { Note, NoteContext } from '../../record';
 import { holdsKey } from '../../server/keyspace/lookup';
 import type { ServerProcess } from '../../server/state';
 
-/** A key that exists nowhere gets ASK, too, and a write may delete its key. Neither is named. */
+/**
+ * Returns the key of the read that got this ASK, if the target has it. A key that exists nowhere gets ASK
+ * too, and a write may delete its key, so neither is named.
+ */
 export function askedKey(
   { processes }: RunState,
   { how, to, causes, at }: Note & { readonly type: 'redirected' },

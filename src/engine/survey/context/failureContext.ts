@@ -10,7 +10,10 @@ import type { RunState } from '../../kernel/state';
 import type { Instant } from '../../kernel/time';
 import type { NoteContext } from '../../record';
 
-/** F4. On Redis the report of a master without slots counts, too. */
+/**
+ * F4. Counts the reports behind the node's latest FAIL, and the masters that could have reported. On Redis
+ * the report of a master without slots counts, too.
+ */
 export function agreementAt(node: NodeState): NoteContext {
   const { table, id } = node.cluster;
   const reported = table.reports.get([...table.failedAt.keys()].at(-1) ?? 0)?.by ?? [];
@@ -19,10 +22,16 @@ export function agreementAt(node: NodeState): NoteContext {
   return { reports: accusers.length, masters: new Set([...voters, ...accusers]).size };
 }
 
-/** The pause at a node timeout of 15 s, ms. At 5 s, Valkey was not measured to notice later than Redis. */
+/**
+ * The shortest pause between reconnects that is worth a mention, ms: that at a node timeout of 15 s. At 5 s,
+ * Valkey was not measured to notice later than Redis.
+ */
 const NOTICEABLE_MS = 750;
 
-/** G2. The peer that it has just begun to suspect is the only one without a link, and is tried only now and then. */
+/**
+ * G2. Returns the pause between reconnects, if the newly suspected peer is the only one without a link and is
+ * tried only now and then.
+ */
 export function slowRetryAt(node: NodeState, now: Instant): NoteContext {
   const { table } = node.cluster;
   const peer = table.suspects.at(-1) ?? 0;
@@ -35,7 +44,10 @@ export function slowRetryAt(node: NodeState, now: Instant): NoteContext {
     : {};
 }
 
-/** M9. The marks that a promoted replica has from its master. */
+/**
+ * M9. Returns the open slots that a promoted replica has inherited from its master, or says that it has
+ * missed one.
+ */
 export function inheritance(run: RunState, { cluster, server }: NodeState): NoteContext {
   const { processes, claims } = run;
   const master = server.master ? listenerAt(run, server.master.at) : -1;

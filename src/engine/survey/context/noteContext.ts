@@ -73,7 +73,7 @@ const refusingAmong = (run: RunState, names: readonly string[]): readonly string
 /** A server that leaves a request unanswered for so long counts as silent, µs. */
 const SILENT_AFTER = 500_000;
 
-/** A workload waits for a silent server, or its slot table will send the next request to one. */
+/** Whether a workload waits for a silent server, or its slot table will send the next request to one. */
 function waitsInVain(run: RunState): boolean {
   const mayBeSilent = !isWhole(run.paths) || run.processes.some(({ status }) => status === 'frozen');
   return run.processes.some(({ kind, state }, from) => {
@@ -94,7 +94,7 @@ function waitsInVain(run: RunState): boolean {
   });
 }
 
-/** A peer has restarted at another address than the one in this node's table. */
+/** Whether a peer has restarted at another address than the one in this node's table. */
 function hasMoved(run: RunState, { table }: ClusterState, id: number): boolean {
   const index = run.claims.get(id) ?? -1;
   const peer = run.processes[index];
@@ -119,7 +119,10 @@ function candidacy(run: RunState, note: Note): NoteContext {
   return { master: nameOf(run, myMaster(cluster)), isManual: cluster.attempt !== null, owners };
 }
 
-/** A master ignores the request of a node that it does not know. */
+/**
+ * Returns the context of a vote request: the candidacy, and the masters that will ignore it because they do
+ * not know the candidate.
+ */
 function voteRequest(run: RunState, note: Note): NoteContext {
   const cluster = clusterOf(run, note);
   const strangers = votersIn(cluster).flatMap((id) => {
@@ -312,14 +315,19 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   },
 };
 
-/** A client that MOVED has sent to a server knows only its address at first. The story calls it by its name. */
+/**
+ * Returns the name of the server that sent a reply. After MOVED, a client at first knows only its address.
+ */
 function replierOf(run: RunState, from: string): string {
   const [ip = '', port] = from.split(':');
   if (port === undefined) return from;
   return run.processes[listenerAt(run, { ip, port: Number(port) })]?.name ?? from;
 }
 
-/** The compiler cannot follow that each type of note meets its own reader. */
+/**
+ * Returns the note with the context that the reader for its type finds. The cast is needed because the
+ * compiler cannot match each type to its reader.
+ */
 export function withContext(run: RunState, note: Note, previous: Note | null): Note {
   if (note.type === 'reply') return { ...note, from: replierOf(run, note.from) };
   const read = readers[note.type] as Reader<NoteType> | undefined;

@@ -6,7 +6,10 @@ import { copyLoopsOf } from '../observers';
 
 type Resync = Extract<Note, { readonly type: 'fullResync' | 'partialResync' }>;
 
-/** The replica has the master's history, but the first byte that it lacks is no longer kept. */
+/**
+ * Whether the replica shares the master's history, but the backlog no longer has the first byte that it
+ * lacks.
+ */
 function isPastBacklog(run: RunState, note: Resync): boolean {
   const [replica, master] = [note.process, note.master].map((name) => serverNamed(run, name)?.server);
   if (!replica?.master?.continues || !master?.backlog) return false;

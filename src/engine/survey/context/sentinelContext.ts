@@ -65,7 +65,10 @@ export const subjectivelyDown: Reader<'+sdown'> = (run, note) => {
   };
 };
 
-/** SDOWN also ends without an answer, when down-after-milliseconds is raised. */
+/**
+ * Reads whether SDOWN has ended although the instance is still silent, as when down-after-milliseconds is
+ * raised.
+ */
 export const noLongerDown: Reader<'-sdown'> = (run, note) => {
   const { sentinel } = watcher(run, note);
   const instance = [...sentinel.masters.values()]

@@ -14,7 +14,10 @@ export function rivalOf({ processes }: RunState, claimant: string, known: string
   return rival ? { rival: rival.name } : {};
 }
 
-/** The node claims the slot and is not handing it over, and no other claims it under a config epoch as high. */
+/**
+ * Whether the node claims the slot and is not handing it over, and no other claims it under a config epoch as
+ * high.
+ */
 export function isSettledOwner({ processes }: RunState, owner: ClusterState, slot: number): boolean {
   const claims = ({ ownership, id }: ClusterState): boolean => ownerOf(ownership, slot) === id;
   const epochOf = ({ table, id }: ClusterState): number => table.configEpoch[id] as number;
@@ -27,7 +30,10 @@ export function isSettledOwner({ processes }: RunState, owner: ClusterState, slo
   );
 }
 
-/** The owner in the taker's table, unless that is outdated: its id is lost, or it neither has the slot nor has handed it over. */
+/**
+ * Returns the name of the slot's owner in the taker's table. Empty if that entry is outdated: the id is lost,
+ * or the node neither has the slot nor has handed it over.
+ */
 export function sourceOf(run: RunState, taker: ClusterState, slot: number): string {
   const listed = ownerOf(taker.ownership, slot);
   const process = run.processes[run.claims.get(listed) ?? -1];

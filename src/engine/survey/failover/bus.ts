@@ -9,21 +9,24 @@ import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import { cutsOf } from '../observers';
 
-/** Over a `slowLink`, some packets may still arrive in time. */
+/** What keeps two nodes from talking. Over a `slowLink`, some packets may still arrive in time. */
 export type Barrier = 'stopped' | 'unknown' | 'cut' | 'newAddress' | 'slowLink';
 
-/** Why the first node would get no answer from the second, or null. */
+/** A function that says why the first node would get no answer from the second, or returns null. */
 export type Bus = (a: SeenNode, b: SeenNode) => Barrier | null;
 
 export const nodeTimeoutUs = ({ server }: SeenNode): number =>
   server.parameters['cluster-node-timeout'] * 1000;
 
-/** From this share on, retransmissions may take longer than a node waits. */
+/** The share of lost packets from which retransmissions may take longer than a node waits. */
 const HEAVY_LOSS = 0.2;
 
 const MOST_CUTS = 31;
 
-/** With a bit for each cut, a partition of 1,000 nodes needs no look-up for each pair. */
+/**
+ * Returns a test of whether a cut separates two nodes. It uses a bit for each cut, so a partition of 1,000
+ * nodes needs no look-up for each pair.
+ */
 function severedIn(run: RunState): (a: SeenNode, b: SeenNode) => boolean {
   const { paths, processes } = run;
   const cuts = cutsOf(run);

@@ -34,7 +34,10 @@ export function candidacyOf(failure: Failure, replica: SeenNode): CandidacyVerdi
 const isAsking = ({ run }: Failure, { cluster: { election }, node }: SeenNode): boolean =>
   election.asked && !election.expired && run.now <= toInstant(election.startsAt + deadlines(node).timeout);
 
-/** E6. The replica has missed a move or its master's new epoch: the voter has one of its slots under a later epoch. */
+/**
+ * E6. Whether the voter has one of the replica's slots under a later epoch, because the replica has missed a
+ * move or its master's new epoch.
+ */
 function claimsTooMuch({ cluster }: SeenNode, { cluster: voter }: SeenNode): boolean {
   const master = myMaster(cluster);
   const epoch = cluster.table.configEpoch[master] ?? 0;
@@ -47,7 +50,10 @@ function claimsTooMuch({ cluster }: SeenNode, { cluster: voter }: SeenNode): boo
   return isStale;
 }
 
-/** E7. The replica counts by its own table. That gains the masters that it is about to hear of, and may keep those that they replaced. */
+/**
+ * E7. Returns how many votes the replica will need by its own table. That table gains the masters that it is
+ * about to hear of, and may keep those that they replaced.
+ */
 function quorumToCome({ bus, voters }: Failure, replica: SeenNode): number {
   const { table, ownership } = replica.cluster;
   const news = voters.filter((voter) => !isVoter(table, voter.cluster.id) && bus(replica, voter) === null);
@@ -106,7 +112,7 @@ function refusal({ run, owner, bus }: Failure, replica: SeenNode): CandidacyVerd
   return { state: 'dataTooOld', have, need, due };
 }
 
-/** F6. The node holds the master FAIL at that time. */
+/** F6. Whether the node will hold the master FAIL at that time. */
 function holdsFailAt(failure: Failure, node: SeenNode, at: number): boolean {
   const { owner, misses, willFail, view, need } = failure;
   const { table } = node.cluster;
@@ -126,7 +132,7 @@ function holdsFailAt(failure: Failure, node: SeenNode, at: number): boolean {
 const detectionTime = (seen: SeenNode): number =>
   2 * nodeTimeoutUs(seen) + (reconnectLimit(seen.node)?.pause ?? 0) * 1000;
 
-/** E14. Another shard's election may end the wait for the next one. */
+/** E14. Whether another shard's election may end the replica's wait for its next attempt. */
 const mayStartAnew = ({ running, owner }: Failure, replica: SeenNode): boolean =>
   traitsOf(replica.server).resetsElection &&
   running.some(({ cluster }) => {
@@ -134,7 +140,10 @@ const mayStartAnew = ({ running, owner }: Failure, replica: SeenNode): boolean =
     return master !== owner.cluster.id && (cluster.attempt !== null || hasFlag(cluster.table, master, FAIL));
   });
 
-/** F4. The slowest voter may be needed for the majority. */
+/**
+ * F4. Returns the latest instant by which the master is marked FAIL, µs. The slowest voter may be needed for
+ * the majority.
+ */
 const failedBy = ({ run, view, voters }: Failure, replica: SeenNode): number =>
   run.now + (view.failed ? 0 : Math.max(...[replica, ...voters].map(detectionTime)));
 
@@ -164,14 +173,17 @@ function progress(failure: Failure, replica: SeenNode): CandidacyVerdict {
     : { state: 'waitingElection', due, ...(!isFailed && isOldNews(failure) && { isUnaware: true }) };
 }
 
-/** F4. A FAIL message over a sound link has arrived by now. */
+/** F4. Whether the master's FAIL is old enough for its message to have arrived over any sound link. */
 const isOldNews = ({ run, running, owner }: Failure): boolean =>
   running.some(({ cluster: { table } }) => {
     const since = hasFlag(table, owner.cluster.id, FAIL) ? table.failedAt.get(owner.cluster.id) : undefined;
     return since !== undefined && run.now - toInstant(since) >= 100_000;
   });
 
-/** E2, E6. A rival can take the votes, and so can an earlier election. */
+/**
+ * E2, E6. Whether the replica may lose the election, and then have data too old for another. A rival can take
+ * the votes, and so can an earlier election.
+ */
 export function mayRunOut(failure: Failure, { replica: name }: CandidacyVerdict): boolean {
   const { run, running, voters, owner } = failure;
   const replica = running.find((node) => node.name === name);

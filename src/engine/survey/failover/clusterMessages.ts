@@ -15,7 +15,10 @@ export type Message = SentMessage & { readonly from: string };
 
 export type OpenElection = ElectionRecord & { readonly candidate: string };
 
-/** A lost election stays until the next one, since it explains the wait. */
+/**
+ * Returns the elections whose failed master still owns slots. A lost election stays until the next one, since
+ * it explains the wait.
+ */
 export function openElections(run: RunState, nodes: readonly SeenNode[], survey: Survey): OpenElection[] {
   return nodes.flatMap(({ name, status, cluster }) => {
     const record = electionsOf(run).get(name);
@@ -36,7 +39,10 @@ export const votesIn = ({ candidate, about, answers }: OpenElection): Message[] 
 const isRunningVoter = ({ status, cluster }: SeenNode): boolean =>
   status === 'up' && isVoter(cluster.table, cluster.id);
 
-/** From half the node timeout on, when Redis itself gives up the link. */
+/**
+ * Whether the observer's ping to that node is overdue. It is from half the node timeout on, when Redis itself
+ * gives up the link.
+ */
 function isUnanswered({ now }: RunState, observer: SeenNode, id: number): boolean {
   const { table } = observer.cluster;
   const ping = knows(table, id) ? (table.pingSent[id] ?? 0) : 0;
@@ -44,7 +50,10 @@ function isUnanswered({ now }: RunState, observer: SeenNode, id: number): boolea
   return ping !== 0 && 2 * (now - since) > nodeTimeoutUs(observer);
 }
 
-/** Gossip tells every node in turn. The first master that has heard it stands for them all. */
+/**
+ * Returns the name of the first master that has heard this report. Gossip tells every node in turn, so that
+ * one is shown for them all.
+ */
 function firstToHear(reporter: SeenNode, about: number, nodes: readonly SeenNode[]): string | undefined {
   const heard = nodes.flatMap(({ name, cluster }) => {
     const reports = cluster.table.reports.get(about);
@@ -54,7 +63,7 @@ function firstToHear(reporter: SeenNode, about: number, nodes: readonly SeenNode
   return heard.toSorted((a, b) => a.note - b.note)[0]?.name;
 }
 
-/** What the other masters have to say about one that has slots. */
+/** Returns the unanswered pings and the failure reports of the other masters about a master with slots. */
 export function suspicionsOf(run: RunState, suspect: SeenNode, nodes: readonly SeenNode[]): Message[] {
   const { id } = suspect.cluster;
   const voters = nodes.filter((node) => node !== suspect && isRunningVoter(node));

@@ -15,7 +15,7 @@ import { nodeTimeoutUs } from './bus';
 import { toInstant } from './candidacy';
 import type { Countdown, Outlook, ServerView, Survey } from '../view';
 
-/** A younger ping may just be on its way, µs. */
+/** The age from which a ping counts as unanswered, µs. A younger one may just be on its way. */
 const UNANSWERED = 100_000;
 /** E3. The longest delay of an election for each rank, with one cron, µs. */
 const DELAY_PER_RANK = 1_100_000;
@@ -23,7 +23,10 @@ const DELAY_PER_RANK = 1_100_000;
 const earliest = (all: readonly Countdown[]): Countdown | null =>
   all.reduce<Countdown | null>((first, each) => (first && first.until <= each.until ? first : each), null);
 
-/** An observer that does not wait yet may begin now. With a shorter timeout, it could still be the first. */
+/**
+ * Makes the countdown of one observer's timeout. An observer that does not wait yet counts from now, since
+ * with a shorter timeout it could still be the first.
+ */
 const silence = (from: number, length: number): Countdown[] => [
   { kind: 'silence', from, until: from + length },
 ];
@@ -33,7 +36,9 @@ function firstSilence({ now }: RunState, all: readonly Countdown[]): Countdown |
   return first && now - first.from >= UNANSWERED ? first : null;
 }
 
-/** F1. Only the suspicions of masters with slots count. */
+/**
+ * F1. Returns the countdowns until each master with slots suspects this node. Only their suspicions count.
+ */
 function nodeTimeout(run: RunState, { cluster: { id } }: SeenNode, nodes: readonly SeenNode[]): Countdown[] {
   return nodes.flatMap((observer) => {
     const { table, id: own } = observer.cluster;
@@ -67,7 +72,7 @@ function inCluster(run: RunState, { outlook }: Survey): (view: ServerView) => Co
   };
 }
 
-/** Q5. */
+/** Q5. Returns the countdown until this sentinel holds the server down, by down-after-milliseconds. */
 function downAfter(run: RunState, index: number, watcher: Watcher): Countdown[] {
   const { sentinel, group } = watcher;
   const instance = [group, ...group.replicas.values()].find(
@@ -80,7 +85,10 @@ function downAfter(run: RunState, index: number, watcher: Watcher): Countdown[] 
   return silence(from, Number(instance.downAfter) * 1000);
 }
 
-/** Q10. A sentinel acts at the first INFO after the server has called itself a master for four hello periods. */
+/**
+ * Q10. Returns the countdown until this sentinel makes a second master a replica. It acts at the first INFO
+ * after the server has called itself a master for four hello periods.
+ */
 function demotion(run: RunState, index: number, watcher: Watcher): Countdown[] {
   const { sentinel, group } = watcher;
   const rival = [...group.replicas.values()].find(({ address }) => listenerAt(run, address) === index);
@@ -109,7 +117,10 @@ function bySentinels(run: RunState): (view: ServerView) => Countdown | null {
   };
 }
 
-/** R12. Where a failover is in question, that is the wait that matters. */
+/**
+ * R12. Returns the countdown until a replica gives up its silent link. Null where a failover is in question,
+ * since that wait matters more.
+ */
 function replTimeout(
   run: RunState,
   { index, process, linkUp }: ServerView,

@@ -22,16 +22,22 @@ export interface Cluster {
   readonly need: number;
   /** The number of masters that a node can talk to. */
   reachOf(node: SeenNode): number;
-  /** Also those behind a slow link, and those that gossip may introduce. */
+  /**
+   * The masters that a node may hear from, including those behind a slow link and those that gossip may
+   * introduce.
+   */
   mayHear(node: SeenNode): readonly SeenNode[];
 }
 
 export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'willFail'> {
-  /** The node gets no answer from the master, for long enough to suspect it. */
+  /** Whether a node gets no answer from the master, for long enough to suspect it. */
   readonly misses: (node: SeenNode) => boolean;
   /** How many masters miss it. */
   readonly accusers: number;
-  /** Some node may collect enough reports after all: by the majority in its own table, or over slow links. */
+  /**
+   * Whether some node may collect enough reports after all: by the majority in its own table, or over slow
+   * links.
+   */
   mayFail(): boolean;
 }
 
@@ -39,7 +45,10 @@ export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'wi
 export const ELECTION_DELAY = 1_200_000;
 const FOUR_CRONS = 400_000;
 
-/** Detection takes up to two node timeouts of the observer. F6. A FAIL then stays for two more, in which the election must begin. */
+/**
+ * Whether a long command keeps the master busy long enough for a failover. Detection takes up to two node
+ * timeouts of the observer. F6: a FAIL then stays for two more, in which the election must begin.
+ */
 function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode): boolean {
   const { busyUntil } = processAtIndex(run, owner.index);
   const since = monitorOf(run).episodes[owner.index]?.from ?? run.now;
@@ -54,7 +63,7 @@ function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode): bool
 const counts = (node: SeenNode, { cluster }: SeenNode): boolean =>
   traitsOf(node.server).reporters === 'masters' || isVoter(cluster.table, cluster.id);
 
-/** In a large cluster, so many nodes are asked whether they would hear enough reports. */
+/** About how many nodes of a large cluster are checked for whether they would hear enough reports. */
 const SAMPLE = 24;
 
 export function detectionOf(cluster: Cluster, owner: SeenNode, isBusy: boolean): Detection {

@@ -13,7 +13,7 @@ export interface ElectionRecord {
   /** The master that it would replace: its id and its name. */
   readonly master: number;
   readonly about: string | undefined;
-  /** By the name of each master that the request was sent to. */
+  /** The answer of each master that the request was sent to, by name. */
   readonly answers: Map<string, 'none' | 'yes' | VoteRefusal>;
 }
 

@@ -73,7 +73,10 @@ export function outlook(
   return withNewVoters(each, cluster);
 }
 
-/** With slower commands, a hundred requests a second are enough for a queue that only grows, µs. */
+/**
+ * The command time from which a node counts as slow, µs. From there, a hundred requests a second make a queue
+ * that only grows.
+ */
 const SLOW_COMMAND = 10_000;
 const delaying: ReadonlySet<ServerView['condition']> = new Set([
   'busy',
@@ -81,11 +84,14 @@ const delaying: ReadonlySet<ServerView['condition']> = new Set([
   'diskStalled',
 ] as const);
 
-/** The packets of the bus wait for the same thread as the commands. */
+/** Whether a node may answer the bus late. Its packets wait for the same thread as the commands. */
 const answersLate = (view: ServerView | undefined): boolean =>
   view?.process === 'up' && (delaying.has(view.condition) || view.commandTime >= SLOW_COMMAND);
 
-/** One of them may stand for election, or there is no majority without them. */
+/**
+ * Whether the failover depends on one of the `late` nodes: it may stand for election, or there is no majority
+ * without them.
+ */
 function needsOneOf(late: readonly SeenNode[], failure: Failure, { replica }: CandidacyVerdict): boolean {
   const { running, voters, owner, bus, need } = failure;
   if (late.every((node) => node === owner)) return false;
@@ -96,7 +102,10 @@ function needsOneOf(late: readonly SeenNode[], failure: Failure, { replica }: Ca
   return prompt.length < Math.min(need, asked.length);
 }
 
-/** A replica that wins can report the next master, and vote for its replica. */
+/**
+ * Marks an outlook as uncertain if another shard's election could change it. A replica that wins can report
+ * the next master, and vote for its replica.
+ */
 function withNewVoters(all: Outlook[], { running, bus }: Cluster): Outlook[] {
   const isShort = ({ state }: Outlook): boolean => state === 'replicaCutOff' || state === 'noQuorum';
   if (!all.some((one) => isShort(one) || one.state === 'minority')) return all;
@@ -112,7 +121,10 @@ function withNewVoters(all: Outlook[], { running, bus }: Cluster): Outlook[] {
   });
 }
 
-/** The shard's outlook is that of the replica that gets furthest. */
+/**
+ * The states of a candidacy, the most advanced first. The shard's outlook is that of the replica that gets
+ * furthest.
+ */
 const furthest: readonly Outlook['state'][] = [
   'waitingVotes',
   'waitingElection',
@@ -162,7 +174,10 @@ function verdictOf(failure: Failure, views: readonly ServerView[]): CandidacyVer
   );
 }
 
-/** Too few masters miss it. It is well, unless an earlier FAIL has begun an election or it has lost its own majority. */
+/**
+ * Returns the verdict for a running master that too few masters miss. Null means that it is well: no earlier
+ * FAIL has begun an election, and it keeps its own majority.
+ */
 function whileRunning(failure: Failure): CandidacyVerdict | null {
   const { bus, voters, owner, view, need, accusers, silence } = failure;
   const best = view.failed ? bestCandidacy(failure) : undefined;

@@ -11,7 +11,10 @@ import type { Message } from './clusterMessages';
 export const nameAt = (run: RunState, { address }: { readonly address: Address }): string =>
   run.processes[listenerAt(run, address)]?.name ?? '';
 
-/** A sentinel asks only while it holds the master down, and only those that it is connected to. */
+/**
+ * Returns the vote requests, votes or promotion of the failover that this sentinel leads. It asks only while
+ * it holds the master down, and only sentinels that it is connected to.
+ */
 function ofLeader(
   run: RunState,
   { name, sentinel, group }: Watcher,
@@ -36,7 +39,10 @@ function ofLeader(
   });
 }
 
-/** Each sentinel asks all others. The last to hold the master down gets their agreement at once, and stands for all. */
+/**
+ * Returns the name of the sentinel that is shown as the receiver of a report. Each sentinel asks all others,
+ * and the last to hold the master down gets their agreement at once, so it is shown for all.
+ */
 function firstToHear(run: RunState, reporter: string, watchers: readonly Watcher[]): string | undefined {
   const heard = watchers.filter(
     ({ group }) =>

@@ -8,7 +8,10 @@ import { clientName } from '../../sentinel/links';
 import { isPostponed, pausedNow } from '../../server/clients/pause';
 import type { ServerProcess } from '../../server/state';
 
-/** A pause of writes postpones the sentinel's PUBLISH, and its PINGs come later on the same connection. */
+/**
+ * Returns why the sentinel gets no answer from that process: a cut, a pause, or plain silence. A pause of
+ * writes postpones the sentinel's PUBLISH, and its PINGs come later on the same connection.
+ */
 export function whySilent({ processes, paths }: RunState, watcher: string, index: number): NoteContext {
   const own = processes.findIndex(({ name }) => name === watcher);
   if (hasCut(paths, own, index) || hasCut(paths, index, own)) return { symptom: 'silence', isCutOff: true };

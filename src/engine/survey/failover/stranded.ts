@@ -7,7 +7,10 @@ import { FAIL, hasFlag, isVoter } from '../../cluster/table';
 import type { RunState } from '../../kernel/state';
 import type { NoteContext } from '../../record';
 
-/** `slot` is one of those that the heir has taken. Only a master with slots reports them. */
+/**
+ * Counts the slots that stay with the failed master after a takeover. `slot` is one that the heir has taken.
+ * Only a master with slots reports them.
+ */
 export function strandedSlots(
   run: RunState,
   { cluster, server }: NodeState,

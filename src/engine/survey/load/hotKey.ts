@@ -3,10 +3,13 @@ import { queuedFor, workloadIn } from '../../client/observe';
 import type { ProcessRecord, RunState } from '../../kernel/state';
 import type { Request } from '../../server/messages';
 
-/** A key is hot from this share of the waiting requests on. A few requests can have it by chance. */
+/**
+ * The thresholds for a hot key: its share of the waiting requests, and their least number. A few requests can
+ * have that share by chance.
+ */
 const HOT = { share: 1 / 3, requests: 8 } as const;
 
-/** In the server's input, and in the workload's pool. */
+/** Returns the requests that wait for a server, in its input and in the workload's pool. */
 function requestsFor(run: RunState, { backlog, addresses }: ProcessRecord): Request[] {
   const client = workloadIn(run);
   const queued = new Set(queuedFor(client, addresses.client).map(({ exchange }) => exchange));

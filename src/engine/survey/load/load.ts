@@ -9,7 +9,7 @@ import type { RunState } from '../../kernel/state';
 import type { EvictedKey, LoadView } from '../view';
 
 const EVERY_US = 250_000;
-/** With the first, they span two seconds. */
+/** How many samples are kept. They span two seconds. */
 const SAMPLES = 9;
 const SECOND = 1_000_000;
 /** After a change, the load is an average of at least so many samples. */
@@ -34,7 +34,7 @@ interface Sample {
 }
 
 export interface Meter {
-  /** The oldest first. */
+  /** The latest samples, the oldest first. */
   readonly samples: Sample[];
   dueAt: number;
   /** When the workload or the speed of a server last changed. */

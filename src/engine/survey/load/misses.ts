@@ -9,7 +9,7 @@ export interface Lookups {
   readonly all: number;
 }
 
-/** A share of fewer reads would be mostly chance. */
+/** The fewest reads that the miss ratio spans. A share of fewer would be mostly chance. */
 const LEAST_READS = 60;
 
 function lookupsIn({ processes }: RunState): Lookups {

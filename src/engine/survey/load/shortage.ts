@@ -15,7 +15,10 @@ const mayBeRemedy = (note: Note): boolean =>
   note.type === 'cpuChanged' ||
   (note.type === 'command' && /^(?:scale-out|config set maxmemory )/i.test(note.argv.join(' ')));
 
-/** Null for other notes, and while a world without a pool lacks nothing. */
+/**
+ * Returns what the servers lack at a note that changes the workload or may be a remedy. Null for other notes,
+ * and while a world without a pool lacks nothing.
+ */
 export function shortageAt(run: RunState, note: Note): Shortage | null {
   if (!mayBeRemedy(note)) return null;
   const log = strainsOf(run);

@@ -18,9 +18,9 @@ const SECOND = 1_000_000;
 const MOST_STRAINS = 20;
 /** An overload begins with so many waiting requests, or with fewer beside another overload. */
 const QUEUE = { long: 30, beside: 8 } as const;
-/** It also begins when a shorter queue has lasted so long. It ends after so long without a queue. */
+/** How long a shorter queue must last to begin an overload, and how long the queue must be gone to end it. */
 const LASTING = 3 * SECOND;
-/** After a change, it ends sooner. */
+/** How long the queue must be gone to end an overload, shortly after a change. */
 const RELIEF = SECOND / 2;
 /** A server is no longer full below this share of maxmemory. */
 const FULL = 0.95;
@@ -29,7 +29,7 @@ const MASS_EVICTION_US = 10 * SECOND;
 const SETTLES = { calm: 5 * SECOND, queue: 3 * SECOND, memory: 2 * SECOND } as const;
 
 interface Watched {
-  /** Replaced when it changes, since surveys share it. */
+  /** The server's latest strains. The array is replaced when it changes, since surveys share it. */
   strains: readonly Strain[];
   /** The last samples with a queue and without one, and the last in which the queue fitted the overload's `hotKey`. */
   queuedAt: number;
@@ -40,10 +40,10 @@ interface Watched {
 }
 
 export interface Strains {
-  /** By process. Only servers that have had a queue or an eviction. */
+  /** The strains by process index, only for servers that have had a queue or an eviction. */
   readonly servers: Map<number, Watched>;
   changedAt: number;
-  /** Until then the effect of the last change is awaited. */
+  /** The instant until which the effect of the last change is awaited. */
   settlesAt: number;
   lookups: readonly Lookups[];
 }
@@ -91,7 +91,10 @@ function followEviction(watched: Watched, process: ProcessRecord, now: number): 
   followMassEviction(watched, { at: now, evicted, kept: keyCount(server) });
 }
 
-/** Once evictions go on as usual, it is no longer the news. */
+/**
+ * Marks the open eviction as a mass eviction while more keys went than stayed. The mark is removed once
+ * evictions go on as usual.
+ */
 function followMassEviction(watched: Watched, sample: NonNullable<Strain['massEviction']>): void {
   const open = openIn(watched, 'eviction');
   if (!open || sample.evicted <= 0) return;
@@ -105,7 +108,9 @@ function followMassEviction(watched: Watched, sample: NonNullable<Strain['massEv
   watched.strains = watched.strains.map((strain) => (strain === open ? next : strain));
 }
 
-/** The overloads of several servers begin together, if they nearly do. */
+/**
+ * Begins and ends the overloads of all servers. Overloads that begin at nearly the same time begin together.
+ */
 function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunState, isDown: boolean): void {
   const { now } = run;
   const all = [...servers].flatMap(([index, watched]) => {
@@ -137,7 +142,7 @@ function followOverloads({ servers, changedAt, settlesAt }: Strains, run: RunSta
   }
 }
 
-/** With each sample of the load. */
+/** Updates every server's overload and eviction. It is called with each sample of the load. */
 export function followStrains(log: Strains, run: RunState, { episodes, blocker }: Monitor): void {
   const { now } = run;
   const hasPool = Boolean(workloadIn(run)?.pool);
@@ -171,7 +176,10 @@ const changes: ReadonlySet<string> = new Set([
   'operatorDone',
 ]);
 
-/** In a world with a pool: a change of the workload, or a remedy. More traffic is no remedy, so nothing is awaited from it. */
+/**
+ * Records a change of the workload or a remedy, and how long to await its effect. It applies only to a world
+ * with a pool. More traffic is no remedy, so nothing is awaited from it.
+ */
 export function followChange(log: Strains, run: RunState, note: NoteBody): void {
   const { type } = note;
   const isMemory = type === 'command' && 'argv' in note && /^config,set,maxmemory,/i.test(String(note.argv));

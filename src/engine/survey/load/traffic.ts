@@ -11,7 +11,7 @@ import { meterOf, monitorOf } from '../observers';
 
 /** A server is slow from this command time on, µs. */
 const SLOW_US = 1000;
-/** It has much to do if all requests of a second would take it so long, µs. */
+/** The time for one second's requests from which a server counts as having much to do, µs. */
 const MUCH_US = 100_000;
 
 export function isHeavy(run: RunState): boolean {
@@ -24,7 +24,7 @@ export function isHeavy(run: RunState): boolean {
   return client.pool !== null || slowest >= SLOW_US || slowest * client.workload.rate >= MUCH_US;
 }
 
-/** Those that were due, or have failed, in the last second. */
+/** Returns a sample of the workload's requests that were due, or have failed, in the last second. */
 export function requestsIn(run: RunState): TracedRequest[] {
   const client = workloadIn(run);
   if (!client?.workload) return [];
@@ -71,7 +71,10 @@ export function requestsIn(run: RunState): TracedRequest[] {
   return requests;
 }
 
-/** A server that has moved to another address is still known by its name. */
+/**
+ * Returns the index of the process at the end of a link, or -1. A server that has moved to another address is
+ * still found by its name.
+ */
 function processOf(run: RunState, link: Link | undefined): number {
   if (!link) return -1;
   const listener = listenerAt(run, link);

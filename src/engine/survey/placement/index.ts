@@ -23,7 +23,10 @@ interface Reading extends PlacementWanted {
 
 export type PlacementReader = (run: RunState, reading: Reading) => PlacementView;
 
-/** Hundreds of keys may cross in a second. The chosen ones stay long enough to be read. */
+/**
+ * How long the chosen keys of a migration stay, so that they can be read. Hundreds of keys may cross in a
+ * second.
+ */
 const HELD_MS = 1000;
 
 const isAmong = (some: readonly Migrant[], all: readonly Migrant[]): boolean =>

@@ -12,12 +12,12 @@ import type { UnderWay } from './underWay';
 
 export interface Chosen {
   readonly followed: readonly string[];
-  /** The latest first. */
+  /** The keys that a person has typed, the latest first. */
   readonly typed: readonly string[];
   readonly migrants: readonly Migrant[];
 }
 
-/** Of a server with many keys. */
+/** How many keys a server with many keys shows. */
 const MOST_KEYS = 12;
 const MOST_TYPED = 8;
 
@@ -53,11 +53,17 @@ export function keysOn(
   return { name, count, keys: [...placed.values()].toSorted(bySlotAndName) };
 }
 
-/** Shorter names first, so that key:2 comes before key:10 in every locale. */
+/**
+ * Compares keys by slot, then by name. Shorter names come first, so that key:2 comes before key:10 in every
+ * locale.
+ */
 const bySlotAndName = (a: PlacedKey, b: PlacedKey): number =>
   (a.slot ?? 0) - (b.slot ?? 0) || a.key.length - b.key.length || (a.key < b.key ? -1 : 1);
 
-/** Null if the server shows nothing of the key. A replica only follows its master, so it is no end of a migration. */
+/**
+ * Returns the state of a key on a server, and the other end of its migration. Null if the server shows
+ * nothing of the key. A replica only follows its master, so it is no end of a migration.
+ */
 function stateOf(
   { name, server }: SeenServer,
   key: string,

@@ -11,19 +11,19 @@ import type { UnderWay } from './underWay';
 
 export interface Migrant {
   readonly key: string;
-  /** Null: it is in an open slot at the target, and not known to have crossed. */
+  /** The source's name. Null if the key is in an open slot at the target, and not known to have crossed. */
   readonly from: string | null;
   readonly to: string;
 }
 
 interface Crossed extends Migrant {
-  /** It is one of the last of its migration, or its source had few keys. */
+  /** Whether the key is shown: it is one of the last of its migration, or its source had few keys. */
   readonly isChosen: boolean;
 }
 
 const LAST_CROSSED = 3;
 const KEYS_OF_OPEN_SLOT = 10;
-/** A broken script may leave thousands open. */
+/** The most open slots whose keys are looked up. A broken script may leave thousands open. */
 const OPEN_SLOTS_READ = 32;
 
 /** The keys that have crossed recently, the latest first. */
@@ -37,7 +37,10 @@ export const crossedIn = (run: RunState, { migrations }: Trails, { servers }: Un
     return keys.toReversed().map((key, at) => ({ key, from, to, isChosen: at < chosen }));
   });
 
-/** If the slot has too many keys, each half gets half of the room. */
+/**
+ * Returns the keys to show of an open slot, at its source and at its target. If there are too many, each end
+ * gets half of the room.
+ */
 function halvesOf(
   { slot, from, to }: MovingSlot,
   crossed: readonly Migrant[],
@@ -53,7 +56,9 @@ function halvesOf(
   return [...waiting.slice(0, KEYS_OF_OPEN_SLOT - there.length).map((key) => ({ key, from, to })), ...there];
 }
 
-/** The most important first. A key may occur several times. */
+/**
+ * Returns the keys that represent the migrations, the most important first. A key may occur several times.
+ */
 export function chooseMigrants(crossed: readonly Crossed[], underWay: UnderWay): Migrant[] {
   const { servers, open, atomic, sending } = underWay;
   const recent = crossed.filter(({ isChosen }) => isChosen);

@@ -16,7 +16,10 @@ export const hasKey = ({ dataset }: ServerState, key: string): boolean =>
 export const firstInSlot = ({ dataset }: ServerState, slot: number, most: number): string[] =>
   (slotEntries(databaseAt(dataset, 0), slot) ?? []).slice(0, most).map(({ key }) => key);
 
-/** The first key of each part of the slots. So the keys arrive one after the other, and a write rarely changes the choice. */
+/**
+ * Returns a few keys of these slots: the first key of each equal stretch. So the keys arrive one after the
+ * other, and a write rarely changes the choice.
+ */
 export function sampleOf(server: ServerState, slots: SlotSet): string[] {
   const filled = slotsWithKeys(databaseAt(server.dataset, 0)).filter((slot) => contains(slots, slot));
   const most = keyCount(server) <= FEW_KEYS ? FEW_KEYS : SAMPLED;

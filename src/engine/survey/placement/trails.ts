@@ -24,7 +24,7 @@ export interface Trail extends Ends {
   activeAt: number;
 }
 
-/** In both lists the latest is at the end. */
+/** The keys that a person has typed, and the recent migrations. In both, the latest is at the end. */
 export interface Trails {
   readonly typed: Set<string>;
   migrations: Trail[];
@@ -94,7 +94,10 @@ function extend(trails: Trails, run: RunState, { from, to }: Ends, slot: number 
   return trail;
 }
 
-/** One more than FEW_KEYS is kept, which tells that the source had many. */
+/**
+ * Appends a key to a trail, and drops an old one. One more than FEW_KEYS is kept, which tells that the source
+ * had many.
+ */
 function addKey({ typed }: Trails, { keys }: Trail, key: string): void {
   keys.push(key);
   const aged = keys.length - FEW_KEYS - 2;
@@ -103,7 +106,7 @@ function addKey({ typed }: Trails, { keys }: Trail, key: string): void {
   else if (aged >= TYPED_KEPT) keys.shift();
 }
 
-/** A slot may have been open for long after its last key. */
+/** Marks the trails of a slot as active when it closes. It may have been open for long after its last key. */
 function onSlotEnd({ migrations }: Trails, run: RunState, process: string, slot: number): void {
   for (const trail of migrations) {
     if (trail.slot !== slot || (trail.from !== process && trail.to !== process)) continue;
@@ -111,7 +114,10 @@ function onSlotEnd({ migrations }: Trails, run: RunState, process: string, slot:
   }
 }
 
-/** The source still has the keys, so they are the ones that stood for the migration until now. */
+/**
+ * Adds a trail for a completed atomic migration. The source still has the keys, so they are the ones that
+ * were shown for the migration until now.
+ */
 function onTakeover(trails: Trails, run: RunState, note: Ends & { readonly slots: string }): void {
   const source = nodeNamed(run, note.from);
   const target = nodeNamed(run, note.to);

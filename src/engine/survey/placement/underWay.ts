@@ -9,11 +9,11 @@ import type { RunState } from '../../kernel/state';
 import type { MovingSlot } from '../view';
 
 export interface UnderWay {
-  /** By name, without dead ones. */
+  /** The servers that are not dead, by name. */
   readonly servers: ReadonlyMap<string, SeenServer>;
   readonly open: readonly MovingSlot[];
   readonly atomic: readonly { readonly slots: SlotSet; readonly from: string; readonly to: string }[];
-  /** By source: the keys for which MIGRATE awaits an answer. */
+  /** The keys for which MIGRATE awaits an answer, by the name of the source. */
   readonly sending: ReadonlyMap<string, { readonly keys: readonly string[]; readonly to: string }>;
 }
 

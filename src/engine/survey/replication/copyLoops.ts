@@ -7,14 +7,14 @@ import type { CopyLoop } from '../view';
 
 interface Copies extends CopyLoop {
   readonly master: string;
-  /** The master has closed the connection of the present attempt. */
+  /** Whether the master has closed the connection of the present attempt. */
   readonly isDropped: boolean;
 }
 
-/** By the replica's name. */
+/** The full copies that each replica has begun in a row, by its name. */
 export type CopyLoops = Map<string, Copies>;
 
-/** A copy that one of these interrupts has not failed by itself. */
+/** The notes that reset the count. A copy that one of them interrupts has not failed by itself. */
 const interruptions: ReadonlySet<string> = new Set([
   'killed',
   'unplugged',

@@ -9,7 +9,10 @@ import { replicationOffset } from '../../server';
 const isClear = ({ paths }: RunState, from: number, to: number): boolean =>
   !isCut(paths, from, to) && pathBetween(paths, from, to).loss === 0;
 
-/** A handshake that fails begins again and again, so it only counts if the master has no reason to refuse it. */
+/**
+ * Whether the master has no reason to refuse this replica. A handshake that fails begins again and again, so
+ * only such a one counts.
+ */
 function willBeAccepted({ server }: SeenServer, { server: source }: SeenServer): boolean {
   const { requirepass, maxclients } = source.parameters;
   return (
@@ -36,7 +39,10 @@ function newLinkOf(
   return willBeAccepted(replica, master) ? 'handshake' : null;
 }
 
-/** A replica with a history of its own may go on without a copy, so it only connects. */
+/**
+ * Returns whether a replica with a new link awaits its first copy, or only connects. One with a history of
+ * its own may go on without a copy.
+ */
 export function newLinkView(run: RunState, replica: SeenServer, master: SeenServer | null) {
   const link = newLinkOf(run, replica, master);
   const connects = link === 'handshake' && replicationOffset(replica.server) !== 0;

@@ -15,7 +15,10 @@ import type { ServerState } from '../../server/state';
 import { ledgerOf } from '../observers';
 import type { NodeView, ServerView, Survey } from '../view';
 
-/** By process index: the writes that have outlived their last copy, and are still on their way to that replica. */
+/**
+ * The writes that have outlived their last copy and are still on their way to a replica, by its process
+ * index.
+ */
 export type Awaited = ReadonlyMap<number, readonly Write[]>;
 
 export function awaitedWritesIn(run: RunState): Awaited {
@@ -36,7 +39,10 @@ export function awaitedWritesIn(run: RunState): Awaited {
 const awaitsRewrite = ({ master, persistence }: ServerState): boolean =>
   master !== null && persistence.aof.state === 'waitRewrite';
 
-/** After a full copy, a replica's append-only file has the old data until it is rewritten. */
+/**
+ * Whether a pending rewrite of the server's append-only file will destroy the last copy of some data. After a
+ * full copy, a replica's file has the old data until then.
+ */
 export function rewritesLastCopy(run: RunState, index: number): boolean {
   const server = serverAt(run, index)?.server;
   if (!server || !awaitsRewrite(server)) return false;
@@ -63,7 +69,10 @@ export function lackedWritesIn(
       stateOf(master).replid === stateOf(node).replid;
     return isFed ? master : undefined;
   }
-  /** Replicas that copy each other in a circle get nothing new, so each counts with its own data. */
+  /**
+   * Returns the server whose stream this replica receives. Replicas that copy each other in a circle get
+   * nothing new, so they have none.
+   */
   function feederOf(node: ServerView): ServerView | undefined {
     const above = new Set<ServerView>();
     for (let next = streamOf(node); next && !above.has(next); next = streamOf(next)) above.add(next);

@@ -17,7 +17,10 @@ export function lagOf({ status, server }: SeenServer, master: SeenServer | null)
   return master.server.replid === server.replid && lag >= 0 ? lag : null;
 }
 
-/** A replica that has all bytes of the acting master has all writes. */
+/**
+ * Returns the age of the oldest acknowledged write that a replica lacks, µs. Null for a master, a dead
+ * server, and during a full copy. A replica that has all bytes of the acting master has all writes.
+ */
 export function behindOf(
   run: RunState,
   seen: SeenServer,
@@ -43,7 +46,10 @@ function masterAbove(run: RunState, head: SeenServer | null): SeenServer | null 
   return above && !isReplica(above.server) ? above : null;
 }
 
-/** A chain that is broken at a replica still has its lag, since the acting master goes on. */
+/**
+ * Returns why a replica's distance from its master is no ordinary lag, or null if it is one. A chain that is
+ * broken at a replica still has its lag, since the acting master goes on.
+ */
 export function whyUnmeasured(
   run: RunState,
   seen: SeenServer,

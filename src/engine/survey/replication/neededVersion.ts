@@ -26,7 +26,7 @@ export function neededVersion(
   return master && (file === null || readsFormat(master, file.format)) ? master.version : null;
 }
 
-/** U5. */
+/** U5. Returns the versions that would not start with a dead process's configuration file. */
 export function barredVersions({ status, state, kind }: ProcessRecord): readonly Version[] {
   const { server } = state as ServerProcess;
   return status === 'dead'

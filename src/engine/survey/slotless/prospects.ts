@@ -8,10 +8,13 @@ import type { RunState } from '../../kernel/state';
 import type { ServerState } from '../../server';
 import type { Prospects } from '../view';
 
-/** With this delay or more, or with any loss, a replica falls behind visibly, µs. */
+/** The delay from which a replica falls behind visibly, µs. With any packet loss it does, too. */
 const SLOW = 50_000;
 
-/** The next start reads the file that redis.conf names, whatever CONFIG SET has changed since. */
+/**
+ * Returns what a crash would leave of the server's data. The next start reads the file that redis.conf names,
+ * whatever CONFIG SET has changed since.
+ */
 function keptBy({ configFile, parameters, persistence: { aof, disk } }: ServerState): Prospects['keeps'] {
   if (configFile.parameters.appendonly !== (aof.state !== 'off') || aof.state === 'waitRewrite') return null;
   if (aof.state === 'off') return parameters.save === '' && disk.rdb === null ? 'nothing' : 'rdb';
@@ -28,7 +31,10 @@ function feedOf({ paths }: RunState, { index }: SeenServer, source: SeenServer |
   return loss >= 1 ? 'blocked' : loss > 0 || latency >= SLOW ? 'slow' : 'open';
 }
 
-/** `source` is the server that it copies, and `master` the index of the acting master. */
+/**
+ * Returns what a crash or a failover would mean for a server. `source` is the server that it copies, and
+ * `master` the index of the acting master.
+ */
 export function prospectsOf(
   run: RunState,
   seen: SeenServer,

@@ -45,7 +45,10 @@ export function followRoles(roles: Roles, process: string, body: NoteBody): void
   spares.delete(note.master);
 }
 
-/** A dead server counts as what it was when it died. */
+/**
+ * Returns the role and master that a dead server had when it died. Null for other servers, or if that is not
+ * recorded.
+ */
 export function lastRole(
   { told }: Roles,
   { name, status }: SeenServer,
@@ -58,7 +61,9 @@ const isMasterIn = (roles: Roles, seen: SeenServer): boolean =>
   (lastRole(roles, seen) ?? seen.server).master === null;
 
 /**
- * 1) The master in the sentinels' newest configuration, or the one that it copies. 2) The running master that clients are given.
+ * Returns the server that counts as the master, which is the first of these:
+ * 1) The master in the sentinels' newest configuration, or the one that it copies.
+ * 2) The running master that clients are given.
  * 3) The master that was promoted last, a running one first.
  */
 export function actingMaster(run: RunState, roles: Roles, monitor: Monitor): SeenServer | undefined {

@@ -42,12 +42,12 @@ export function writersIn(run: RunState): (view: NodeView) => Relations['writers
   };
 }
 
-/** A person's client that has nothing to send, while a workload runs. */
+/** Whether this is a person's client with nothing to send, while a workload runs. */
 export function isIdleBesideWorkload({ processes }: RunState, client: ClientState): boolean {
   if (client.kind !== 'client' || client.exchanges.length > 0) return false;
   return processes.some(({ kind, state }) => kind === 'workload' && (state as ClientState).workload?.rate);
 }
 
-/** A person's client beside real programs. What it finds says nothing of them. */
+/** Whether this is a person's client beside real programs. What it finds says nothing of them. */
 export const isOnlooker = (run: RunState, { kind }: ClientState): boolean =>
   kind === 'client' && hasPrograms(run);

@@ -10,8 +10,9 @@ import { traitsOf } from '../../versions';
 const keysIn = ({ server }: SeenNode, slot: number): number => countKeysInSlot(server, slot);
 
 /**
- * The master with most keys of an open slot takes it under a new epoch. An owner that hears of this before its keys have moved
- * deletes them. Among equals, the order of the nodes decides. Keys that a master hides are never moved.
+ * Returns the masters that may lose keys of this open slot to a fix. The master with most keys takes the slot
+ * under a new epoch, and an owner that hears of this before its keys have moved deletes them. Among equals,
+ * the order of the nodes decides. Keys that a master hides are never moved.
  */
 function endangeredIn(slot: number, masters: readonly SeenNode[]): readonly SeenNode[] {
   const holders = masters.filter((one) => keysIn(one, slot) > 0);
@@ -22,7 +23,10 @@ function endangeredIn(slot: number, masters: readonly SeenNode[]): readonly Seen
   return holders.filter((one) => !shown.includes(one) || isOutdone(one));
 }
 
-/** A slot without an owner goes to any master if none shows keys of it. */
+/**
+ * Whether the master hides keys of a slot without an owner. A fix gives such a slot to any master if none
+ * shows keys of it.
+ */
 function hidesUnownedKeys({ node, server, cluster }: SeenNode): boolean {
   if (!traitsOf(server).hidesStrayKeys || keyCount(server) === 0) return false;
   let hides = false;
@@ -34,7 +38,7 @@ function hidesUnownedKeys({ node, server, cluster }: SeenNode): boolean {
   return hides;
 }
 
-/** The indexes of their processes. */
+/** Returns the process indexes of the masters that may lose keys to `--cluster fix`. */
 export function endangeredByFix(members: readonly SeenNode[]): ReadonlySet<number> {
   const masters = members.filter(({ status, cluster }) => status === 'up' && iAmMaster(cluster));
   const open = new Set(

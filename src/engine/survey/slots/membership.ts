@@ -80,7 +80,10 @@ function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
   return ids;
 }
 
-/** Some node does not know yet whose replica it is. If its link is old, as it stays in a partial resync, only its master is asked. */
+/**
+ * Whether some node does not know yet whose replica this is. If its link is old, as it stays in a partial
+ * resync, only its master is asked.
+ */
 function isNewReplica(
   run: RunState,
   { server, cluster }: SeenNode['node'],
@@ -98,7 +101,7 @@ function isNewReplica(
   );
 }
 
-/** E2. A copy from its master could arrive before that master's FAIL is cleared. */
+/** E2. Whether a copy from the replica's master could arrive before that master's FAIL is cleared. */
 function isCopiedInTime({ cluster, server }: SeenNode, master: SeenNode | undefined, now: Instant): boolean {
   const failedAt = master && cluster.table.failedAt.get(master.cluster.id);
   if (!master || failedAt === undefined) return false;
@@ -117,7 +120,10 @@ function stalenessOf(seen: SeenNode, master: SeenNode | undefined, now: Instant)
   return { isTooOld, standsOnceCopied: isTooOld && isCopiedInTime(seen, master, now) };
 }
 
-/** E3. Its next cron sets a delay. A forced failover that arrives after that waits it out, and another replica may win meanwhile. */
+/**
+ * E3. Whether the replica's next cron will set an election delay. A forced failover that arrives after that
+ * waits it out, and another replica may win meanwhile.
+ */
 const isAboutToStand = ({ node, cluster, server }: SeenNode, now: Instant): boolean =>
   cluster.table.failedAt.has(myMaster(cluster)) &&
   !server.parameters['cluster-replica-no-failover'] &&
@@ -126,7 +132,10 @@ const isAboutToStand = ({ node, cluster, server }: SeenNode, now: Instant): bool
 const hasKeysIn = ({ server }: SeenNode, slot: number): boolean =>
   countInSlot(databaseAt(server.dataset, 0), slot) > 0;
 
-/** S6. A master drops the keys of a slot that it loses, and its replicas keep theirs. */
+/**
+ * S6. Whether the master has lost every slot that it migrates, and only its replicas still have their keys. A
+ * master drops the keys of a slot that it loses.
+ */
 function hasLeftKeys(source: SeenNode, nodes: readonly SeenNode[]): boolean {
   const { id, ownership } = source.cluster;
   const { migrating } = openAt(source.cluster);

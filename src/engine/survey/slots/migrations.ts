@@ -27,7 +27,7 @@ function shareOf({ snapshot, phase }: Task, now: number): number {
   return Math.floor((100 * keysWritten(snapshot, now)) / Math.max(1, snapshot.entries.length)) / 100;
 }
 
-/** Nothing if there are none. */
+/** Returns the node's atomic migrations as a field of its view, or an empty object if there are none. */
 export function migrationsOf(
   run: RunState,
   { cluster }: SeenNode,

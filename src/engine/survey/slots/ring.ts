@@ -27,7 +27,10 @@ interface Opinion {
   readonly table: PeerTable;
 }
 
-/** The tables of dead nodes count only if no node runs. */
+/**
+ * Returns the owner of each slot range by the highest claim. The tables of dead nodes count only if no node
+ * runs.
+ */
 export function highestClaims(nodes: readonly SeenNode[]): Claims {
   const running = nodes.filter(({ status }) => status === 'up');
   const runs: Run[] = [];
@@ -41,7 +44,10 @@ export function highestClaims(nodes: readonly SeenNode[]): Claims {
   return { runs, slots, owners: slots.size };
 }
 
-/** Nodes share one slot map until one of them learns something else, so few maps differ. */
+/**
+ * Returns one opinion for each different slot map. Nodes share one map until one of them learns something
+ * else, so few differ.
+ */
 function distinct(clusters: readonly Opinion[]): Opinion[] {
   const seen = new Map<Ownership, Opinion>();
   let latest: Ownership | null = null;
@@ -53,7 +59,10 @@ function distinct(clusters: readonly Opinion[]): Opinion[] {
   return [...seen.values()];
 }
 
-/** Goes round the ring, with a place in each opinion. */
+/**
+ * Visits every slot range in order, with the owner that has the highest claim. It keeps a position in each
+ * opinion.
+ */
 function goRound(
   opinions: readonly Opinion[],
   visit: (first: number, last: number, owner: number) => void,

@@ -9,7 +9,10 @@ const isSame = (a: Blocker | undefined, b: Blocker | undefined): boolean =>
 
 type Part = { -readonly [Field in keyof Segment]: Segment[Field] };
 
-/** A node that the others have forgotten may still claim the slots. */
+/**
+ * Returns the blocker, or `noOwner` if the ring shows no owner. A node that the others have forgotten may
+ * still claim the slots.
+ */
 const named = (found: Blocker, owner: string | null): Blocker =>
   owner === null ? { ...found, cause: 'noOwner', node: null } : found;
 

@@ -21,7 +21,10 @@ function strandedAt(holder: SeenNode, owner: SeenNode, slot: number): Relations[
   return keys > 0 ? { slot, owner: owner.name, keys, hasTwins: keys < own.length } : null;
 }
 
-/** For the process with that index, the first such slot. A replaced master that still claims a slot is another matter. */
+/**
+ * Returns a function that finds the first slot of which a process has stranded keys. A replaced master that
+ * still claims a slot is another matter.
+ */
 export function strandedIn(run: RunState): (index: number) => Relations['stranded'] {
   let owners: ReturnType<typeof ownersIn> | undefined;
   return (index) => {

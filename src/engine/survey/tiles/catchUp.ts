@@ -14,7 +14,7 @@ const LAG_US = 500_000;
 /** What a resync has sent is shown for so long, µs. */
 const SHOWN_US = 3_000_000;
 
-/** From the first to the last of the holder's writes that pass the test. */
+/** Returns the range of places from the first to the last of the holder's writes that pass the test. */
 function placesOf(shard: Shard, holder: Holder, test: (write: Write) => boolean): Places | null {
   let from = Infinity;
   let to = 0;
@@ -29,7 +29,7 @@ function placesOf(shard: Shard, holder: Holder, test: (write: Write) => boolean)
   return from < to ? { from, to } : null;
 }
 
-/** The writes of the server's stream that end after that offset. */
+/** Returns a test of whether a write is in the server's stream and ends after that offset. */
 const endsAfter =
   ({ replid, replid2 }: ServerState, offset: number) =>
   (write: Write): boolean =>
@@ -41,7 +41,7 @@ const sharesStream = (replica: ServerState, master: ServerState): boolean =>
   (replica.replid === master.replid ||
     (replica.replid === master.replid2 && replica.offset < master.secondOffset));
 
-/** R8. */
+/** R8. Whether the replica could continue with a partial resync. */
 const canContinue = (replica: ServerState, master: ServerState): boolean =>
   sharesStream(replica, master) && replica.offset + 1 >= (master.backlog?.firstByte ?? Infinity);
 
@@ -69,7 +69,10 @@ function catchUpOf(run: RunState, shard: Shard, replica: Holder, master: Holder)
   return sent && { kind: 'gotPartial', ...sent };
 }
 
-/** A trimmed backlog begins within a command. That write is not in it, unless a replica's offset shows that it is whole. */
+/**
+ * Returns the places of the writes in the master's backlog. A trimmed backlog begins within a command. That
+ * write is not in it, unless a replica's offset shows that it is whole.
+ */
 function backlogOf(shard: Shard, master: Holder, replicas: readonly Holder[]): Places | null {
   const { server } = master;
   if (!server.backlog) return null;

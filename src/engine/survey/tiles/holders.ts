@@ -29,7 +29,7 @@ export interface Holder {
   readonly expected: Extent | null;
   /** The copies that it has lost. */
   readonly had: readonly Extent[];
-  /** It takes writes, or receives them. */
+  /** Whether it takes writes, or receives them. */
   readonly grows: boolean;
 }
 
@@ -43,7 +43,10 @@ function chainAbove(view: ServerView, views: readonly ServerView[]): ServerView[
   return [...chain].slice(1);
 }
 
-/** A single server has two: its memory and its disk. Any other server counts with its memory, or with its disk while it is dead. */
+/**
+ * Returns the copies of the data that get a strip. A single server has two: its memory and its disk. Any
+ * other server counts with its memory, or with its disk while it is dead.
+ */
 export function holdersOf(run: RunState, views: readonly ServerView[], isSingle: boolean): Holder[] {
   const now = run.now as Instant;
   const serverOf = ({ index }: ServerView) => (serverAt(run, index) as SeenServer).server;
@@ -82,7 +85,10 @@ export function holdersOf(run: RunState, views: readonly ServerView[], isSingle:
   });
 }
 
-/** 1 for each write that the data set has. Unless keys have left it, it has the beginning of each history. */
+/**
+ * Returns an array with 1 for each write that the data set has. Unless keys have left it, it has the
+ * beginning of each history.
+ */
 export function heldBy(histories: Histories, extent: Extent | null, writes: Sequence): Uint8Array {
   const held = new Uint8Array(writes.length);
   if (!extent) return held;

@@ -15,7 +15,7 @@ import { shardOf } from './shard';
 import type { Troubles } from './shard';
 import { stripOf } from './strip';
 
-/** `views` are those of a survey of the same instant. */
+/** A function that reads the tiles of a run. `views` must come from a survey of the same instant. */
 export type TileReader = (
   run: RunState,
   views: readonly ServerView[],
@@ -23,7 +23,7 @@ export type TileReader = (
   config: Config,
 ) => TilesView;
 
-/** An eye can follow so many writes a second on one master. */
+/** The most writes a second on one master that an eye can follow. */
 const FEW_PER_SECOND = 3;
 /** A surge is measured over so many writes for each master. */
 const SAMPLE = 40;

@@ -11,7 +11,7 @@ import type { ServerView } from '../view';
 export interface Migrated {
   /** Writes that MIGRATE has taken along, with their marks in the target's history. */
   readonly arrivals: readonly Write[];
-  /** By the number of a write that may have left its shard: the one shard whose master has the key now. */
+  /** The one shard whose master has the key now, by the number of a write that may have left its shard. */
   readonly homes: ReadonlyMap<number, number>;
 }
 

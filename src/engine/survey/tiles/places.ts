@@ -16,10 +16,10 @@ export interface History {
   readonly start: number;
 }
 
-/** Blocks never change, so each is unpacked once. */
+/** A cache of each block's writes. Blocks never change, so each is unpacked once. */
 export type Unpacked = WeakMap<Block, readonly Write[]>;
 
-/** In the order of acknowledgement. */
+/** Returns all remembered writes, in the order of acknowledgement. */
 export function writesIn({ blocks, open }: Rows, unpacked: Unpacked): Write[] {
   const writesOf = (block: Block): readonly Write[] => {
     const writes = unpacked.get(block) ?? block.keys.map((_, i) => unpackWrite(block, i));
@@ -29,7 +29,7 @@ export function writesIn({ blocks, open }: Rows, unpacked: Unpacked): Write[] {
   return ([] as Write[]).concat(...blocks.map(writesOf), open);
 }
 
-/** In the order of their first write. */
+/** Groups writes by replid. The groups are in the order of their first write. */
 export function sequencesOf(all: readonly Write[]): Sequence[] {
   const byReplid = new Map<string, [Write, ...Write[]]>();
   for (const write of all) {
@@ -42,7 +42,7 @@ export function sequencesOf(all: readonly Write[]): Sequence[] {
   return sequences;
 }
 
-/** How many pass the test, if those come first. */
+/** Counts the writes that pass the test, by binary search. They must all come before those that fail it. */
 export function countWhile(writes: Sequence, test: (write: Write) => boolean): number {
   let low = 0;
   let high = writes.length;
@@ -54,7 +54,10 @@ export function countWhile(writes: Sequence, test: (write: Write) => boolean): n
   return low;
 }
 
-/** A history without a relative, such as that of a server that has restarted empty, follows all that was written before it. */
+/**
+ * Gives each sequence the place at which it starts. A history without a relative, such as that of a server
+ * that has restarted empty, follows all that was written before it.
+ */
 export function placed({ histories, rows }: Ledger, sequences: readonly Sequence[]): History[] {
   const earlier: History[] = [];
   for (const writes of sequences) {

@@ -8,7 +8,7 @@ interface Resync {
   readonly offset: number;
 }
 
-/** By the name of the replica. */
+/** The latest resync of each replica, by its name. */
 export type Resyncs = Map<string, Resync>;
 
 export function followResyncs(resyncs: Resyncs, process: string, body: NoteBody): void {

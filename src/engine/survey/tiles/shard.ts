@@ -9,9 +9,9 @@ import type { History, Sequence } from './places';
 
 /** Writes that are lost or at risk. */
 export interface Troubles {
-  /** By the number of a write: the server in whose row it counts. */
+  /** The server in whose row each at-risk write counts, by the number of the write. */
   readonly atRisk: ReadonlyMap<number, string>;
-  /** By server, also those whose rows are forgotten. */
+  /** The number of at-risk writes by server, including those whose rows are forgotten. */
   readonly atRiskOn: ReadonlyMap<string, number>;
 }
 
@@ -35,7 +35,7 @@ export interface Span {
 export interface Shard {
   readonly holders: readonly Holder[];
   readonly histories: readonly HeldHistory[];
-  /** The latest that began with a promotion, while that is news. */
+  /** The latest history that began with a promotion, while that is news. */
   readonly promoted: HeldHistory | undefined;
   readonly span: Span;
 }

@@ -11,7 +11,7 @@ import type { Holder } from './holders';
 import type { Migrated } from './migrated';
 import type { HeldHistory, Shard, Troubles } from './shard';
 
-/** In their order within a column. */
+/** The states of tiles, in their order within a column. */
 const states: readonly WriteState[] = [
   'moved',
   'copied',
@@ -36,7 +36,10 @@ interface Reading {
   readonly keys: number;
 }
 
-/** From the newest write back, so that a tile names its latest keys. */
+/**
+ * Adds the writes of one history to a holder's tiles. It goes from the newest back, so that a tile names its
+ * latest keys.
+ */
 function countWrites(reading: Reading, holder: Holder, history: HeldHistory, tileAt: TileAt): void {
   const { ledger, shard, starts, keys, homes } = reading;
   const { writes, start, copies, lostOn, atRiskOn } = history;
@@ -67,7 +70,7 @@ function countWrites(reading: Reading, holder: Holder, history: HeldHistory, til
   }
 }
 
-/** W12. */
+/** W12. Adds the initial keys to the tiles of a holder's first column. */
 function countInitialKeys({ ledger, shard }: Reading, holder: Holder, tileAt: TileAt): void {
   const { shares, losses } = ledger.preloaded;
   const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ index }) => index === holder.index));

@@ -5,7 +5,10 @@ export interface ClientView {
   readonly name: string; // c1, w1
   readonly requests: number;
   readonly errors: number;
-  /** Counted by the first word of the error, or by the reason why there was no reply: timeout, unreachable, hops. */
+  /**
+   * The errors, counted by their first word, or by the reason why there was no reply: timeout, unreachable,
+   * hops.
+   */
   readonly errorsBy: Readonly<Record<string, number>>;
   readonly redirects: number;
   /** Without a cluster: name of the master that it writes to, or the address if no server is there. Null while it looks for one, and in a cluster. */
@@ -13,9 +16,9 @@ export interface ClientView {
   /** Reads that missed a write of the same client, and the greatest age of such a write when it was missed, µs. */
   readonly staleReads: number;
   readonly stalest: number;
-  /** Only of the workload. */
+  /** The settings of the workload. Other clients have none. */
   readonly workload?: WorkloadView;
-  /** Only of `clients`: the real programs, by the name of their connections. */
+  /** The real programs, by the name of their connections. Only `clients` has them. */
   readonly programs?: readonly ProgramView[];
 }
 
@@ -35,7 +38,10 @@ export interface ClientTotals {
   /** The longest time in which some slot took no writes, and the one that is not over, or 0. In microseconds. */
   readonly longestPause: number;
   readonly currentPause: number;
-  /** Of any server, 0 to 1: the share of the last two seconds in which it worked, and the share of its `maxmemory` in use. */
+  /**
+   * The highest of any server, 0 to 1: the share of the last two seconds in which it worked, and the share of
+   * its `maxmemory` in use.
+   */
   readonly highestLoad: number;
   readonly highestMemoryShare: number;
   /** The workload's average in the last two seconds, or 0 without any reply. In microseconds. */

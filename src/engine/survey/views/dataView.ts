@@ -14,11 +14,17 @@ export interface DataWanted {
 export interface DataView {
   readonly hot: HotKey | null;
   readonly unreplicated: readonly Unreplicated[];
-  /** By a server that has them, if possible the one that acknowledged them. They add up to all writes at risk. */
+  /**
+   * The writes at risk, by a server that has them, if possible the one that acknowledged them. They add up to
+   * all writes at risk.
+   */
   readonly atRisk: readonly WritesAtRisk[];
-  /** By the server that had the last copy. They add up to all lost writes and initial keys, or are empty long after the last loss. */
+  /**
+   * The losses, by the server that had the last copy. They add up to all lost writes and initial keys, or are
+   * empty long after the last loss.
+   */
   readonly lost: readonly (Writes & { readonly keys: number })[];
-  /** Only of a single server. */
+  /** The disk of a single server; null in other worlds. */
   readonly disk: DiskView | null;
   /** `lost` adds up the losses of several instants. */
   readonly hasLostAgain: boolean;
@@ -26,7 +32,7 @@ export interface DataView {
   readonly isHeavy?: boolean;
   /** The world's `maxmemory` at time 0, as in redis.conf. */
   readonly initialMaxmemory?: string;
-  /** Only if they were asked for. */
+  /** The optional views, each present only if it was asked for. */
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;
   readonly evictions?: readonly EvictedKey[];
@@ -41,7 +47,7 @@ export interface WritesAtRisk extends Writes {
 export interface HotKey {
   readonly key: string;
   readonly slot: number;
-  /** Of the workload's requests, 0…1. */
+  /** The key's share of the workload's requests, 0…1. */
   readonly share: number;
 }
 
@@ -66,8 +72,9 @@ export interface DiskView {
 }
 
 /**
- * W16. `missing`: the server should have it, and has not. A write is `at-risk` or `lost` in one row only, and `dropped` on the
- * other servers that have lost it. `moved`: its key has migrated to another shard.
+ * W16. The state of a write on one server. `missing`: the server should have it, and has not. A write is
+ * `at-risk` or `lost` in one row only, and `dropped` on the other servers that have lost it. `moved`: its key
+ * has migrated to another shard.
  */
 export type WriteState = 'copied' | 'only-here' | 'at-risk' | 'lost' | 'dropped' | 'moved' | 'missing';
 
@@ -84,7 +91,7 @@ export interface Tile {
   readonly state: WriteState;
   readonly writes: number;
   readonly initialKeys: number;
-  /** Of its latest writes, as bytes. */
+  /** The keys of its latest writes, as bytes. */
   readonly keys: readonly string[];
   /** Written since a promotion that is still news. */
   readonly isPromoted: boolean;
@@ -97,8 +104,9 @@ export interface Places {
 }
 
 /**
- * W17. A replica is `behind` while its connection stands. Without one, it needs a partial or a full resync. For a moment after
- * that, the places are those that were sent. `pastBacklog` needs a full one only because the backlog is too short.
+ * W17. How a replica catches up. It is `behind` while its connection is open. Without one, it needs a partial
+ * or a full resync. For a moment after that, the places are those that were sent. `pastBacklog` needs a full
+ * one only because the backlog is too short.
  */
 export type CatchUp =
   | { readonly kind: 'behind' | 'needsPartial' | 'pastBacklog' | 'needsFull' }
@@ -118,9 +126,12 @@ export interface TileRow {
 
 export interface TilesView {
   readonly rows: readonly TileRow[];
-  /** `few`: an eye can follow each write. `many`: the world has a fast workload. `surge`: it began with few, and now gets many. */
+  /**
+   * How fast writes come. `few`: an eye can follow each. `many`: the world has a fast workload. `surge`: it
+   * began with few, and now gets many.
+   */
   readonly pace: 'few' | 'surge' | 'many';
-  /** Of all remembered writes, unless there are `many`. */
+  /** The longest key of all remembered writes, unless there are `many`. */
   readonly longestKey: string;
   readonly hasInitialKeys: boolean;
   /** There are more writes than the tiles say, because the ledger has dropped their rows. */

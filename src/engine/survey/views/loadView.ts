@@ -1,7 +1,7 @@
 // How busy a server is, and the requests that a picture shows. Source: SPEC V8, V9. Boundary: types only.
 import type { ReadFrom, distributions } from '../../actions/ranges';
 
-/** All but `waiting` are averages of the last two seconds. */
+/** How busy a server is. All but `waiting` are averages of the last two seconds. */
 export interface LoadView {
   /** The share of the time in which it works, 0…1. */
   readonly share: number;
@@ -25,16 +25,18 @@ export interface WorkloadView {
 }
 
 export interface TracedRequest {
-  /** µs. `failedAt` is -1 unless the client has counted it as an error. */
+  /**
+   * When it was due and when it failed, µs. `failedAt` is -1 unless the client has counted it as an error.
+   */
   readonly dueAt: number;
   readonly failedAt: number;
-  /** It has failed in an outage that has ended. */
+  /** Whether it has failed in an outage that has ended. */
   readonly isOver: boolean;
   /** The process that has answered it, or should have; -1 if the client knows none. */
   readonly server: number;
   readonly slot: number;
   readonly isRead: boolean;
-  /** Those below n are an even sample of n requests a second. */
+  /** Its rank for sampling: the requests with a rank below n are an even sample of n requests a second. */
   readonly rank: number;
   /** How many requests it stands for. */
   readonly weight: number;
@@ -43,7 +45,7 @@ export interface TracedRequest {
 export interface EvictedKey {
   readonly at: number;
   readonly server: string;
-  /** As bytes. */
+  /** The key, as bytes. */
   readonly key: string;
 }
 
@@ -51,9 +53,9 @@ export interface EvictedKey {
 export interface Strain {
   readonly kind: 'overload' | 'eviction';
   readonly from: number;
-  /** Null while it lasts. */
+  /** When it ended, or null while it lasts. */
   readonly to: number | null;
-  /** It ended because the server got better, and not because it stopped or its trouble changed. */
+  /** Whether it ended because the server got better, and not because it stopped or its trouble changed. */
   readonly isCured: boolean;
   readonly hotKey: string | null;
   /** Between two samples, it has evicted more keys than it has kept. The counts include the evictions since. */

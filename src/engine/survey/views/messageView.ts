@@ -14,7 +14,10 @@ export interface SentMessage {
   readonly about?: string;
 }
 
-/** Only in small worlds. Each field is absent while there is nothing to say. */
+/**
+ * A process's messages in a failover, only in small worlds. Each field is absent while there is nothing to
+ * say.
+ */
 export interface MessagesView {
   readonly sent?: readonly SentMessage[];
   /** Why this master has not answered a request for its vote. */

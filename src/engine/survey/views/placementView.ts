@@ -7,13 +7,14 @@ export interface PlacementWanted {
 }
 
 export interface PlacedKey {
-  /** As bytes. */
+  /** The key, as bytes. */
   readonly key: string;
-  /** Null without a cluster. */
+  /** Its slot, or null without a cluster. */
   readonly slot: number | null;
   /**
-   * All but `gone` are in the server's memory. `sending`: MIGRATE has sent it, and waits for the answer. `copy`: an atomic migration
-   * has brought it, and the slot has yet to switch. `gone`: a recent migration has taken it away.
+   * Where the key is. All but `gone` are in the server's memory. `sending`: MIGRATE has sent it, and waits
+   * for the answer. `copy`: an atomic migration has brought it, and the slot has yet to switch. `gone`: a
+   * recent migration has taken it away.
    */
   readonly state: 'stored' | 'sending' | 'copy' | 'gone';
   /** The other end of its present or recent migration. */
@@ -25,7 +26,7 @@ export interface PlacedKey {
 
 export interface ServerKeys {
   readonly name: string;
-  /** Of all keys in its memory, copies included. */
+  /** The number of keys in its memory, copies included. */
   readonly count: number;
   /** All keys while they are few, else those that matter, up to a limit. Their order stays from one instant to the next. */
   readonly keys: readonly PlacedKey[];
@@ -40,7 +41,7 @@ export interface MovingSlot {
 }
 
 export interface PlacementView {
-  /** Without dead servers. */
+  /** The keys of each server that is not dead. */
   readonly servers: readonly ServerKeys[];
   readonly open: readonly MovingSlot[];
   /** The slots that redis-cli is moving. It opens each a moment later, and closes it a moment earlier. */
@@ -49,7 +50,7 @@ export interface PlacementView {
   readonly hasManyKeys: boolean;
   /** The share of one of the first masters in the initial keys, or in those of the workload. */
   readonly expectedKeys: number;
-  /** As in the totals. */
+  /** The evicted keys and the miss ratio, as in `Totals`. */
   readonly keysEvicted: number;
   readonly missRatio: number;
 }

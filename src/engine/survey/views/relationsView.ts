@@ -7,7 +7,7 @@ export type Range = readonly [first: number, last: number];
 export interface Relations {
   /** A replica of it was promoted, and it has not taken another role since. */
   readonly replaced: boolean;
-  /** Of a replica: its master has ended at least once since it was told to copy it. */
+  /** Whether this replica's master has ended at least once since it was told to copy it. */
   readonly outlivedMaster: boolean;
   /** N19. Its first address, if it has another one now; and whether a running peer still looks for it at an old one. */
   readonly movedFrom: { readonly ip: string; readonly port: number } | null;
@@ -20,33 +20,45 @@ export interface Relations {
   readonly resendsTo: readonly string[];
   /** How many connections of real programs wait for its answer, while it is frozen or cut off from them, or TCP has yet to resend. */
   readonly stalledConnections: number;
-  /** Of a replica: open connections of real programs whose last write it has answered with READONLY. */
+  /**
+   * How many open connections of real programs have had their last write answered with READONLY by this
+   * replica.
+   */
   readonly refusedConnections: number;
   /** redis-cli --cluster is at work on its cluster. */
   readonly operated: boolean;
   /** A shell has yet to run a command that stops, starts or promotes some server. */
   readonly scripted: boolean;
-  /** Of a sentinel: its auth-pass differs from its master's requirepass. */
+  /** Whether this sentinel's auth-pass differs from its master's requirepass. */
   readonly lacksAuthPass: boolean;
   /** Its machine has no power, so a connection to it is not even refused. */
   readonly dark: boolean;
-  /** It turns new connections away: by requirepass or maxclients. */
+  /** Whether it turns new connections away, by requirepass or maxclients. */
   readonly locked: boolean;
-  /** It has a requirepass. */
+  /** Whether it has a requirepass. */
   readonly hasPassword: boolean;
-  /** Of a replica without a link: its masterauth differs from its master's requirepass. */
+  /** Whether this replica has no link, and its masterauth differs from its master's requirepass. */
   readonly wrongPassword: boolean;
   /** With `wrongPassword`, that requirepass. */
   readonly masterPassword: string;
-  /** It could not read a full copy, and has had no link since. Its dump.rdb has writes that its memory lacks. */
+  /**
+   * Whether it could not read a full copy, and has had no link since. Its dump.rdb has writes that its memory
+   * lacks.
+   */
   readonly refusedCopy: boolean;
-  /** It could not read its data file or a full copy of its master, and could as this version. */
+  /** The version that could read the data file or full copy that this server could not. */
   readonly neededVersion: Version | null;
-  /** Of a dead server: the versions that would not start with its configuration file. */
+  /** The versions that would not start with this dead server's configuration file. */
   readonly barredVersions: readonly Version[];
-  /** It has acknowledged writes that no other master has. Not set for a cluster's master, or a promoted master's replica. */
+  /**
+   * Whether it has acknowledged writes that no other master has. Not set for a cluster's master, or a
+   * promoted master's replica.
+   */
   readonly hasLastCopy: boolean;
-  /** Of a second master: it should stay instead of the one that clients use, as a rule because it has more writes. */
+  /**
+   * Whether this second master should stay instead of the one that clients use, as a rule because it has more
+   * writes.
+   */
   readonly outweighsEndpoint: boolean;
   /** The servers of its shard that have acknowledged writes that it lacks. A replica that keeps up always names its master. */
   readonly lacksWritesOf: readonly string[];
@@ -56,33 +68,33 @@ export interface Relations {
   readonly awaitsWrites: boolean;
   /** Its replica-priority. Sentinels prefer the lowest, and never promote a replica with 0. */
   readonly priority: number;
-  /** Of a dead server: the master that its redis.conf names. */
+  /** The master that this dead server's redis.conf names. */
   readonly startsAsReplicaOf: string | null;
   /** A pause holds back writes, and lets reads through. */
   readonly pausesOnlyWrites: boolean;
-  /** Of a replica whose master's node ID no longer exists: the slots that its table gives that master. */
+  /** The slots that this replica's table gives its master, if that master's node ID no longer exists. */
   readonly orphanedSlots: readonly Range[];
-  /** It would run a person's command now. */
+  /** Whether it would run a person's command now. */
   readonly takesCommands: boolean;
-  /** It is frozen, and will run a command that changes its role when it thaws. */
+  /** Whether it is frozen, and will run a command that changes its role when it thaws. */
   readonly roleChangeWaits: boolean;
-  /** It takes part in a CLUSTER FAILOVER, or carries out a SENTINEL FAILOVER. */
+  /** Whether it takes part in a CLUSTER FAILOVER, or carries out a SENTINEL FAILOVER. */
   readonly manualFailover: boolean;
   /** Its FAILOVER is not over, although it may be a replica already. */
   readonly handsOver: boolean;
   /** Without a cluster: its share of the workload's writes and of those just typed. Null if that cannot be known. */
   readonly writers: 'all' | 'some' | 'none' | null;
-  /** D8. It is dead, and its child still writes dump.rdb. A start now would load the older file. */
+  /** D8. Whether it is dead, and its child still writes dump.rdb. A start now would load the older file. */
   readonly childStillSaves: boolean;
   /** Without a cluster: some client takes it for the master, or awaits an answer that may still name it. */
   readonly isRemembered: boolean;
-  /** Q8. Of a sentinel: the replica that it would choose now. */
+  /** Q8. The replica that this sentinel would choose now. */
   readonly wouldPromote: string | null;
-  /** Of a node that knows others: the first few members of the cluster that it does not know. */
+  /** The first few members of the cluster that this node does not know, if it knows others. */
   readonly lacks: readonly string[];
   /** Heartbeats still spread a CLUSTER FORGET of it, so a node that meets it forgets it again. */
   readonly isBanned: boolean;
-  /** It knows no other node, but is still in a member's table, as after CLUSTER RESET. */
+  /** Whether it knows no other node, but is still in a member's table, as after CLUSTER RESET. */
   readonly stillListed: boolean;
   /** The node has slots by its own table only, and neither it nor the cluster knows the other. It may be dead. */
   readonly isSeparate: boolean;
@@ -94,24 +106,36 @@ export interface Relations {
   readonly freeSlots: readonly Range[];
   readonly migrating: readonly number[];
   readonly importing: readonly number[];
-  /** It has lost each slot that it migrates before the keys had moved. Only its replicas still have these keys. */
+  /**
+   * Whether it has lost each slot that it migrates before the keys had moved. Only its replicas still have
+   * these keys.
+   */
   readonly hasLeftKeys: boolean;
-  /** Of a running master: keys that it has of another's slot, and that no client finds. */
+  /** The keys that this running master has of another's slot, and that no client finds. */
   readonly stranded: Stranded | null;
-  /** Of a master: it has keys of an open or unowned slot, which `--cluster fix` may delete or leave behind. */
+  /**
+   * Whether this master has keys of an open or unowned slot, which `--cluster fix` may delete or leave
+   * behind.
+   */
   readonly mayLoseKeysToFix: boolean;
-  /** Of a replica in a cluster: its data are too old for an election. */
+  /** Whether this cluster replica's data are too old for an election. */
   readonly isTooOld: boolean;
-  /** Of a replica whose data are too old: a copy from its failed master, if that returned now, could let it stand for election. */
+  /**
+   * Whether this replica, whose data are too old, could stand for election with a copy from its failed
+   * master, if that returned now.
+   */
   readonly standsOnceCopied: boolean;
-  /** Of a dead or frozen node of a cluster: the first few that its table or its unread packets call failed, and suspect. */
+  /**
+   * The first few nodes that this dead or frozen node calls failed, and suspect, in its table or its unread
+   * packets.
+   */
   readonly heldFailed: readonly string[];
   readonly heldSuspect: readonly string[];
   /** Its table gives every slot to the owner that the ring shows. */
   readonly agrees: boolean;
   /**
-   * E5, E6. Of a replica: its role, its last election or the last vote about its master is too recent for an election.
-   * Or it is about to wait for one by itself.
+   * E5, E6. Whether this replica must wait for an election: its role, its last election or the last vote
+   * about its master is too recent. Or it is about to wait for one by itself.
    */
   readonly mustWait: boolean;
   /** S25. The master without a replica to which this replica, or another spare one, is about to migrate. */
@@ -133,7 +157,7 @@ export interface MigrationView {
 interface Stranded {
   readonly slot: number;
   readonly owner: string;
-  /** Those that the owner lacks. */
+  /** How many of the keys the owner lacks. */
   readonly keys: number;
   /** Some other key of the slot is on both. */
   readonly hasTwins: boolean;

@@ -14,7 +14,10 @@ export type ServerCondition =
 export type Ending = 'saves' | 'exits' | 'crashes';
 
 export interface PastCondition {
-  /** Of pauses only those by CLIENT PAUSE, of all commands or of writes, and the wait of SHUTDOWN. */
+  /**
+   * The condition. The only pauses listed are those by CLIENT PAUSE, of all commands or of writes, and the
+   * wait of SHUTDOWN.
+   */
   readonly condition: ServerCondition | 'writesPaused' | 'awaitsReplicas';
   readonly command: string | null;
   readonly from: number;

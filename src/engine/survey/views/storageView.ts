@@ -3,7 +3,7 @@
 /** The number of keys, and the first few as bytes. */
 export interface KeySample {
   readonly count: number;
-  /** `value` is the beginning of a string, and null for other types. */
+  /** The sampled keys. `value` is the beginning of a string, and null for other types. */
   readonly keys: readonly { readonly key: string; readonly value: string | null }[];
 }
 
@@ -19,7 +19,7 @@ export interface AofView {
 
 export interface StorageView {
   readonly memory: KeySample;
-  /** `age` is in µs. */
+  /** The keys in the snapshot, and its age in µs. Null without a snapshot. */
   readonly rdb: (KeySample & { readonly age: number }) | null;
   readonly aof: AofView | null;
   readonly hasSavePoints: boolean;
