@@ -39,8 +39,16 @@ const publicFiles = [
   'engine/server/keyspace/slot',
 ];
 
+/** What is said, in import order. */
+const story = ['state', 'key', 'chapters', 'headline', 'offers', 'menus'].map((name) => `story/${name}`);
+/** The drawing code that all views share, in import order. */
+const sharedScene = ['diagram', 'clients', 'signs', 'draw', 'stage'].map((name) => `scene/${name}`);
+/** The views. They do not import each other, so that each can load on its own. */
+const views = ['ring', 'shards', 'flow', 'sequence'].map((name) => `scene/${name}`);
+const scene = [...sharedScene, ...views, 'scene/plain', 'scene'];
+const beforeScene = ['runs', 'worker', 'lessons', 'i18n', ...story, 'story'];
 /** Outside the engine, a folder imports only those before it in this list. */
-const portable = ['runs', 'worker', 'lessons', 'i18n', 'story', 'scene', 'export'];
+const portable = [...beforeScene, ...scene, 'export'];
 /** The audit stands on the playground. Of the page, only the panels may import it. */
 const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report', 'logs'].map(
   (name) => `audit/${name}`,
@@ -163,7 +171,8 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   ],
   ...inOrder([...portable, ...web]),
   ...inOrder([...portable, ...audit, ...node]),
-  story: [...publicFiles, ...portable.slice(0, -1)],
+  ...Object.fromEntries(views.map((view) => [view, [...publicFiles, ...beforeScene, ...sharedScene]])),
+  'scene/plain': [...publicFiles, ...beforeScene, ...sharedScene, 'scene/flow'], // the tour's form of Flow
   'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
   'web/player': ['type:i18n'], // it runs in other people's pages
 };
@@ -172,7 +181,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
 const packages: Readonly<Record<string, readonly string[]>> = {
   react: ['web/ui', 'web/panels', 'web/app', 'web/embed', 'web/editor'],
   'react-dom': ['web/ui', 'web/panels', 'web/app', 'web/embed', 'web/editor'],
-  d3: ['scene', 'export', 'web/firstScreen', 'web/view'],
+  d3: [...scene, 'export', 'web/firstScreen', 'web/view'],
   'virtual:thumbnails': ['web/panels'],
   zustand: ['web/store', 'web/panels'],
   'mdast-util-from-markdown': ['lessons'],
@@ -191,52 +200,16 @@ const packages: Readonly<Record<string, readonly string[]>> = {
 
 export const pureFolders = /^src\/(engine|runs\/timeline)\/(?!testdata\/)/;
 
-/** The entry of a file in the table: its folder under src, a folder of the engine, or the file itself. */
+/** Returns a file's entry in the table: the file itself, its subfolder, or its folder under src. */
 function folderOf(path: string): string {
   const alone = path.slice('src/'.length, -'.ts'.length);
   if (alone in folders) return alone;
   const [, top = '', second = '', ...rest] = path.split('/');
-  return ['engine', 'audit', 'web', 'node'].includes(top) && rest.length > 0 && second !== 'testdata'
-    ? `${top}/${second}`
-    : top;
+  // A test in story or scene may use all of that folder, so a change anywhere in it has to reach the test.
+  const hasSubfolders = ['story', 'scene'].includes(top)
+    ? !path.endsWith('.test.ts')
+    : ['engine', 'audit', 'web', 'node'].includes(top);
+  return hasSubfolders && rest.length > 0 && second !== 'testdata' ? `${top}/${second}` : top;
 }
 
 export const table = { folders, packages, folderOf };
-
-/** In scene/, the folders of one layer import each other, and the layers before it. */
-const sceneLayers = [
-  ['key/text'],
-  ['diagram', 'signs', 'clients'],
-  ['story', 'key', 'offers'],
-  ['menus'],
-  ['draw'],
-];
-const belowViews = ['other', ...sceneLayers.flat()];
-const sceneFolders: Readonly<Record<string, readonly string[]>> = {
-  ...Object.fromEntries(
-    sceneLayers.flatMap((layer, at) =>
-      layer.map((name) => [name, ['other', 'type:draw', ...sceneLayers.slice(0, at + 1).flat()]]),
-    ),
-  ),
-  ring: belowViews,
-  shards: belowViews,
-  flow: belowViews,
-  sequence: belowViews,
-  plain: [...belowViews, 'flow'],
-  'draw/still': [...belowViews, 'ring'],
-};
-
-function sceneFolderOf(path: string): string {
-  const [, file = '', folder = 'other'] = /^src\/scene\/((\w+)\/.+)\.ts$/.exec(path) ?? [];
-  return file in sceneFolders ? file : folder;
-}
-
-/** The order within scene/. What is in none of its folders is `other`, and is left to `table`. */
-export const sceneTable = {
-  folders: { ...sceneFolders, other: Object.keys(sceneFolders) },
-  packages: {
-    ...Object.fromEntries(Object.keys(packages).map((name) => [name, ['other']])),
-    d3: ['other', ...Object.keys(sceneFolders)],
-  },
-  folderOf: sceneFolderOf,
-};

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { pureFolders, sceneTable, table } from '../scripts/importTable';
+import { pureFolders, table } from '../scripts/importTable';
 import * as tidy from '../scripts/tidy';
 import type { Source } from '../scripts/tidy';
 import { languageCodes } from './runs/share/languages';
@@ -30,7 +30,6 @@ const pages = ['index.html', 'embed.html', 'src/web/editor/index.html'].flatMap(
 describe('the house', () => {
   test('folders import what the table allows, and the engine nothing outside itself', () => {
     expect(tidy.forbiddenImports(sources, table)).toEqual([]);
-    expect(tidy.forbiddenImports(sources, sceneTable)).toEqual([]);
   });
   test('no file imports itself by way of others', () => {
     expect(tidy.cycles(sources)).toEqual([]);
@@ -177,9 +176,17 @@ describe('the checks', () => {
     expect(tidy.forbiddenImports([source(path, text), ...others], table).join()).toContain(finding);
   });
 
-  test('see a view that imports another', () => {
-    const ring = source('src/scene/ring/a.ts', "import { b } from '../flow/b';");
-    expect(tidy.forbiddenImports([ring, source('src/scene/flow/b.ts', '')], sceneTable)).toHaveLength(1);
+  test.each([
+    ['story/menus', 'scene/diagram'],
+    ['story/key', 'story/headline'],
+    ['scene/diagram', 'scene/signs'],
+    ['scene/draw', 'scene/ring'],
+    ['scene/flow', 'scene/ring'],
+  ])('see %s import a type from %s', (from, to) => {
+    const importer = source(`src/${from}/a.ts`, `import type { B } from '../../${to}/b';`);
+    expect(tidy.forbiddenImports([importer, source(`src/${to}/b.ts`, '')], table)).toEqual([
+      `src/${from}/a.ts: ${from} may not import types of ${to} (src/${to}/b.ts)`,
+    ]);
   });
 
   test('let types pass where only types may', () => {

@@ -5,8 +5,8 @@ import { saidAt } from '../../src/export/figure/moment';
 import { catalogue as en } from '../../src/i18n/en';
 import { builtInLessons } from '../../src/lessons/known';
 import type { Part, Step } from '../../src/lessons/lesson';
-import { isServer } from '../../src/scene/diagram/servers';
-import type { ServerView } from '../../src/scene/run';
+import { isServer } from '../../src/story/state/servers';
+import type { ServerView } from '../../src/story/state/run';
 import { momentsOf } from '../../src/web/articles/moments';
 import type { Moment } from '../../src/web/articles/moments';
 

@@ -1,6 +1,6 @@
 // The messages of a run: all that were sent, for claims, and what the worker makes of them for the stage.
 import type { BusMessage, Flight } from '../../src/engine';
-import type { Exchange } from '../../src/scene/run';
+import type { Exchange } from '../../src/story/state/run';
 import { playingRequest, reportRequest } from '../../src/worker/messages/exchanges';
 import { createTraffic, onFlight, onNote, printTraffic } from '../../src/worker/messages/traffic';
 import { inWords } from '../../src/worker/messages/wording';

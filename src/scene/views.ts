@@ -1,7 +1,7 @@
 // The table of views. A new one needs its folder, its name in `stageViewNames`, a row here, and its texts.
 // Boundary: a page loads this file on demand, so it imports the ring by itself. Sequence shows a span of time, and is no row.
 import type { StageViewName } from '../runs/share/query';
-import type { StageView } from './diagram/view';
+import type { StageView } from './stage/view';
 import { flow } from './flow';
 import { ring } from './ring';
 import { shards } from './shards';

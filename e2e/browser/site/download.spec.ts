@@ -21,9 +21,8 @@ const onPage = [
   'worker/{director,frames,messages,page,time}',
   'runs/{timeline,transcript,share,rediscli}',
   'i18n',
-  'scene/*',
-  'scene/{clients,diagram,draw,ring,signs}',
-  'story/{headline,chapters,offers,key}',
+  'story/{state,key,chapters,headline,offers}',
+  'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,embed,firstScreen,offline,player,store,ui,view}',
   'web/panels/{act,gestures,key,present,scene,sequence,share,story,time}',
 ];

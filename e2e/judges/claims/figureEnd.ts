@@ -1,7 +1,7 @@
 // The claims of a figure's last sentence. A figure may end at any screen.
 import { totals } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
-import type { Known } from '../../../src/story/headline/facts';
+import type { Known } from '../../../src/story/state/facts';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { unsaidLoss, withLoss } from '../../../src/story/headline/unsaidLoss';
 import type { ClaimJudge } from './claim';

@@ -1,7 +1,7 @@
 // The claims of the headlines that explain a command by the slots of its keys.
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
 import type { Routing } from '../../../src/i18n/key';
-import { routingOf } from '../../../src/story/key/routing';
+import { routingOf } from '../../../src/story/headline/key/routing';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
 import { ownsSlot, running } from './cluster/nodes';

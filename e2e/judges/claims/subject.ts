@@ -1,8 +1,8 @@
 // The claim of a headline's subject: it has everyone whom the headline names, and only what exists.
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
+import { LABELLED } from '../../../src/scene/diagram/bystanders';
 import { sentenceOf } from '../../../src/story/headline/sentence';
-import { LABELLED } from '../../../src/scene/subject';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';

@@ -5,7 +5,7 @@ import type { Config, Version } from '../../../src/engine';
 import { createTileReader } from '../../../src/engine/survey/tiles';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { fateText } from '../../../src/story/key/chapters';
+import { fateText } from '../../../src/story/chapters/keyChapters';
 import { chapterText } from '../../../src/story/chapters/text';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { checkClaims } from '../checkClaims';

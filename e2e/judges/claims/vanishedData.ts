@@ -11,7 +11,7 @@ import { ledgerOf, totals } from '../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../src/i18n';
 import { catalogue as en } from '../../../src/i18n/en';
 import { chapterText } from '../../../src/story/chapters/text';
-import { writesStillLost } from '../../../src/story/headline/facts';
+import { writesStillLost } from '../../../src/story/state/facts';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { unsaidLoss, withLoss } from '../../../src/story/headline/unsaidLoss';
 import type { Screen } from '../screens';

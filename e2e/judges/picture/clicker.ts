@@ -3,10 +3,10 @@ import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import type { Preset } from '../../../src/runs/share/preset';
-import { isSentinel, isServer } from '../../../src/scene/diagram/servers';
+import { isSentinel, isServer } from '../../../src/story/state/servers';
 import { goesOn, nextPress } from '../../../src/story/offers/clicker';
 import { offerContextOf } from '../../../src/story/offers/context';
-import { figuresOf, justFrom, recentFrom } from '../../../src/story/headline/facts';
+import { figuresOf, justFrom, recentFrom } from '../../../src/story/state/facts';
 import { sentenceOf } from '../../../src/story/headline/sentence';
 import { openPage } from './page';
 

@@ -5,8 +5,8 @@ import type { Config, Note, PlacementView, Simulation, TimedAction } from '../..
 import { catalogue } from '../../../src/i18n/en';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { createStaging, updateStaging } from '../../../src/scene/diagram/staging';
-import { inputOf } from '../../../src/scene/diagram/testdata/played';
+import { createStaging, updateStaging } from '../../../src/scene/stage/staging';
+import { inputOf } from '../../../src/scene/testdata/played';
 import { roughly } from '../../../src/scene/diagram/type';
 import { shards } from '../../../src/scene/shards';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';

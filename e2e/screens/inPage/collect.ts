@@ -1,8 +1,8 @@
 // Measures the screen: each text, what clips it, and what is painted over it. Boundary: judges nothing.
 // It does not see text on a canvas or in CSS `content`.
+import { LABELLED } from '../../../src/scene/diagram/bystanders';
 import { clipped, hasArea, intersection, union } from '../geometry';
 import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry';
-import { LABELLED } from '../../../src/scene/subject';
 import { drawingOf } from './drawings';
 import { signsOf } from './signs';
 

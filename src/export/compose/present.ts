@@ -6,7 +6,7 @@ import { canonicalDirective, wrongDirective } from '../../engine/directives';
 import type { Action } from '../../engine/record';
 import type { NodeView, SentinelView, ServerView } from '../../engine/survey/view';
 import { toText } from '../../runs/transcript/bytes';
-import { hasSlots, isRetired } from '../../scene/diagram/servers';
+import { hasSlots, isRetired } from '../../story/state/servers';
 import { hasMissed, standingSettings } from '../../story/offers/standing';
 import { GROUP, isDecided, withoutDecided } from './deployment';
 import type {

@@ -2,7 +2,7 @@
 // Boundary: follows what a cluster or its sentinels would do at that server's return. Plain replication corrects nothing.
 import type { DeploymentSnapshot } from '../../engine';
 import type { ServerView } from '../../engine/survey/view';
-import { hasSlots } from '../../scene/diagram/servers';
+import { hasSlots } from '../../story/state/servers';
 
 /** Maps the name of each server to the name of its master, or to null. */
 export function mastersOf(

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
 import type { ClientState } from '../../engine/client/state';
 import type { Scene } from '../../scene/diagram/shapes';
-import type { StageView } from '../../scene/diagram/view';
+import type { StageView } from '../../scene/stage/view';
 import { flow } from '../../scene/flow';
 import { ring } from '../../scene/ring';
 import { shards } from '../../scene/shards';

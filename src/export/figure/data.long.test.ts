@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
 import { catalogue as en } from '../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { createStaging, updateStaging } from '../../scene/diagram/staging';
+import { createStaging, updateStaging } from '../../scene/stage/staging';
 import { roughly } from '../../scene/diagram/type';
 import { ring } from '../../scene/ring';
 import { shards } from '../../scene/shards';

@@ -6,10 +6,10 @@ import { describeMistake, isMistake, parseTranscript, runTranscript } from '../.
 import { boxesOf, pillBox, textBox } from '../../scene/diagram/gaps';
 import { between, grown, overlaps } from '../../scene/diagram/geometry';
 import type { StageInput } from '../../scene/diagram/stage';
-import { createStaging } from '../../scene/diagram/staging';
+import { createStaging } from '../../scene/stage/staging';
 import { roughly, typeScale } from '../../scene/diagram/type';
 import type { SheetElement } from '../../scene/draw/sheet';
-import { drawSheet } from '../../scene/draw/still';
+import { drawSheet } from '../../scene/stage/still';
 import { shards } from '../../scene/shards';
 import type { ShardsScene } from '../../scene/shards/shapes';
 import { inputFrom } from './moment';

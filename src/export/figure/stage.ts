@@ -2,9 +2,9 @@
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
 import { restAfter } from '../../runs/timeline/results';
-import type { StageView } from '../../scene/diagram/view';
-import { createDrawer, stagePrinter } from '../../scene/draw/still';
-import type { Drawing } from '../../scene/draw/still';
+import type { StageView } from '../../scene/stage/view';
+import { createDrawer, stagePrinter } from '../../scene/stage/still';
+import type { Drawing } from '../../scene/stage/still';
 import { authoredSubject } from '../../story/headline/subjects/authored';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';

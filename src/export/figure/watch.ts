@@ -1,10 +1,10 @@
 // Looks at a run as a paused page does, without a page: the same host sends the same frames. Boundary: no language and no drawing.
 import type { Config, TimedAction } from '../../engine';
-import { isSentinel, isServer } from '../../scene/diagram/servers';
+import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageInput } from '../../scene/diagram/stage';
-import { figuresOf, justFrom, recentFrom, writesStillLost } from '../../story/headline/facts';
-import type { Known } from '../../story/headline/facts';
-import type { DataWanted } from '../../scene/run';
+import { figuresOf, justFrom, recentFrom, writesStillLost } from '../../story/state/facts';
+import type { Known } from '../../story/state/facts';
+import type { DataWanted } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
 import { shownClients, shownExchanges } from '../../worker/messages/wording';

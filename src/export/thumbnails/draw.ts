@@ -4,7 +4,7 @@ import type { Action, Config, Instant } from '../../engine';
 import { catalogue } from '../../i18n/en';
 import type { PresetName } from '../../runs/share/preset';
 import { presetNamed } from '../../runs/share/presets';
-import { createDrawer, stagePrinter } from '../../scene/draw/still';
+import { createDrawer, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
 import { inputFrom } from '../figure/moment';
 import { watch } from '../figure/watch';

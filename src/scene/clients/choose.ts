@@ -1,7 +1,7 @@
 // Which clients are drawn, and what each card should say. Pure. Boundary: no pixels; card.ts fits the words, and a view places them.
 import { inOrder, isClientName, isTrafficName } from '../../engine/names';
 import type { ShownClient } from '../../worker/messages/wording';
-import { clientIn, isMuted } from '../diagram/exchange';
+import { clientIn, isMuted, isPublish } from '../diagram/exchange';
 import type { TableCell } from '../diagram/shapes';
 import type { Exchange, Hop, StageInput } from '../diagram/stage';
 import { cutTo } from '../../story/key/text';
@@ -35,9 +35,6 @@ export const crowd = (name: string | null, ...labels: (readonly string[])[]): Cl
   delivery: null,
   table: [],
 });
-
-export const isPublish = (exchange: Exchange | null | undefined): boolean =>
-  /^S?PUBLISH /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok';
 
 /** Subscribers that get the sender's message, the selected client, named ones, and those that have used the sender's key. */
 function othersThatMatter({ clientDetails = [], selection }: StageInput, told: Exchange | null): string[] {

@@ -1,7 +1,7 @@
 // A client's own slot table beside the truth: which parts are stale, and which have just been corrected. Pure.
 import type { ShownClient } from '../../worker/messages/wording';
 import { shownName } from '../diagram/marks';
-import { shardOf } from '../diagram/servers';
+import { shardOf } from '../../story/state/servers';
 import type { TableCell } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
 

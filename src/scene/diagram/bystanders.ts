@@ -1,6 +1,8 @@
 // Who has no part in what the headline says. Such a node or link recedes in every view, unless something is wrong with it. Pure.
-import { LABELLED } from '../subject';
 import type { StageInput } from './stage';
+
+/** The number of the subject's first nodes that have a label at every size, even on a phone. */
+export const LABELLED = 3;
 
 export const isBystander = (name: string, { subject, selection, highlight }: StageInput): boolean =>
   subject !== undefined &&

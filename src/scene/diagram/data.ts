@@ -1,9 +1,9 @@
 // What is said of a server's data: endangered and lost writes, memory and disk. Boundary: words only; each view places them.
 import type { Wordings } from '../../i18n/data';
-import type { DataView } from '../run';
+import type { DataView } from '../../story/state/run';
 import { keyCountOf } from './keyCounts';
 import { keysOf } from './metrics';
-import { isServer } from './servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeView, StageInput, StageTexts } from './stage';
 
 export interface Pile {

@@ -1,7 +1,8 @@
 // The client's request as rays: out to the node that it asks, and back if the answer is a redirect, an error or an old value.
 // Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
 import { isTrafficName, isWorkloadName } from '../../engine/names';
-import { mutesRequests } from '../subject';
+import { wholeWorld } from '../../story/headline/subject';
+import type { Subject } from '../../story/headline/subject';
 import type { Circle, Point } from './geometry';
 import { shownName } from './marks';
 import { pointAt, straight } from './paths';
@@ -178,6 +179,10 @@ export function spelledOut(
     : null;
 }
 
+/** Whether background requests move without text. */
+const mutesRequests = ({ nodes, message }: Subject = wholeWorld): boolean =>
+  nodes.length > 0 && message !== 'request';
+
 /** Whether the request is drawn without text, because the headline is about something else. */
 export const isMuted = (
   { client, hops, number }: Exchange,
@@ -186,3 +191,6 @@ export const isMuted = (
   mutesRequests(subject) &&
   !findsNewMaster(hops, { subject, nodes }) &&
   (isTrafficName(client) || number === LOOKUP || hops.length === 0 || subject?.message === 'vote');
+
+export const isPublish = (exchange: Exchange | null | undefined): boolean =>
+  /^S?PUBLISH /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok';

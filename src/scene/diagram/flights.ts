@@ -1,6 +1,6 @@
 // The kinds of messages as the stage draws them, and how long each has to be seen.
 // Source: flightKinds and FLIGHT_STRIDE of src/worker/protocol.ts (a test compares the two).
-import { isSentinel, isServer } from './servers';
+import { isSentinel, isServer } from '../../story/state/servers';
 import type { FlightKind, StageInput } from './stage';
 import { votesOf } from './status';
 

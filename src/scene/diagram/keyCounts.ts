@@ -1,6 +1,6 @@
 // The number of keys in a master's label. Boundary: pure; each view decides whether it has room.
 import { keysOf } from './metrics';
-import { isServer } from './servers';
+import { isServer } from '../../story/state/servers';
 import type { Line } from './shapes';
 import type { NodeView, StageInput } from './stage';
 

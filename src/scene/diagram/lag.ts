@@ -2,7 +2,7 @@
 // Source: SPEC W9. Boundary: pure. A figure is given only if it is measured against the writes of the group.
 import { hasCopiedNothing, isStale } from '../../i18n/stage';
 import type { LagNote, StatedLag } from '../../i18n/stage';
-import { isServer } from './servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeMetrics, NodeView, ServerView } from './stage';
 
 type Named = (name: string) => NodeView | undefined;

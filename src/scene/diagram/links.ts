@@ -2,7 +2,7 @@
 // a mark is behind, a solid part has been copied, a bar across the line is a broken link. Boundary: pure.
 import { isStale } from '../../i18n/stage';
 import { isBystander } from './bystanders';
-import { cutTest } from './cuts';
+import { cutTest } from '../../story/state/cuts';
 import { pathThrough } from './geometry';
 import type { Point } from './geometry';
 import { statedLag } from './lag';
@@ -11,7 +11,7 @@ import { metricsOf } from './metrics';
 import { pathOf } from './motion';
 import { arrowHead, lengthOf, pointAt, stretch } from './paths';
 import type { Path } from './paths';
-import { linkName, readPicked } from './picked';
+import { linkName, readPicked } from '../../story/state/picked';
 import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './stage';
 import { typeScale } from './type';

@@ -1,5 +1,5 @@
 // Who knows whom, as lines between nodes. Pure.
-import { cutTest } from './cuts';
+import { cutTest } from '../../story/state/cuts';
 import { between, distance, pathThrough, towards } from './geometry';
 import type { Layout, Seat } from './layout';
 import { bowThrough, pathBetween } from './paths';

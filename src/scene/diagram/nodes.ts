@@ -12,7 +12,7 @@ import type { Layout, Seat } from './layout';
 import { isLong, marksOf, radiusFor, shownName } from './marks';
 import { metricsOf, usageOf } from './metrics';
 import { failingAt } from './requests';
-import { conditionOf, isPromoted, isServer, shardOf } from './servers';
+import { conditionOf, isPromoted, isServer, shardOf } from '../../story/state/servers';
 import type { NodeShape } from './shapes';
 import type {
   NodeView,
@@ -39,7 +39,7 @@ import {
 import type { StatusContext } from './status';
 import type { Measure, TypeScale } from './type';
 import { rolesWithVersion } from './versionLabels';
-import { spokenSigns } from '../signs/spoken';
+import { spokenSigns } from './spokenSigns';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');

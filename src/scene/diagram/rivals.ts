@@ -1,5 +1,5 @@
 // What decides between rivals in a cluster: the rank of two replicas, or the config epoch of two masters. Pure.
-import { isServer } from './servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeView, Range, ServerView } from './stage';
 
 export type Rivalry = { readonly by: 'rank' | 'epoch'; readonly value: number };

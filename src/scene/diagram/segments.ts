@@ -1,8 +1,8 @@
 // The slots as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
 import { slotAngle } from './geometry';
 import { bandHue } from './hues';
-import { slotsName } from './picked';
-import { isPromoted, isServer } from './servers';
+import { slotsName } from '../../story/state/picked';
+import { isPromoted, isServer } from '../../story/state/servers';
 import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];

@@ -1,6 +1,6 @@
 // The picture as data: what is drawn, where, and what it means.
 // Boundary: types only. Tones and classes become colours in colors.css.
-import type { ServerCondition } from '../run';
+import type { ServerCondition } from '../../story/state/run';
 import type { Box, Point } from './geometry';
 import type { Anchor } from './labels';
 import type { Layout } from './layout';

@@ -4,8 +4,8 @@ import { ring } from '../ring';
 import { choose, emptyShowcase, isAtRest } from './showcase';
 import type { Showcase } from './showcase';
 import type { Exchange, Hop, StageInput } from './stage';
-import { createStaging, updateStaging } from './staging';
-import { redirect } from './testdata/moments';
+import { createStaging, updateStaging } from '../stage/staging';
+import { redirect } from '../testdata/moments';
 import { roughly } from './type';
 
 const hop = (to: string, how: Hop['how']): Hop => ({

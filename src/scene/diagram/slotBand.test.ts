@@ -1,7 +1,7 @@
 // What can be grabbed on the ring and on the bar.
 import { expect, test } from 'vitest';
-import type { Segment } from '../run';
-import { boundariesOf, clamped, moveOf } from './boundaries';
+import type { Segment } from '../../story/state/run';
+import { boundariesOf, clamped, moveOf } from '../../story/offers/boundaries';
 import type { Geometry } from './geometry';
 import { boundaryNear, slotBandOf, slotNear } from './slotBand';
 import type { SlotBand } from './slotBand';

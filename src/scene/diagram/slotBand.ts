@@ -1,5 +1,5 @@
 // The band on which a view draws the slots, a ring or a straight bar, as gestures need it: from points to slots and back. Pure.
-import type { Boundary } from './boundaries';
+import type { Boundary } from '../../story/offers/boundaries';
 import { SLOTS, TURN, distance, pinPath, polar, ringSlice, slotAngle, turnTo } from './geometry';
 import type { Box, Geometry, Point } from './geometry';
 import type { Layout } from './layout';

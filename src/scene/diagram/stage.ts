@@ -2,10 +2,10 @@
 // Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
-import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../run';
+import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
 import type { ShownClient } from '../../worker/messages/wording';
-import type { Subject } from '../subject';
+import type { Subject } from '../../story/headline/subject';
 import type { Box } from './geometry';
 
 export type {
@@ -30,7 +30,7 @@ export type {
   Segment,
   SentinelView,
   ServerView,
-} from '../run';
+} from '../../story/state/run';
 
 export interface StageInput {
   /** µs of virtual time. */

@@ -2,12 +2,12 @@
 // Boundary: pure; StageTexts has the words. What an isolated side believes of the others is not drawn on them.
 import { isStale } from '../../i18n/stage';
 import type { StatedLag } from '../../i18n/stage';
-import type { Blocker, RunView, Segment } from '../run';
-import { cutTest, divisionOf } from './cuts';
+import type { Blocker, RunView, Segment } from '../../story/state/run';
+import { cutTest, divisionOf } from '../../story/state/cuts';
 import { statedLag } from './lag';
 import { rivalriesIn } from './rivals';
 import type { Rivalry } from './rivals';
-import { isRetired, isServer, outsidersIn } from './servers';
+import { isRetired, isServer, outsidersIn } from '../../story/state/servers';
 import type { Look, Tone } from './shapes';
 import type {
   Deployment,

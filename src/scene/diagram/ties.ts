@@ -1,5 +1,5 @@
-// Whom a sentinel watches. Boundary: names only; each view draws the lines. Its messages are arrows: see signs/messages.ts.
-import { messagesIn } from '../signs/messages';
+// Whom a sentinel watches. Boundary: names only; each view draws the lines. Its messages are arrows: see diagram/messages.ts.
+import { messagesIn } from './messages';
 import type { Tone } from './shapes';
 import type { SentinelView, StageInput } from './stage';
 

@@ -1,7 +1,7 @@
 // The groups of nodes that get a named box: zones, or without zones the hosts, and the servers outside the cluster. Pure.
 import { zoneName } from '../../i18n/stage';
 import { shownName } from './marks';
-import { outsidersIn } from './servers';
+import { outsidersIn } from '../../story/state/servers';
 import type { StageInput, StageTexts } from './stage';
 
 export interface Zone {

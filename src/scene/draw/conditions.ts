@@ -1,5 +1,5 @@
 // The mark of each condition of a server: a line drawing within a circle of radius 12. The shapes differ, so colour is not needed.
-import type { ServerCondition } from '../run';
+import type { ServerCondition } from '../../story/state/run';
 
 export const conditionMarks: Readonly<Record<ServerCondition, string>> = {
   loading: 'M0,2V-6.5M-4,-2.5L0,-6.5L4,-2.5M-5,5.5H5', // up from the disk

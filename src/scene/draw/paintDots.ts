@@ -7,7 +7,7 @@ import type { Layout } from '../diagram/layout';
 import { isCarried, isLost } from '../diagram/motion';
 import type { Motion, Mover } from '../diagram/motion';
 import { lengthOf, pointAt, stretch } from '../diagram/paths';
-import { messageName } from '../diagram/picked';
+import { messageName } from '../../story/state/picked';
 import type { Palette } from './palette';
 
 type Pen = CanvasRenderingContext2D;

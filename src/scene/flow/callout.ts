@@ -5,7 +5,7 @@ import { pillBox } from '../diagram/gaps';
 import { between, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { PillShape, RayShape } from '../diagram/shapes';
-import type { SceneRequest } from '../diagram/view';
+import type { SceneRequest } from '../stage/view';
 import type { FlowLayout } from './places';
 
 /** Below or above the clients, clear of the nodes and of the rays of a redirect. Failing that, in the line above all rows. */

@@ -1,5 +1,5 @@
 // Cuts in Flow: a line between two islands, and a crossed line for a cut link that is no replication arrow. Pure.
-import { cutTest, divisionOf } from '../diagram/cuts';
+import { cutTest, divisionOf } from '../../story/state/cuts';
 import { rounded } from '../diagram/geometry';
 import { lengthOf } from '../diagram/paths';
 import type { LinkShape, WallShape } from '../diagram/shapes';

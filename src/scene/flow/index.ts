@@ -1,7 +1,7 @@
 // Flow, the view that answers "who has this write?": a row for each server, with its latest writes as tiles.
 import { zoneTargets } from '../diagram/targets';
-import { isSentinel, isServer } from '../diagram/servers';
-import type { StageView } from '../diagram/view';
+import { isSentinel, isServer } from '../../story/state/servers';
+import type { StageView } from '../stage/view';
 import { boxesIn } from './clashes';
 import { streamTo } from './clients';
 import { drawFlow } from './draw';

@@ -1,9 +1,9 @@
 // The layout of Flow as data. Boundary: types only.
-import type { Border } from '../diagram/cuts';
+import type { Border } from '../../story/state/cuts';
 import type { Box } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { Zone } from '../diagram/zones';
-import type { TilesWanted } from '../run';
+import type { TilesWanted } from '../../story/state/run';
 import type { Row } from './rows';
 import type { PlacedSentinels } from './sentinels';
 import type { Sizes } from './sizes';

@@ -7,7 +7,7 @@ import { pillBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { Exchange, StageInput } from '../diagram/stage';
-import { inputAfter } from '../diagram/testdata/played';
+import { inputAfter } from '../testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 import { flow } from '.';
 import { boxesIn } from './clashes';

@@ -1,11 +1,11 @@
 // Who stands in which row of Flow, in which box and on which island. Servers keep their order, so a promotion moves nothing. Boundary: no pixels.
-import { divisionOf } from '../diagram/cuts';
-import type { Border } from '../diagram/cuts';
-import { conditionOf, isSentinel, isServer } from '../diagram/servers';
+import { divisionOf } from '../../story/state/cuts';
+import type { Border } from '../../story/state/cuts';
+import { conditionOf, isSentinel, isServer } from '../../story/state/servers';
+import { LABELLED } from '../diagram/bystanders';
 import type { NodeView, ServerView, StageInput } from '../diagram/stage';
 import { isStanding } from '../diagram/status';
 import type { Zone } from '../diagram/zones';
-import { LABELLED } from '../subject';
 
 /** A server has a strip of tiles; a single one has its keys there, and a row for its disk. Servers that have no room for a row share one. */
 export type Row =

@@ -1,6 +1,6 @@
 // The scale of Flow's strips. A strip's length depends only on how many writes it shows, and grows with them.
 // Boundary: numbers only. Lengths are px, and include the gap after the last tile.
-import type { TilesView } from '../run';
+import type { TilesView } from '../../story/state/run';
 
 export interface Ruler extends Pick<TilesView, 'pace' | 'isPartial'> {
   /** The length of a full strip. */

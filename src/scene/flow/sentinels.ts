@@ -3,10 +3,10 @@
 import type { Box, Point } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import type { Seat } from '../diagram/layout';
-import { shardOf } from '../diagram/servers';
+import { shardOf } from '../../story/state/servers';
 import type { NodeView } from '../diagram/stage';
 import type { TypeScale } from '../diagram/type';
-import type { Arranging } from '../diagram/view';
+import type { Arranging } from '../stage/view';
 import { foremost, isSubject } from './rows';
 import type { WatchColumn } from './sizes';
 

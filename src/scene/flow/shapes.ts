@@ -2,7 +2,7 @@
 import type { Box, Point } from '../diagram/geometry';
 import type { Scene, TextShape, Tone } from '../diagram/shapes';
 import type { Tie } from '../diagram/ties';
-import type { TileRow, WriteState } from '../run';
+import type { TileRow, WriteState } from '../../story/state/run';
 import type { FlowLayout } from './places';
 
 export interface TileShape extends Point {

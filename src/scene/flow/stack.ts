@@ -1,7 +1,7 @@
 // Flow from top to bottom: the line of the scale, then islands, their bands and their rows. It shows as much as the height allows. Pure.
 import { hasCorner } from '../diagram/corner';
 import { addButtonOn } from '../diagram/layout';
-import type { Arranging } from '../diagram/view';
+import type { Arranging } from '../stage/view';
 import { zonesOf } from '../diagram/zones';
 import { MOST_SERVERS, isSubject, islandsOf, shownServers } from './rows';
 import type { Band, Island, Row } from './rows';

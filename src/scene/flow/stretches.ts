@@ -1,6 +1,6 @@
 // Lays the columns of one strip along its scale, and joins neighbours that look alike. Pure.
 // Boundary: lengths are px from the strip's first write. strips.ts cuts the stretches into tiles.
-import type { Places, Tile, TileRow } from '../run';
+import type { Places, Tile, TileRow } from '../../story/state/run';
 import { scaleOf } from './scale';
 import type { Ruler } from './scale';
 

@@ -1,9 +1,9 @@
 // The words at the strips of Flow: a note on what matters most about each, and the caption of their scale. Pure.
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape, Tone } from '../diagram/shapes';
-import type { WriteState } from '../run';
+import type { WriteState } from '../../story/state/run';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
 import type { StripShape, TileShape } from './shapes';

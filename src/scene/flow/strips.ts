@@ -1,10 +1,10 @@
 // The strips of Flow: the ledger's writes as tiles, with the backlog as a frame around them. Pure.
 import { keyText } from '../../story/key/text';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import { shortened } from '../diagram/type';
 import type { Box } from '../diagram/geometry';
 import type { PillShape } from '../diagram/shapes';
-import type { Tile, TileRow, TilesView } from '../run';
+import type { Tile, TileRow, TilesView } from '../../story/state/run';
 import { lineTo } from './clients';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';

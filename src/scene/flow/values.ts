@@ -1,6 +1,6 @@
 // On a narrow stage, the value of the followed key stands in the tile of the write that has set it. Pure.
 import { keyText } from '../../story/key/text';
-import type { Tile } from '../run';
+import type { Tile } from '../../story/state/run';
 import type { FlowRequest } from './clients';
 
 export interface ValueTiles {

@@ -1,7 +1,7 @@
 // The line from each sentinel to the master that it watches. Pure.
 import { pathThrough } from '../diagram/geometry';
 import { arrowHead, lengthOf, pointAt } from '../diagram/paths';
-import { isSentinel } from '../diagram/servers';
+import { isSentinel } from '../../story/state/servers';
 import type { WallShape } from '../diagram/shapes';
 import { tieTones, tiesOf } from '../diagram/ties';
 import type { FlowRequest } from './clients';

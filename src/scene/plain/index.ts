@@ -1,7 +1,7 @@
 // Flow for the tour. A world that does not fit into it gets the usual Flow.
 import { keptIfSame } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
-import type { StageView } from '../diagram/view';
+import type { StageView } from '../stage/view';
 import { flow } from '../flow';
 import { drawFlow } from '../flow/draw';
 import type { FlowLayout } from '../flow/places';

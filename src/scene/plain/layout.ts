@@ -2,9 +2,9 @@
 import type { Box } from '../diagram/geometry';
 import { scalesFor } from '../diagram/layout';
 import type { Seat } from '../diagram/layout';
-import { isSentinel, isServer, shardOf } from '../diagram/servers';
+import { isSentinel, isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { Arranging } from '../diagram/view';
+import type { Arranging } from '../stage/view';
 import { isFront, rowLabels } from '../flow/layout';
 import type { FlowLayout, PlacedRow } from '../flow/places';
 import { lane, route } from '../flow/routes';

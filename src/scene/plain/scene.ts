@@ -4,7 +4,7 @@ import { crowd } from '../clients/choose';
 import { isMuted, wordingsOf } from '../diagram/exchange';
 import { rounded } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { PillShape, Tone } from '../diagram/shapes';
 import type { FlowRequest } from '../flow/clients';
 import { flowScene } from '../flow/scene';

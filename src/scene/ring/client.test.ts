@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { stepBadge } from '../diagram/exchange';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Exchange, Hop } from '../diagram/stage';
-import { answered, redirect, suspicion } from '../diagram/testdata/moments';
-import { plainTexts } from '../diagram/testdata/texts';
+import { answered, redirect, suspicion } from '../testdata/moments';
+import { plainTexts } from '../testdata/texts';
 import { roughly, typeScale } from '../diagram/type';
-import { wholeWorld } from '../subject';
+import { wholeWorld } from '../../story/headline/subject';
 import { clientShapes } from './client';
 import { createPlacing, place } from './placing';
 

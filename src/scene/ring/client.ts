@@ -4,7 +4,7 @@ import { calloutOf, raysOf } from '../clients/arrows';
 import { fitCard, placeCard } from '../clients/card';
 import { MOST_CLIENTS, chooseClients } from '../clients/choose';
 import type { ClientContent } from '../clients/choose';
-import { cutTest, isCutFromClients } from '../diagram/cuts';
+import { cutTest, isCutFromClients } from '../../story/state/cuts';
 import { isMuted, isOutward, stepBadge } from '../diagram/exchange';
 import { between, fenceRadius, grown, slotAngle, touchesCircle, towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';

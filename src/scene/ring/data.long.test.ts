@@ -8,10 +8,10 @@ import { ballotBoxes } from '../diagram/nodes';
 import { promptSpot } from '../diagram/promptSpot';
 import { boxAt, shownIn } from '../diagram/spot';
 import type { StageInput } from '../diagram/stage';
-import { inputAfter, sceneOn } from '../diagram/testdata/played';
+import { inputAfter, sceneOn } from '../testdata/played';
 import { roughly, shortened, typeScale } from '../diagram/type';
-import { createStill } from '../draw/still';
 import { linkPath } from './routes';
+import { createStill } from './still';
 
 const laptop = { width: 1060, height: 680 };
 const cut = {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
-import { inputAfter, pileAt, sceneOn } from '../diagram/testdata/played';
+import { inputAfter, pileAt, sceneOn } from '../testdata/played';
 
 const halfUpgraded = inputAfter(
   'cluster masters=3 replicas=1 rate=100 reads=50% seed=7',

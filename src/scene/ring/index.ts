@@ -1,7 +1,7 @@
 // The ring, the view that answers "who agrees on what?": the slots as a circle, clients inside it, and the servers around it.
 import { isZoneName } from '../../engine/names';
 import type { Layout } from '../diagram/layout';
-import type { StageView } from '../diagram/view';
+import type { StageView } from '../stage/view';
 import { drawExchange, drawScene } from './drawScene';
 import { hasBands, hasSameBands, nodeAt, paintBands } from './paintBands';
 import { createPlacing, place } from './placing';

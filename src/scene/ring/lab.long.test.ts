@@ -4,7 +4,7 @@ import { stage as texts } from '../../i18n/en/stage';
 import { cornerBox, freeCorner } from '../diagram/corner';
 import { boxesOf } from '../diagram/gaps';
 import { overlaps } from '../diagram/geometry';
-import { inputAfter, pileAt, sceneOn } from '../diagram/testdata/played';
+import { inputAfter, pileAt, sceneOn } from '../testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 
 const start = (port: string): string =>

@@ -5,7 +5,7 @@ import { cornerBox, freeCorner, takenCorner } from '../diagram/corner';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import type { Deployment, NodeView, Segment, StageInput } from '../diagram/stage';
-import { clusterOf, moment, ringOf, servers, watchers } from '../diagram/testdata/cluster';
+import { clusterOf, moment, ringOf, servers, watchers } from '../testdata/cluster';
 import { roughly } from '../diagram/type';
 import { createPlacing, place } from './placing';
 import { linkPath } from './routes';

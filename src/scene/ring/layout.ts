@@ -7,7 +7,7 @@ import { TURN, boxAround, grown, normal, polar } from '../diagram/geometry';
 import type { Circle, Geometry, Point } from '../diagram/geometry';
 import { addButtonOn, crowdFrom, dotsFrom, footprint, roomyFrom } from '../diagram/layout';
 import { isLong, marksOf, radiusFor } from '../diagram/marks';
-import { isServer, outsidersIn, shardOf } from '../diagram/servers';
+import { isServer, outsidersIn, shardOf } from '../../story/state/servers';
 import type { Deployment, NodeView } from '../diagram/stage';
 import { isFree, placeLabels } from './labels';
 import type { Space, Surroundings } from './labels';

@@ -1,18 +1,18 @@
 // The nodes of the ring with their labels: who gets one, and who comes first. Boundary: pure; wordings.ts has what a label may
 // say, and placer.ts finds its place.
 import { MOST_WITH_MESSAGES } from '../../engine/config';
+import { LABELLED } from '../diagram/bystanders';
 import { boxesOf } from '../diagram/gaps';
 import type { Box } from '../diagram/geometry';
 import { isLong, shownName } from '../diagram/marks';
 import { ballotBoxes, wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { ChipShape, Line, NodeLabel, NodeShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { isUsual, statusContextOf, toneOf, votesOf } from '../diagram/status';
 import type { Letters } from '../diagram/type';
-import type { SceneRequest } from '../diagram/view';
-import { LABELLED } from '../subject';
+import type { SceneRequest } from '../stage/view';
 import { detailsIn, withDetails } from './details';
 import type { Details } from './details';
 import { placeClaims } from './placer';

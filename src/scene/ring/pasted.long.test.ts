@@ -7,8 +7,8 @@ import type { GivenServer } from '../../engine/servers';
 import { distance } from '../diagram/geometry';
 import { marksOf } from '../diagram/marks';
 import type { StageInput } from '../diagram/stage';
-import { createStaging, updateStaging } from '../diagram/staging';
-import { moment } from '../diagram/testdata/cluster';
+import { createStaging, updateStaging } from '../stage/staging';
+import { moment } from '../testdata/cluster';
 import { roughly } from '../diagram/type';
 import type { RingScene } from './shapes';
 

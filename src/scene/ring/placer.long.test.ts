@@ -4,7 +4,7 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { boxesOf } from '../diagram/gaps';
 import { overlaps, touchesCircle } from '../diagram/geometry';
-import { inputAfter, sceneOn } from '../diagram/testdata/played';
+import { inputAfter, sceneOn } from '../testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 import type { RingScene } from './shapes';
 

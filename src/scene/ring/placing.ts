@@ -1,7 +1,7 @@
 // Remembers the layout, and computes it again only for another world, another stage or another master. Boundary: no DOM.
 import { crowdFrom } from '../diagram/layout';
 import { isLong, shownName } from '../diagram/marks';
-import { conditionOf, hasSlots, isServer, outsidersIn, shardOf } from '../diagram/servers';
+import { conditionOf, hasSlots, isServer, outsidersIn, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
 import { isStanding } from '../diagram/status';
 import { typeScale } from '../diagram/type';

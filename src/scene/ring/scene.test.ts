@@ -1,15 +1,15 @@
 // The picture as text: what is drawn at each moment of a failover, and what it means.
 import { describe, expect, test } from 'vitest';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
-import { clusterOf, moment } from '../diagram/testdata/cluster';
-import { sceneText } from '../diagram/testdata/sceneText';
+import { clusterOf, moment } from '../testdata/cluster';
+import { sceneText } from '../testdata/sceneText';
 import { roughly, typeScale } from '../diagram/type';
 import { attributesOf } from '../draw/attributes';
 import { createPlacing, place } from './placing';
 import { scene } from './scene';
 import type { RingScene } from './shapes';
-import * as moments from '../diagram/testdata/moments';
+import * as moments from '../testdata/moments';
 
 function drawn(input: StageInput, size = { width: 1092, height: 768 }): RingScene {
   const layout = place(createPlacing(), input, size, roughly);

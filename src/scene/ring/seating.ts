@@ -3,7 +3,7 @@
 import { TURN, normal, polar, slotAngle, turnTo } from '../diagram/geometry';
 import type { Geometry } from '../diagram/geometry';
 import { crowdFrom } from '../diagram/layout';
-import { hasSlots, isSentinel, isServer, ownedShards, shardOf } from '../diagram/servers';
+import { hasSlots, isSentinel, isServer, ownedShards, shardOf } from '../../story/state/servers';
 import type { NodeView, Segment, ServerView } from '../diagram/stage';
 import type { RingSeat } from './shapes';
 

@@ -1,7 +1,7 @@
 // Where requests run on the ring: from the clients in the middle, across the slots, to their server. Pure.
 import { distance, fenceRadius, towards } from '../diagram/geometry';
 import { bandAlong, straight } from '../diagram/paths';
-import type { StreamCourse } from '../diagram/view';
+import type { StreamCourse } from '../signs/traffic';
 import type { RingScene } from './shapes';
 
 export function streamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {

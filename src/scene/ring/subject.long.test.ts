@@ -5,8 +5,8 @@ import { stage as ko } from '../../i18n/ko/stage';
 import { boxesOf } from '../diagram/gaps';
 import { distance, overlaps } from '../diagram/geometry';
 import type { StageInput } from '../diagram/stage';
-import { election, moments, promoted, redirect } from '../diagram/testdata/moments';
-import { inputAfter, sceneOn } from '../diagram/testdata/played';
+import { election, moments, promoted, redirect } from '../testdata/moments';
+import { inputAfter, sceneOn } from '../testdata/played';
 import { roughly, typeScale } from '../diagram/type';
 import type { RingScene } from './shapes';
 

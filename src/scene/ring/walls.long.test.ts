@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { distance } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
-import { sceneAfter } from '../diagram/testdata/played';
-import { sceneText } from '../diagram/testdata/sceneText';
+import { sceneAfter } from '../testdata/played';
+import { sceneText } from '../testdata/sceneText';
 import type { RingScene } from './shapes';
 
 const SIX = 'cluster masters=3 replicas=1 zones=3 rate=10';

@@ -1,7 +1,7 @@
 // Cuts as shapes: one border around a side, a crossed line for one link, and a fence between the client and the servers that it
 // cannot reach. An arrow shows the direction that still passes. Source: cuts.ts. Boundary: pure.
-import { cutTest, divisionOf } from '../diagram/cuts';
-import type { Border } from '../diagram/cuts';
+import { cutTest, divisionOf } from '../../story/state/cuts';
+import type { Border } from '../../story/state/cuts';
 import { boxesOf, pathWithGaps } from '../diagram/gaps';
 import { TURN, fenceRadius, overlaps, pathThrough, polar, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';

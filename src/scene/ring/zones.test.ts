@@ -3,9 +3,9 @@ import { ring as view } from '.';
 import { create } from '../../engine';
 import { stage as texts } from '../../i18n/en/stage';
 import { distance } from '../diagram/geometry';
-import { createStaging, updateStaging } from '../diagram/staging';
-import { moment } from '../diagram/testdata/cluster';
-import { inputAfter, sceneOn } from '../diagram/testdata/played';
+import { createStaging, updateStaging } from '../stage/staging';
+import { moment } from '../testdata/cluster';
+import { inputAfter, sceneOn } from '../testdata/played';
 import { roughly } from '../diagram/type';
 
 const laptop = { width: 1060, height: 690 };

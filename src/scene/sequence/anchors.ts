@@ -1,6 +1,6 @@
 // The notes of the story from which the sequence diagram looks for causes. Pure.
 import type { SummaryType } from '../../i18n/chapters';
-import type { NoteType } from '../run';
+import type { NoteType } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 
 /** A longer story loses its beginning. */

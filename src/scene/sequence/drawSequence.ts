@@ -2,7 +2,7 @@
 import type { Selection } from 'd3';
 import { hueClass } from '../diagram/hues';
 import type { Layer } from '../draw/brush';
-import type { NodeView } from '../run';
+import type { NodeView } from '../../story/state/run';
 import { LINE } from './layout';
 import type { LaneShape, RowShape, SequenceLayout } from './layout';
 

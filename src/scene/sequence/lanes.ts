@@ -3,7 +3,7 @@
 import type { Catalogue } from '../../i18n';
 import type { Change, Trace, TracedProcess } from '../../worker/trace/types';
 import { cutTo } from '../../story/key/text';
-import type { Note } from '../run';
+import type { Note } from '../../story/state/run';
 import type { Row } from './rows';
 
 export interface Lane {

@@ -4,7 +4,7 @@ import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
 import { OPERATOR, printable } from '../../i18n/wire';
 import type { Says, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
-import type { Note } from '../run';
+import type { Note } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
 import { titled } from './anchors';

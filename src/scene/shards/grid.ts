@@ -1,7 +1,7 @@
 // The column and the row of each node, and which nodes are left out. Boundary: no pixels.
 import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { hasSlots, isServer, outsidersIn } from '../diagram/servers';
+import { hasSlots, isServer, outsidersIn } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
 import { zonesOf } from '../diagram/zones';
 import type { Zone } from '../diagram/zones';

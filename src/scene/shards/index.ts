@@ -1,6 +1,6 @@
 // Shards, the view that answers "where is this key?": the slots as a bar, and under it a column of servers for each shard.
 import { zoneTargets } from '../diagram/targets';
-import type { StageView } from '../diagram/view';
+import type { StageView } from '../stage/view';
 import { drawShards } from './draw';
 import { drawEvicted } from './drawLoad';
 import { createLayout } from './layout';

@@ -6,7 +6,7 @@ import type { StageInput } from '../diagram/stage';
 import { shortened } from '../diagram/type';
 import type { Letters } from '../diagram/type';
 import { keyTextWithin } from '../../story/key/text';
-import type { PlacedKey } from '../run';
+import type { PlacedKey } from '../../story/state/run';
 import { KEY_HEIGHT, KEY_LINE } from './heights';
 import { note } from './notes';
 import type { Card, KeyShape, ShardsRequest } from './shapes';

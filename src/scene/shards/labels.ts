@@ -8,7 +8,7 @@ import { loadOf, memoryOf } from '../diagram/metrics';
 import { wordedNodes } from '../diagram/nodes';
 import type { Worded } from '../diagram/nodes';
 import { refusingIn } from '../diagram/requests';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsual } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';

@@ -5,9 +5,9 @@ import type { Label } from '../diagram/labels';
 import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
 import type { Seat } from '../diagram/layout';
 import { hasWorkload } from '../diagram/requests';
-import { isServer, shardOf } from '../diagram/servers';
+import { isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { Arranging } from '../diagram/view';
+import type { Arranging } from '../stage/view';
 import { columnsOf, gridOf } from './grid';
 import {
   CROWN,

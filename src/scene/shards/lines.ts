@@ -1,9 +1,9 @@
 // The lines between cards besides replication: migrating keys, what sentinels watch, and cuts. Pure.
-import { cutTest, divisionOf } from '../diagram/cuts';
+import { cutTest, divisionOf } from '../../story/state/cuts';
 import { grown, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { pathOf } from '../diagram/motion';
-import { isSentinel } from '../diagram/servers';
+import { isSentinel } from '../../story/state/servers';
 import type { ClientShape, LinkShape, WallShape } from '../diagram/shapes';
 import { tieTones, tiesOf } from '../diagram/ties';
 import type { Tie } from '../diagram/ties';

@@ -1,8 +1,8 @@
 // The sizes that follow `maxmemory`: the card of a single server, and each container. Pure.
 import type { Box } from '../diagram/geometry';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
-import { bytesIn } from '../memorySize';
+import { bytesIn } from '../../story/state/memorySize';
 
 const MOST_TICKS = 16;
 

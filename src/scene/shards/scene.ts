@@ -2,7 +2,7 @@
 import { textBox } from '../diagram/gaps';
 import { linkShapes, threadOf } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { statusContextOf } from '../diagram/status';

@@ -4,9 +4,9 @@ import type { Layout } from '../diagram/layout';
 import type { SegmentShape } from '../diagram/segments';
 import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes';
 import type { Tie } from '../diagram/ties';
-import type { SceneRequest } from '../diagram/view';
+import type { SceneRequest } from '../stage/view';
 import type { Zone } from '../diagram/zones';
-import type { PlacedKey } from '../run';
+import type { PlacedKey } from '../../story/state/run';
 
 export interface Cell {
   readonly name: string;

@@ -1,7 +1,7 @@
 // The keys of each server as small squares, on one scale for all cards. Pure.
 import { boxesOf } from '../diagram/gaps';
 import type { Box } from '../diagram/geometry';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { NodeShape } from '../diagram/shapes';
 import { PAD } from './heights';
 import { type Contents, hasSquares } from './keys';

@@ -4,7 +4,7 @@ import { SLOTS, between } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { bandAlong, measured } from '../diagram/paths';
 import type { Letters } from '../diagram/type';
-import type { StreamCourse } from '../diagram/view';
+import type { StreamCourse } from '../signs/traffic';
 import { wayTo } from './client';
 import { cardOf } from './routes';
 import type { ShardsScene } from './shapes';

@@ -11,8 +11,8 @@ import type { Scene } from '../diagram/shapes';
 import type { StageTexts } from '../diagram/stage';
 import type { Letters } from '../diagram/type';
 import { wallBoxes } from '../diagram/wallBoxes';
-import { wordingsOf } from './messages';
-import type { Message } from './messages';
+import { wordingsOf } from '../diagram/messages';
+import type { Message } from '../diagram/messages';
 
 interface Words {
   readonly text: string;

@@ -1,6 +1,6 @@
 // A cut in every view: a dashed line with scissors, or with an arrow in the direction that still passes. Pure.
 // Boundary: a view says where the line runs.
-import { cutTest } from '../diagram/cuts';
+import { cutTest } from '../../story/state/cuts';
 import { pathThrough } from '../diagram/geometry';
 import { pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';

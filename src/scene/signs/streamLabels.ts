@@ -6,7 +6,7 @@ import { requestsByServer } from '../diagram/requests';
 import type { Scene } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import type { Letters } from '../diagram/type';
-import { messagesIn } from './messages';
+import { messagesIn } from '../diagram/messages';
 import type { StreamShape } from './traffic';
 
 interface Labelling extends Letters {

@@ -2,12 +2,26 @@
 // Boundary: a view says where a stream runs. A real request arrives far sooner than its dot, which only begins when it does.
 import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
-import { cutTest } from '../diagram/cuts';
+import { cutTest } from '../../story/state/cuts';
 import type { Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
-import { isServer } from '../diagram/servers';
+import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
-import type { StreamCourse } from '../diagram/view';
+
+/** Where the requests for one server run. */
+export interface StreamCourse {
+  /** A request's place after this share of its way. `lane` is -0.5…0.5, across the stream. */
+  readonly at: (share: number, lane: number, slot?: number) => Point;
+  /** The share at which a request ends that does not get through. */
+  readonly stop: number;
+  /** The same for the small area in which its failures stand. */
+  readonly failures: (share: number, lane: number) => Point;
+  readonly mostCrosses?: number;
+  /** Its dots pass over their own colour, so they need a rim. */
+  readonly crossesSlots?: boolean;
+  /** All streams together show at most so many requests a second. */
+  readonly mostRate: number;
+}
 
 export interface StreamShape {
   readonly server: string;

@@ -1,13 +1,13 @@
 // The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
 import type { Ahead } from '../../i18n/chapters';
-import { guideOf, isWatched } from '../offers/guide';
-import { hasPool, isAllWritable } from '../../scene/run';
-import type { Note, NoteType } from '../../scene/run';
-import { sinceConversion } from '../headline/growth';
+import { guideOf, isWatched } from '../state/guide';
+import { hasPool, isAllWritable } from '../state/run';
+import type { Note, NoteType } from '../state/run';
 import type { Chapter } from './chapter';
 import { inCluster, willClientsFollow } from './clusterAhead';
 import { nothing, serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
+import { sinceConversion } from './growth';
 import { afterJoin } from './joinAhead';
 import { byHand, bySentinels } from './slotlessAhead';
 

@@ -1,7 +1,7 @@
 // A chapter of the story: notes that belong together, told in one sentence. It says what was true at the time of its notes.
 import type { ChapterSummary, SummaryOf, SummaryType } from '../../i18n/chapters';
 import type { LoadSummary } from '../../i18n/load';
-import type { Note, NoteType } from '../../scene/run';
+import type { Note, NoteType } from '../state/run';
 import { inOrder } from '../../engine/names';
 
 export interface Chapter {

@@ -1,6 +1,6 @@
 // What is still to come in a cluster, and what is not. Pure. Source: the engine's outlook on each master that the others miss.
 import type { Never } from '../../i18n/chapters';
-import type { Outlook } from '../../scene/run';
+import type { Outlook } from '../state/run';
 import type { Chapter } from './chapter';
 import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';

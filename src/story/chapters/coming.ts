@@ -1,7 +1,7 @@
 // What the steps to come are made of, in every deployment. Pure.
 import { isTrafficName } from '../../engine/names';
 import type { Ahead, Never } from '../../i18n/chapters';
-import type { NodeView, RunInfo, RunView, ServerView } from '../../scene/run';
+import type { NodeView, RunInfo, RunView, ServerView } from '../state/run';
 
 export interface Coming {
   readonly ahead: readonly Ahead[];

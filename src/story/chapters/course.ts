@@ -4,8 +4,8 @@ import { isClientName } from '../../engine/names';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../i18n/course';
 import { commandText } from '../../i18n/wire';
-import { namedKey } from '../../scene/namedKey';
-import type { Note } from '../../scene/run';
+import { namedKey } from '../key/namedKey';
+import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 /** A client's pause before a retry, and the step of the story's clock, µs. */

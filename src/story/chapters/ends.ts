@@ -1,6 +1,6 @@
 // When a state ended whose end may have no chapter: a master's refusal of requests, and TILT. Pure.
 import { isProcessEnd } from '../../engine/actions/notes';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 /** The page gets the clusterUp of each clusterDown that it got (worker/frames/story.ts). */

@@ -1,6 +1,6 @@
 // What the chapters of a failover say, in a cluster and with sentinels. Pure.
 import { wasNever } from '../../i18n/format';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import { all, distinct, has, processesOf } from './chapter';
 import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 

@@ -2,10 +2,10 @@
 import type { NoteOf } from '../../i18n/catalogue';
 import { secondsAndTenths } from '../../i18n/format';
 import { OPERATOR } from '../../i18n/wire';
-import type { Note } from '../../scene/run';
-import { isConversion } from '../headline/growth';
+import type { Note } from '../state/run';
 import { all, has } from './chapter';
 import type { Gathered, NotedType } from './chapter';
+import { isConversion } from './growth';
 import { isAnotherMove, isLate, toldIn } from './late';
 import { beginning, isSetUp, keyOf, learn } from './known';
 import type { Known } from './known';

@@ -1,9 +1,9 @@
 // The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
 import { SCALE_IN } from '../../runs/timeline/growth';
-import { growthEvents } from '../headline/growth';
+import { growthEvents } from './growth';
 import { terminalChapters } from './terminal';
-import { hasPool } from '../../scene/run';
-import type { NodeView, Note, RunInfo } from '../../scene/run';
+import { hasPool } from '../state/run';
+import type { NodeView, Note, RunInfo } from '../state/run';
 import type { Chapter } from './chapter';
 import { withCourses } from './course';
 import { withEnd } from './ends';

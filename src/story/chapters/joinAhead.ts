@@ -1,8 +1,8 @@
 // What a new master waits for before it can take slots. It is promised only in a cluster that has no other trouble. Pure.
 import { newcomerIn } from '../../worker/director/situation';
-import { isPrompt } from '../offers/offer';
-import { isAllWritable } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
+import { isAllWritable } from '../state/run';
+import type { ServerView } from '../state/run';
+import { isPrompt } from '../state/servers';
 import { serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
 

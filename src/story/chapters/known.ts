@@ -1,7 +1,7 @@
 // What decides the chapter of the next note. Boundary: it only sorts notes; no sentence takes a name or a number from here.
 import { isAction, isProcessEnd } from '../../engine/actions/notes';
 import { hasSeat } from '../../engine/names';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import type { Gathered, NotedType } from './chapter';
 
 export interface Known {

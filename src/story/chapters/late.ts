@@ -1,6 +1,6 @@
 // A chapter has one time. A process that does the same much later, as with a longer timeout, begins a new chapter. Pure.
 import type { NoteOf } from '../../i18n/catalogue';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 

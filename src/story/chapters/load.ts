@@ -2,8 +2,8 @@
 import { inOrder } from '../../engine/names';
 import { wavesOf } from '../../worker/frames/waves';
 import type { SummaryOf } from '../../i18n/chapters';
-import type { Note, RunInfo, ServerView } from '../../scene/run';
-import { remedyIn } from '../headline/remedies';
+import type { Note, RunInfo, ServerView } from '../state/run';
+import { remedyIn } from './remedies';
 import { distinct } from './chapter';
 import type { Chapter } from './chapter';
 import { byWhom } from './scripted';

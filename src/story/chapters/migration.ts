@@ -1,7 +1,7 @@
 // The chapters of an atomic slot migration: one for its beginning, and one for each handover or failure. Pure.
 import type { NoteOf } from '../../i18n/catalogue';
 import type { MigrationNote } from '../../i18n/migration';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import { all } from './chapter';
 import type { Gathered, Summarize } from './chapter';
 import { latest } from './known';

@@ -4,7 +4,7 @@ import { failureIn, isAftermath } from '../../engine';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { ActionNote } from '../../engine/record';
 import { OPERATOR } from '../../i18n/wire';
-import type { Note, NoteType } from '../../scene/run';
+import type { Note, NoteType } from '../state/run';
 import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 import { isCalm, keyOf, latest } from './known';

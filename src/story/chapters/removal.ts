@@ -1,5 +1,5 @@
 // What looks like a fault, but belongs to taking a server out of the cluster. Pure.
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 const isRefusedEnd = ({ type, context }: Note): boolean =>

@@ -1,8 +1,8 @@
 // Tells the actions that come with a scenario from those of the reader and of chaos. Pure.
 import { isAction } from '../../engine/actions/notes';
 import type { By } from '../../i18n/chapters';
-import { scriptOf } from '../offers/guide';
-import type { Note, RunInfo } from '../../scene/run';
+import { scriptOf } from '../state/guide';
+import type { Note, RunInfo } from '../state/run';
 
 /** The instants of the scripted actions, µs. */
 export const scriptedIn = ({ preset, setUp = [] }: Pick<RunInfo, 'preset' | 'setUp'>): ReadonlySet<number> =>

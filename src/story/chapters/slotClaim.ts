@@ -1,5 +1,5 @@
 // The chapter of a slot that a node is given by hand while another master still has it. Its second note decides it. Pure.
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import type { Gathered, Summarize } from './chapter';
 
 const covers = (slots: string, slot: number): boolean =>

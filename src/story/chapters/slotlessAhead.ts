@@ -2,7 +2,7 @@
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { SentinelOutlook } from '../../engine/survey/view';
 import type { Never } from '../../i18n/chapters';
-import type { OutageCause, ServerView } from '../../scene/run';
+import type { OutageCause, ServerView } from '../state/run';
 import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
 

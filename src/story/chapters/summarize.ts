@@ -5,7 +5,7 @@ import { failureIn } from '../../engine';
 import type { ChapterSummary } from '../../i18n/chapters';
 import type { Side } from '../../i18n/cut';
 import { commandText, replyText } from '../../i18n/wire';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import { all, distinct, has, processesOf } from './chapter';
 import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 import { failovers } from './failovers';

@@ -1,6 +1,6 @@
 // A command from the terminal is told as one from the key field is. Pure.
 import { commandText, replyText } from '../../i18n/wire';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 import { byWhom } from './scripted';
 

@@ -1,7 +1,7 @@
 // A full copy that starts again and again, in any deployment. Pure; the engine counts the attempts.
 import type { RepeatedCopy, UnreadableCopy } from '../../i18n/situation';
 import { versionName } from '../../engine/versions';
-import type { Known } from './facts';
+import type { Known } from '../state/facts';
 
 /** The result says nothing of requests: ask `outageOf` first. */
 export function repeatedCopyOf({ nodes }: Known): RepeatedCopy | UnreadableCopy | null {

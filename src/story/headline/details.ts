@@ -1,8 +1,8 @@
 // What the details of a link, a client and a range of slots say. Boundary: pure; the panels ask the questions and lay it out.
 import type { SeenLink, SlotMap } from '../../engine';
 import { slotsText } from '../../i18n';
-import { readSlots } from '../../scene/diagram/picked';
-import type { Blocker, Range, RunInfo, RunView, Segment } from '../../scene/run';
+import { readSlots } from '../state/picked';
+import type { Blocker, Range, RunInfo, RunView, Segment } from '../state/run';
 
 interface Selected extends Pick<RunView, 'ring'> {
   readonly run: Pick<RunInfo, 'config'> | null;

@@ -4,8 +4,8 @@ import { isFault, isLoss } from '../../engine/actions/notes';
 import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/compare';
-import type { NodeView, Note } from '../../scene/run';
-import { isTooFarBehind } from './facts';
+import type { NodeView, Note } from '../state/run';
+import { isTooFarBehind } from '../state/facts';
 import { failoverTime } from './failoverTime';
 
 export interface Compared {

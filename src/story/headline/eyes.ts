@@ -4,9 +4,9 @@ import type { Note, Simulation } from '../../engine';
 import { ofPresentDeployment } from '../../worker/frames/story';
 import { markConditions, paint, printStrip } from '../../worker/frames/strip';
 import type { StripLog } from '../../worker/frames/strip';
-import type { RunView } from '../../scene/run';
-import { figuresOf, justFrom, recentFrom } from './facts';
-import type { Known } from './facts';
+import type { RunView } from '../state/run';
+import { figuresOf, justFrom, recentFrom } from '../state/facts';
+import type { Known } from '../state/facts';
 
 export interface Look extends Known, Pick<RunView, 'strip'> {
   readonly at: number;

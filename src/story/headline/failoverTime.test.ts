@@ -1,6 +1,6 @@
 // How long a failover took, for the table below two branches.
 import { expect, test } from 'vitest';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import { failoverTime } from './failoverTime';
 
 const note = (at: number, type: Note['type']): Note =>

@@ -1,6 +1,6 @@
 // How long it took from the fault of a master until another node took over, read from the story. Pure.
 import { isLoss } from '../../engine/actions/notes';
-import type { Note, NoteType } from '../../scene/run';
+import type { Note, NoteType } from '../state/run';
 
 const isStart = (note: Note): boolean =>
   isLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';

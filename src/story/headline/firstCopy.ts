@@ -1,6 +1,6 @@
 // Replicas that wait for their first copy, with slots or without. Pure.
 import type { AwaitsCopy } from '../../i18n/situation';
-import type { ServerView } from '../../scene/run';
+import type { ServerView } from '../state/run';
 
 /** The replicas of one master that wait for their first copy. */
 export function awaitedCopyOf(replicas: readonly ServerView[]): AwaitsCopy | null {

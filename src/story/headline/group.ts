@@ -1,10 +1,10 @@
 // A world without slots as its situations see it: one acting master, and the servers around it. Pure.
 import type { OutageCause } from '../../engine/survey/view';
 import type { Away } from '../../i18n';
-import { isAllWritable, isUp, namesOf } from '../../scene/run';
-import type { NodeView, Note, ServerView } from '../../scene/run';
-import { awayOf } from './facts';
-import type { Known } from './facts';
+import { isAllWritable, isUp, namesOf } from '../state/run';
+import type { NodeView, Note, ServerView } from '../state/run';
+import { awayOf } from '../state/facts';
+import type { Known } from '../state/facts';
 
 export interface MasterGroup extends Known {
   readonly master: ServerView;

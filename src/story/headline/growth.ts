@@ -1,61 +1,11 @@
-// What the story and the headline say while a world gets sentinels or becomes a cluster. Pure; i18n has the words.
+// What the headline says while a world gets sentinels or becomes a cluster. Pure; i18n has the words.
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import type { GrowthSummary } from '../../i18n/growth';
 import { SCALE_IN } from '../../runs/timeline/growth';
-import { isAllServed, isUp } from '../../scene/run';
-import type { Known } from './facts';
-
-type Step = Extract<Note, { readonly type: 'conversionStep' }>;
-
-export interface GrowthEvent {
-  readonly note: Note;
-  readonly summary: GrowthSummary;
-}
-
-export const isConversion = (note: Note): boolean =>
-  note.type === 'clientsReconfigured' && note.sentinels === 0;
-
-/** What happened to the servers before they were nodes explains nothing about the cluster. */
-export function sinceConversion<Seen extends Pick<Known, 'notes'>>(seen: Seen): Seen {
-  const at = seen.notes.findIndex(isConversion);
-  return at > 0 ? { ...seen, notes: seen.notes.slice(at) } : seen;
-}
-
-function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
-  const { step, node, slots = 0, isAtomic = false, context } = note;
-  const of = { type: 'growth', node } as const;
-  if (step === 'moving') return { ...of, step, slots, isAtomic };
-  if (step === 'joining' && earlier.at(-1)?.step !== 'stopping') return { ...of, step: 'resumed' };
-  if (step === 'joining') return { ...of, step, hadSentinels: Boolean(earlier.at(-1)?.context?.sentinels) };
-  if (step !== 'done') return { ...of, step };
-  const first = earlier.findLast((each) => each.step === 'stopping')?.context;
-  const since = (what: 'unserved' | 'lost'): number =>
-    (context?.cost?.[what] ?? 0) - (first?.cost?.[what] ?? 0);
-  return { ...of, step, unserved: since('unserved'), hasLost: since('lost') > 0 };
-}
-
-export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
-  const events = [] as GrowthEvent[];
-  const steps = [] as Step[];
-  for (const note of notes) {
-    const { type, process } = note;
-    if (type === 'clientsReconfigured' && note.sentinels > 0)
-      events.push({
-        note,
-        summary: { type: 'growth', step: 'watched', node: process, sentinels: note.sentinels },
-      });
-    if (type === 'conversionStep') {
-      events.push({ note, summary: summaryOf(note, steps) });
-      steps.push(note);
-    }
-    const last =
-      process === 'op' && (type === 'operatorDone' || type === 'killed') ? events.at(-1) : undefined;
-    if (last?.note.type === 'conversionStep' && last.note.step !== 'done')
-      events.push({ note, summary: { type: 'growth', step: 'stopped', node: last.note.node } });
-  }
-  return events;
-}
+import { growthEvents } from '../chapters/growth';
+import { isAllServed, isUp } from '../state/run';
+import type { Known } from '../state/facts';
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
 

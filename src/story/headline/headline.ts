@@ -2,11 +2,12 @@
 import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from '../chapters/gather';
-import { growthSituationOf, sinceConversion } from './growth';
+import { sinceConversion } from '../chapters/growth';
+import { growthSituationOf } from './growth';
 import { clusterKinds, slotlessKinds } from './kinds';
 import type { HeadlineRow } from './kinds';
 import { labSituationOf, labSubjects } from './lab';
-import type { Known } from './facts';
+import type { Known } from '../state/facts';
 import { newLoss, withLossFirst } from './lossFirst';
 import { withLostZone } from './lostZone';
 import { withMissingKeys } from './missingKeys';

@@ -2,7 +2,7 @@
 // Boundary: the engine's causes name only what took a copy away. These are read from the notes, so they change no hash.
 import { isProcessEnd } from '../../engine/actions/notes';
 import type { NoteOf } from '../../i18n/catalogue';
-import type { NodeView, Note, RunInfo } from '../../scene/run';
+import type { NodeView, Note, RunInfo } from '../state/run';
 
 interface Told {
   readonly notes: readonly Note[];

@@ -1,9 +1,9 @@
 // The situations of a lab that is being set up. Null where the sentences of its deployment say what there is to say. Pure.
 import type { LabSituation } from '../../i18n/lab';
-import { isAllWritable, isUp, namesOf } from '../../scene/run';
-import type { NodeView } from '../../scene/run';
-import type { Known } from './facts';
-import { wholeWorld } from '../../scene/subject';
+import { isAllWritable, isUp, namesOf } from '../state/run';
+import type { NodeView } from '../state/run';
+import type { Known } from '../state/facts';
+import { wholeWorld } from './subject';
 import { about, request } from './subjects/shared';
 import type { Subjects } from './subjects/shared';
 

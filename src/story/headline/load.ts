@@ -3,10 +3,10 @@ import { isLoss } from '../../engine/actions/notes';
 import type { Strain } from '../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
-import { hasPool, isAboutMemory, isUp, namesOf, strainOn } from '../../scene/run';
-import { latest } from './facts';
-import type { Known } from './facts';
-import { remedyIn } from './remedies';
+import { hasPool, isAboutMemory, isUp, namesOf, strainOn } from '../state/run';
+import { latest } from '../state/facts';
+import type { Known } from '../state/facts';
+import { remedyIn } from '../chapters/remedies';
 
 const helps: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
   overload: ['faster', 'replicas', 'master', 'noSpeed', 'noWrites', 'oneKey'],

@@ -1,7 +1,7 @@
 // Makes lost data the headline, where it is the outcome or a person may see nothing else of a world. The usual sentence moves to the line below. Pure.
 import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
-import type { Known } from './facts';
+import type { Known } from '../state/facts';
 import type { Told } from './subjects/shared';
 
 /** The counts that have grown since the latest fault. Null if none has. */

@@ -1,7 +1,7 @@
 // Names the zone when a headline is about a server that has stopped with its whole zone. Pure.
 import type { Catalogue } from '../../i18n';
-import { isUp, namesOf } from '../../scene/run';
-import type { Known } from './facts';
+import { isUp, namesOf } from '../state/run';
+import type { Known } from '../state/facts';
 import { about } from './subjects/shared';
 import type { Told } from './subjects/shared';
 

@@ -1,10 +1,10 @@
 // Why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the causes, and i18n the words.
 import type { Blocker } from '../../engine/survey/view';
 import type { Outage } from '../../i18n';
-import { chainedTo } from '../../scene/diagram/servers';
-import { hasPool } from '../../scene/run';
-import { awayOf, isCutTowards } from './facts';
-import type { Known } from './facts';
+import { chainedTo } from '../state/servers';
+import { hasPool } from '../state/run';
+import { awayOf, isCutTowards } from '../state/facts';
+import type { Known } from '../state/facts';
 
 /** The first cause that fits for which writes fail, or else reads. */
 export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {

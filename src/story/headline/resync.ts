@@ -1,8 +1,8 @@
 // A replica that catches up, with slots or without: whether its resync is partial or full, and why. Pure.
 import type { ResyncSituation } from '../../i18n/resync';
 import { named, newsIn, reachesMaster } from './cluster/nodes';
-import { latest } from './facts';
-import type { Known } from './facts';
+import { latest } from '../state/facts';
+import type { Known } from '../state/facts';
 
 export function copyingOf(node: string, master: string, { notes }: Known): ResyncSituation {
   const last = latest(

@@ -1,15 +1,15 @@
 // The sentence above the scene, on the page and in a figure: the answer to a command, news of the followed key, or the headline.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
-import { answerOf, answerText } from '../key/answer';
-import { lostKeysHeadline } from '../key/lostKeys';
-import { keyHeadlineOf, withKey } from '../key/news';
-import { routingOf } from '../key/routing';
-import { keySubjects, routingSubject } from '../key/subjects';
+import { answerOf, answerText } from './key/answer';
+import { lostKeysHeadline } from './key/lostKeys';
+import { keyHeadlineOf, withKey } from './key/news';
+import { routingOf } from './key/routing';
+import { keySubjects, routingSubject } from './subjects/key';
 import { showIn } from '../key/text';
-import { wholeWorld } from '../../scene/subject';
+import { wholeWorld } from './subject';
 import { asked } from './cluster/operations';
-import type { Known } from './facts';
+import type { Known } from '../state/facts';
 import { headlineKindOf, headlineOf } from './headline';
 import { withLossFirst } from './lossFirst';
 import { authoredSubject } from './subjects/authored';

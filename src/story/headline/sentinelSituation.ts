@@ -2,9 +2,9 @@
 import { isFault } from '../../engine/actions/notes';
 import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
 import type { SlotlessSituation } from '../../i18n';
-import { isUp, namesOf } from '../../scene/run';
-import type { SentinelView } from '../../scene/run';
-import { awayOf, isTooFarBehind } from './facts';
+import { isUp, namesOf } from '../state/run';
+import type { SentinelView } from '../state/run';
+import { awayOf, isTooFarBehind } from '../state/facts';
 import { alikeAway, leftBehind } from './group';
 import type { MasterGroup } from './group';
 import { outageOf } from './outage';

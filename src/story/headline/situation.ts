@@ -2,15 +2,15 @@
 // happened, then smaller trouble. Notes only say which of the true things is the news. Pure; i18n has the words.
 import { isLoss } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
-import { isAllServed } from '../../scene/run';
+import { sinceConversion } from '../chapters/growth';
+import { isAllServed } from '../state/run';
 import { calm, passing, trouble, unlessAstray } from './cluster/calm';
 import { failover, withoutCluster } from './cluster/failover';
 import { asked, manualFailover, migrating, moving, newcomer, reset, unowned } from './cluster/operations';
 import { outcome, returning, switchover } from './cluster/outcome';
 import { clusterDown } from './cluster/service';
 import { repeatedCopyOf } from './copyLoop';
-import type { Known } from './facts';
-import { sinceConversion } from './growth';
+import type { Known } from '../state/facts';
 import { overloaded, unlessAboutLoad } from './load';
 import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';

@@ -2,11 +2,11 @@
 // data, what has changed, smaller trouble, calm. The state decides; notes only say how it came about. Pure; i18n has the words.
 import { isLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
-import { isUp, namesOf } from '../../scene/run';
-import type { Note, ServerView } from '../../scene/run';
+import { isUp, namesOf } from '../state/run';
+import type { Note, ServerView } from '../state/run';
 import { repeatedCopyOf } from './copyLoop';
-import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, latest, wasShutOff } from './facts';
-import type { Known } from './facts';
+import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, latest, wasShutOff } from '../state/facts';
+import type { Known } from '../state/facts';
 import { awaitedCopyOf } from './firstCopy';
 import { alikeAway, detached, groupOf, leftBehind } from './group';
 import type { MasterGroup } from './group';

@@ -1,7 +1,7 @@
 // A figure may end at any instant, under any sentence. Its last sentence still has to name what was lost. Pure.
 import type { Catalogue, Said } from '../../i18n';
 import type { Loss } from '../../i18n/situation';
-import type { Known } from './facts';
+import type { Known } from '../state/facts';
 
 /** The losses that a sentence leaves out, or null. A sentence names a count if its text changes with that count. */
 export function unsaidLoss(known: Known, writesLost: number, say: (known: Known) => Said): Loss | null {

@@ -1,6 +1,6 @@
 // A replica that cannot log in at its master, in any deployment. Pure.
 import type { WrongPassword } from '../../i18n/situation';
-import type { Known } from './facts';
+import type { Known } from '../state/facts';
 
 export function wrongPasswordOf({ nodes }: Known): WrongPassword | null {
   const node = nodes.find(({ relations, master }) => relations.wrongPassword && master !== null);

@@ -2,8 +2,8 @@
 import { isAction } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
 import { replyText } from '../../i18n/wire';
-import type { Note } from '../../scene/run';
-import { endOf, redirectOf } from './news';
+import type { Note } from '../state/run';
+import { endOf, redirectOf } from './commands';
 import type { Typed } from './typed';
 
 export interface FieldReply {

@@ -1,8 +1,8 @@
 // Who sends what is typed into the field on the stage. Pure.
 import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
 import type { ClientView } from '../../engine/survey/view';
-import { cutTest } from '../../scene/diagram/cuts';
-import type { Note, RunView } from '../../scene/run';
+import { cutTest } from '../state/cuts';
+import type { Note, RunView } from '../state/run';
 
 /** This client follows redirects, and asks the sentinels. */
 const FIELD_CLIENT = 'c1';

@@ -5,8 +5,7 @@ import { checkVolume } from '../../engine/actions/ranges';
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { hasSlots } from '../../scene/diagram/servers';
-import type { Target } from '../../scene/diagram/targets';
+import { hasSlots } from '../state/servers';
 import { canReshard } from '../offers/clusterOffers';
 import { reshardOf, whyNoMove } from '../offers/gestures';
 import { recruit } from '../offers/loadOffers';
@@ -15,8 +14,9 @@ import { nextOffers } from '../offers/next';
 import { isMaster, micros, obeys, offer, operate, replicasOf, say, serverNamed } from '../offers/offer';
 import type { Offer, OfferContext } from '../offers/offer';
 import { lifeOffers, offersFor, offersForAll, zoneOffers } from '../offers/offers';
-import { isUp } from '../../scene/run';
-import type { Range, ServerView } from '../../scene/run';
+import { isUp } from '../state/run';
+import type { Range, ServerView } from '../state/run';
+import type { Target } from '../state/targets';
 
 export interface MenuContext extends OfferContext {
   readonly preset: string | null;

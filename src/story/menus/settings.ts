@@ -4,12 +4,12 @@ import type { Config } from '../../engine/config';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import type { SettingName, SettingValues } from '../../i18n/menus';
-import { bytesText } from '../../scene/memorySize';
+import { bytesText } from '../state/memorySize';
 import { micros } from '../offers/offer';
 import type { OfferContext } from '../offers/offer';
 import { groupIn } from '../offers/slotlessOffers';
 import { toAll } from '../offers/standing';
-import { isUp } from '../../scene/run';
+import { isUp } from '../state/run';
 
 const MB = 1 << 20;
 const REAL_SPEED = '10';

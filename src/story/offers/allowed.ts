@@ -1,7 +1,7 @@
 // The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
 import type { Action } from '../../engine/record';
-import { cutTest } from '../../scene/diagram/cuts';
-import type { NodeView } from '../../scene/run';
+import { cutTest } from '../state/cuts';
+import type { NodeView } from '../state/run';
 import { withMasters } from '../../runs/transcript/masterOf';
 import type { Servers } from '../../runs/transcript/masterOf';
 import { isMistake } from '../../runs/transcript/script';

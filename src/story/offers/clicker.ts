@@ -1,9 +1,9 @@
 // What the next press of a clicker does, and whether a scenario has shown what it is about. Pure.
 import type { Note, TimedAction } from '../../engine';
 import { isClientName } from '../../engine/names';
-import { hasSlots } from '../../scene/diagram/servers';
+import { hasSlots } from '../state/servers';
 import { growthIn } from './growth';
-import { guideOf, scriptOf } from './guide';
+import { guideOf, scriptOf } from '../state/guide';
 import { nextOffers, fits } from './next';
 import { isAboutLoad } from './offer';
 import type { Offer, OfferContext } from './offer';

@@ -1,12 +1,11 @@
 // Offers for the members of a cluster and their slots, by commands to nodes and by redis-cli --cluster. Pure.
-import { isUp } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
-import { hasSlots } from '../../scene/diagram/servers';
+import { isUp } from '../state/run';
+import type { ServerView } from '../state/run';
+import { hasSlots, isPrompt } from '../state/servers';
 import {
   canMeet,
   canTalk,
   isMaster,
-  isPrompt,
   obeys,
   isReplica,
   isStranger,

@@ -1,12 +1,11 @@
 // Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
 import { canStartOn } from '../../engine/versions';
-import { hasSlots } from '../../scene/diagram/servers';
-import type { Range, ServerView } from '../../scene/run';
+import { hasSlots, isPrompt } from '../state/servers';
+import type { Range, ServerView } from '../state/run';
 import {
   canMeet,
   canTalk,
   isMaster,
-  isPrompt,
   isStranger,
   obeys,
   offer,

@@ -5,7 +5,7 @@ import type { Instant } from '../../engine/record';
 import type { Version } from '../../engine/versions';
 import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
-import type { ServerView } from '../../scene/run';
+import type { ServerView } from '../state/run';
 import { offerContextOf } from './context';
 import type { OfferKind } from '../../i18n/offers';
 import type { OfferContext } from './offer';

@@ -1,6 +1,6 @@
 // Whose data may replace whose in a shard, once an offer is carried out. Pure.
-import { hasSlots } from '../../scene/diagram/servers';
-import type { ServerView } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import type { ServerView } from '../state/run';
 import { isMaster, isReached, isReplica, lacksWritesOf } from './offer';
 import type { OfferContext } from './offer';
 import type { Reach } from './reach';

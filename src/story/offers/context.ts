@@ -1,10 +1,10 @@
 // Makes the world of offers from what the page knows. Pure.
 import { CLIENTS } from '../../engine/names';
-import { cutTest, divisionOf } from '../../scene/diagram/cuts';
-import { isSentinel, isServer } from '../../scene/diagram/servers';
-import { hasPool } from '../../scene/run';
-import type { NodeView, RunInfo, RunView } from '../../scene/run';
-import type { Traffic } from '../headline/facts';
+import { cutTest, divisionOf } from '../state/cuts';
+import { isSentinel, isServer } from '../state/servers';
+import { hasPool } from '../state/run';
+import type { NodeView, RunInfo, RunView } from '../state/run';
+import type { Traffic } from '../state/facts';
 import type { OfferContext } from './offer';
 
 type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &

@@ -1,10 +1,10 @@
 // Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
 // Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
-import { SLOTS } from '../../scene/diagram/geometry';
-import { hasSlots } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { NodeView, ServerView } from '../../scene/run';
-import { actingMaster, isMaster, isPrompt, serverNamed } from './offer';
+import { SLOTS } from '../../engine/server/keyspace/slot';
+import { hasSlots, isPrompt } from '../state/servers';
+import { isUp } from '../state/run';
+import type { NodeView, ServerView } from '../state/run';
+import { actingMaster, isMaster, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 import type { Reach } from './reach';
 

@@ -2,21 +2,12 @@
 // Boundary: pure. i18n/gestures.ts has the words.
 import type { Action } from '../../engine/record';
 import type { GestureRefusal } from '../../i18n/gestures';
-import type { SlotMove } from '../../scene/diagram/boundaries';
-import { hasSlots, isServer } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { NodeView, Range, ServerView } from '../../scene/run';
+import type { SlotMove } from './boundaries';
+import { hasSlots, isPrompt, isServer } from '../state/servers';
+import { isUp } from '../state/run';
+import type { NodeView, Range, ServerView } from '../state/run';
 import { canReshard, clusterRoles } from './clusterOffers';
-import {
-  actingMaster,
-  isMaster,
-  isPrompt,
-  isReplica,
-  isStranger,
-  operate,
-  replicasOf,
-  serverNamed,
-} from './offer';
+import { actingMaster, isMaster, isReplica, isStranger, operate, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followOffers } from './slotlessOffers';
 import { MOVE_SLOTS } from './typed';

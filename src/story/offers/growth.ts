@@ -1,8 +1,8 @@
 // The steps from one server to a cluster, and of a cluster that shrinks, as offers of one press each. Pure.
 import type { Action, ServerView } from '../../engine';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
-import { hasSlots } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import { isUp } from '../state/run';
 import { canReshard } from './clusterOffers';
 import { recruit } from './loadOffers';
 import { actingMaster, isMaster, offer, operate, placeOf, replicasOf } from './offer';

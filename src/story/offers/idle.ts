@@ -2,8 +2,8 @@
 import type { Action } from '../../engine/record';
 import { isMaster, isReplica, obeys } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { isUp } from '../../scene/run';
-import type { NodeView } from '../../scene/run';
+import { isUp } from '../state/run';
+import type { NodeView } from '../state/run';
 
 function isIdleCommand(node: NodeView, argv: readonly string[], { deployment }: OfferContext): boolean {
   const line = argv.join(' ');

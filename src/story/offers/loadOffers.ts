@@ -1,9 +1,9 @@
 // The remedies for a server that is overloaded or full, and more traffic or data for a calm world with a pool. Pure.
 import { MAKE_CLUSTER } from '../../runs/timeline/growth';
-import { hasSlots, isRetired } from '../../scene/diagram/servers';
-import { bytesIn, bytesText } from '../../scene/memorySize';
-import { hasPool, isAboutMemory, isUp, strainOn } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
+import { hasSlots, isRetired } from '../state/servers';
+import { bytesIn, bytesText } from '../state/memorySize';
+import { hasPool, isAboutMemory, isUp, strainOn } from '../state/run';
+import type { ServerView } from '../state/run';
 import { isMaster, isStranger, micros, offer, operate, placeOf, replicasOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
 

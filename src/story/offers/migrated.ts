@@ -2,7 +2,7 @@
 import { migrationOrder } from '../../engine/versions';
 import type { NoteOf } from '../../i18n/catalogue';
 import { OPERATOR } from '../../i18n/wire';
-import type { Note } from '../../scene/run';
+import type { Note } from '../state/run';
 import { serverNamed } from './offer';
 import type { OfferContext } from './offer';
 import { typedLine } from './typed';

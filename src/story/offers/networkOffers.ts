@@ -1,5 +1,5 @@
 // Offers to cut, heal and restore the links of one node. Pure.
-import type { NodeView } from '../../scene/run';
+import type { NodeView } from '../state/run';
 import { offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 

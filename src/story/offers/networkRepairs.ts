@@ -1,7 +1,7 @@
 // Which cuts the page suggests healing, and which one first. Pure.
-import { hasSlots } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import { isUp } from '../state/run';
+import type { ServerView } from '../state/run';
 import { disputesIn } from './disputes';
 import { healLink, reconnection } from './networkOffers';
 import { offer } from './offer';

@@ -2,13 +2,13 @@
 // or goes, then the kill of one more master.
 // Boundary: pure. A world's guide only chooses among the offers that the state asks for.
 import { isSentinelName } from '../../engine/names';
-import { hasPool, isAllServed, isUp } from '../../scene/run';
-import type { NodeView, ServerView } from '../../scene/run';
-import { hasSlots } from '../../scene/diagram/servers';
+import { hasPool, isAllServed, isUp } from '../state/run';
+import type { NodeView, ServerView } from '../state/run';
+import { hasSlots } from '../state/servers';
 import { isBystander } from './disputes';
 import { deploymentOffers, growthIn, nextGrowth, scaleInOffers } from './growth';
-import { guideOf, healsItself, isWatched } from './guide';
-import type { Suggestion } from './guide';
+import { guideOf, healsItself, isWatched } from '../state/guide';
+import type { Suggestion } from '../state/guide';
 import { remedies, growthOffers } from './loadOffers';
 import { networkRepairs } from './networkRepairs';
 import {

@@ -1,5 +1,5 @@
 // A node's menu in the playground: the story's repairs that concern it, then its usual entries, then its way out. Pure.
-import type { NodeView } from '../../scene/run';
+import type { NodeView } from '../state/run';
 import { scaleInOffers } from './growth';
 import { nextOffers } from './next';
 import { isAboutLoad, isIn } from './offer';

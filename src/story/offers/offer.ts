@@ -3,9 +3,10 @@ import type { Action, Duration } from '../../engine/record';
 import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
 import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
-import { isUp } from '../../scene/run';
-import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../../scene/run';
-import type { Traffic } from '../headline/facts';
+import { isUp } from '../state/run';
+import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../state/run';
+import type { Traffic } from '../state/facts';
+import { isPrompt, isStalled } from '../state/servers';
 import { offerKinds } from './kinds';
 
 /** One action that makes sense now, or several in order. */
@@ -90,20 +91,9 @@ export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
 /** The node runs and can be reached. */
 export const isReached = (node: NodeView, { isolated }: OfferContext): boolean =>
   isUp(node) && !isolated.has(node.name);
-const waits: ReadonlySet<ServerView['condition']> = new Set([
-  'loading',
-  'busy',
-  'overloaded',
-  'diskStalled',
-] as const);
-export const slowestPrompt = 10_000; // µs for each command
 /** The node would run a person's command now. */
 export const obeys = (node: NodeView): boolean =>
-  isUp(node) && node.relations.takesCommands && (node.role === 'sentinel' || !waits.has(node.condition));
-/** The node answers its peers in time. */
-export const isPrompt = (node: NodeView): boolean =>
-  isUp(node) &&
-  (node.role === 'sentinel' || (!waits.has(node.condition) && node.commandTime <= slowestPrompt));
+  isUp(node) && node.relations.takesCommands && !isStalled(node);
 const isLate = ({ relations }: NodeView, { name }: NodeView): boolean =>
   relations.slowTo.includes(name) || relations.resendsTo.includes(name);
 /** What one sends, the other answers in time. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { offers as english } from '../../i18n/en/offers';
 import { offers as korean } from '../../i18n/ko/offers';
-import type { NodeView, Note, SentinelView, ServerView } from '../../scene/run';
+import type { NodeView, Note, SentinelView, ServerView } from '../state/run';
 import { create } from '../../engine';
 import { offerContextOf } from './context';
 import type { Offer, OfferContext } from './offer';

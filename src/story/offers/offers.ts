@@ -1,8 +1,8 @@
 // All actions that make sense now, as one list. The menu beside a node, the tools and the prompts are views of it.
 // Boundary: pure; judges by what the page knows of the nodes. i18n/offers.ts has the words.
-import { isUp } from '../../scene/run';
-import type { NodeView, ServerView } from '../../scene/run';
-import { isServer } from '../../scene/diagram/servers';
+import { isUp } from '../state/run';
+import type { NodeView, ServerView } from '../state/run';
+import { isServer } from '../state/servers';
 import { cluster, clusterRoles } from './clusterOffers';
 import { offerKinds, rankOf } from './kinds';
 import { slotlessRoles, sentinelRoles } from './slotlessOffers';

@@ -1,8 +1,8 @@
 // What an offer risks while real programs are connected. Pure.
 // Boundary: nobody knows where a program writes next. It may keep its connection to a replaced master, or open one again.
 import { CLIENTS } from '../../engine/names';
-import { hasSlots } from '../../scene/diagram/servers';
-import type { ServerView } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import type { ServerView } from '../state/run';
 import { sharesSlots } from './disputes';
 import { isMaster } from './offer';
 import type { Offer, OfferContext } from './offer';

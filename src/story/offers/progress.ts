@@ -3,7 +3,7 @@ import type { AnswerTo } from '../../engine';
 import { versionName } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
-import type { ServerView } from '../../scene/run';
+import type { ServerView } from '../state/run';
 import { openSlotAt } from './gestures';
 import { migrationLines, rangeOf } from './migrated';
 import type { OfferContext } from './offer';

@@ -1,8 +1,8 @@
 // Offers about the safety of writes: replicas that must have them, a disk that keeps them, memory for them. Pure.
 import { keySlot } from '../../engine';
 import type { Action } from '../../engine/record';
-import type { ServerView } from '../../scene/run';
-import { hasSlots } from '../../scene/diagram/servers';
+import type { ServerView } from '../state/run';
+import { hasSlots } from '../state/servers';
 import { isMaster, obeys, offer, replicasOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
 

@@ -1,9 +1,9 @@
 // The page's suggestion at a node of the scene, as an offer: the first step of the world's guide, until a person has
 // done something. Pure.
 import { isAction } from '../../engine/actions/notes';
-import { hasPool } from '../../scene/run';
-import type { RunView } from '../../scene/run';
-import { guideOf, isWatched, scriptOf } from './guide';
+import { hasPool } from '../state/run';
+import type { RunView } from '../state/run';
+import { guideOf, isWatched, scriptOf } from '../state/guide';
 import { fits } from './next';
 import { usedFirst } from './offer';
 import type { Offer, OfferContext } from './offer';

@@ -1,6 +1,6 @@
 // Which processes an offer starts, reconnects or otherwise changes. Pure.
-import { isUp } from '../../scene/run';
-import type { NodeView } from '../../scene/run';
+import { isUp } from '../state/run';
+import type { NodeView } from '../state/run';
 import type { Offer, OfferContext } from './offer';
 
 export interface Reach {

@@ -1,8 +1,8 @@
 // What brings service back, by the cause of the outage; and what else is broken. The gentlest comes first. Pure.
 // Boundary: with a thousand nodes, only a few may be compared with all others.
-import { chainedTo, hasSlots, isRetired } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { NodeView, OutageCause, ServerView } from '../../scene/run';
+import { chainedTo, hasSlots, isRetired, slowestPrompt } from '../state/servers';
+import { isUp } from '../state/run';
+import type { NodeView, OutageCause, ServerView } from '../state/run';
 import { cluster, promotions as takeovers } from './clusterOffers';
 import {
   assignOffers,
@@ -27,7 +27,6 @@ import {
   offer,
   replicasOf,
   serverNamed,
-  slowestPrompt,
   writtenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';

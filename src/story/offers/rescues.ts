@@ -1,8 +1,8 @@
 // Offers that save the last copy of acknowledged writes. Pure.
 // A replica that reaches a master with fewer writes copies it, so the replica must take over before they meet again.
-import { hasSlots } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import { isUp } from '../state/run';
+import type { ServerView } from '../state/run';
 import { promotions as takeovers } from './clusterOffers';
 import { isOrphan } from './clusterRepairs';
 import { disputesIn } from './disputes';

@@ -1,12 +1,12 @@
 // What is left of a move of slots that a fault or a person has interrupted. Pure.
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
+import { SLOTS } from '../../engine/server/keyspace/slot';
 import { SCALE_IN } from '../../runs/timeline/growth';
-import type { SlotMove } from '../../scene/diagram/boundaries';
-import { SLOTS } from '../../scene/diagram/geometry';
-import { hasSlots } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { Range, ServerView } from '../../scene/run';
+import type { SlotMove } from './boundaries';
+import { hasSlots } from '../state/servers';
+import { isUp } from '../state/run';
+import type { Range, ServerView } from '../state/run';
 import { whyNoMove } from './gestures';
 import { isMaster, operate, serverNamed } from './offer';
 import type { OfferContext } from './offer';

@@ -2,9 +2,9 @@
 // The rule: each server whose data may prevail after the offer has all writes of each server that would give way to it.
 // Boundary: engine/survey/replication/holdings.ts says where the writes are.
 import type { OfferKind } from '../../i18n/offers';
-import { hasSlots } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import { isUp } from '../state/run';
+import type { ServerView } from '../state/run';
 import { isOutside } from './clusterRepairs';
 import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
 import {

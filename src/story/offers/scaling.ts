@@ -1,8 +1,8 @@
 // The steps by which a deployment grows and shrinks, as offers: join, take slots or become a replica, drain, leave, shut down.
 // Boundary: pure. Most steps are chosen among the offers of clusterOffers.ts and slotlessOffers.ts.
-import { hasSlots, isDispensable, isRetired } from '../../scene/diagram/servers';
-import { isUp } from '../../scene/run';
-import type { ServerView } from '../../scene/run';
+import { hasSlots, isDispensable, isRetired } from '../state/servers';
+import { isUp } from '../state/run';
+import type { ServerView } from '../state/run';
 import { cluster, clusterRoles, newcomerMeetOffers, sharesOwnersId } from './clusterOffers';
 import { isOutside } from './clusterRepairs';
 import {

@@ -1,5 +1,5 @@
 // Repairs of what sentinels will not do by themselves. Pure.
-import { isUp } from '../../scene/run';
+import { isUp } from '../state/run';
 import { actingMaster, isMaster, isReached, lacksWritesOf, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followOffers, priorityOffers, rewatchOffers } from './slotlessOffers';

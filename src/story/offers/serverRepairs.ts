@@ -1,7 +1,7 @@
 // Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients,
 // a new address, an old version. Pure.
-import { isUp } from '../../scene/run';
-import type { NodeView, ServerView } from '../../scene/run';
+import { isUp } from '../state/run';
+import type { NodeView, ServerView } from '../state/run';
 import { canTalk, isReplica, obeys, offer, say, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 

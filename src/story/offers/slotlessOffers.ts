@@ -1,6 +1,6 @@
 // Offers to change the master in a world without slots: by commands to the servers, or to a sentinel. Pure.
-import { isUp } from '../../scene/run';
-import type { SentinelView, ServerView } from '../../scene/run';
+import { isUp } from '../state/run';
+import type { SentinelView, ServerView } from '../state/run';
 import {
   actingMaster,
   canTalk,

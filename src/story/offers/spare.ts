@@ -1,5 +1,5 @@
 // The suggestions of the scenario with a spare replica, once n2 has lost its own. A restart would come before the migration. Pure.
-import { isAllServed, isUp } from '../../scene/run';
+import { isAllServed, isUp } from '../state/run';
 import { replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';

@@ -1,10 +1,10 @@
 // Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
 // Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
 import { traitsOf } from '../../engine/versions';
-import { isUp } from '../../scene/run';
-import type { NodeView } from '../../scene/run';
-import { hasSlots } from '../../scene/diagram/servers';
-import { isMaster, isPrompt, replicasOf, serverNamed } from './offer';
+import { isUp } from '../state/run';
+import type { NodeView } from '../state/run';
+import { hasSlots, isPrompt } from '../state/servers';
+import { isMaster, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 

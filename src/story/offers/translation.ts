@@ -2,7 +2,7 @@
 import type { Action } from '../../engine/record';
 import { canShareCluster, cancelOrder, migratesAtomically, migrationOrder } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
-import type { Note, ServerView } from '../../scene/run';
+import type { Note, ServerView } from '../state/run';
 import { operate } from './offer';
 import { MOVE_SLOTS } from './typed';
 

@@ -3,8 +3,8 @@ import type { Action } from '../../engine/record';
 import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import { toText } from '../../runs/transcript/bytes';
-import { hasSlots } from '../../scene/diagram/servers';
-import type { ServerView } from '../../scene/run';
+import { hasSlots } from '../state/servers';
+import type { ServerView } from '../state/run';
 import { placeOf, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 

@@ -7,7 +7,7 @@ import {
   versions,
   versionsAmong,
 } from '../../engine/versions';
-import type { NodeView, ServerView } from '../../scene/run';
+import type { NodeView, ServerView } from '../state/run';
 import { offer, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 

@@ -1,7 +1,7 @@
 // A preset played in the engine, as the page would hear of it: for tests of the story.
 import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine/record';
-import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../../scene/run';
+import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../state/run';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { isShown } from '../../worker/frames/story';

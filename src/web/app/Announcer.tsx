@@ -1,6 +1,6 @@
 // Tells screen readers the new chapters of the story and what a fault has cost, politely and at most every few seconds.
 import { useEffect, useRef } from 'react';
-import { isAllServed } from '../../scene/run';
+import { isAllServed } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
 import { headlineKindOf, headlineOf } from '../../story/headline/headline';

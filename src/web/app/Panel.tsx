@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
 import { controls, front, homeOf, panelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
-import { readPicked } from '../../scene/diagram/picked';
+import { readPicked } from '../../story/state/picked';
 import { Counters } from '../panels/story/Counters';
 import { Grip } from './Grip';
 import { setDrawer, useDrawer } from '../store/drawer';

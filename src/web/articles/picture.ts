@@ -1,7 +1,7 @@
 // A moment of a lesson as pictures and in words: what the page would show and say. Pure.
 import { inputFrom, saidAt, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
-import { createDrawer, stagePrinter } from '../../scene/draw/still';
+import { createDrawer, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
 import type { Moment } from './moments';
 

@@ -8,7 +8,7 @@ import { tourIn } from '../../lessons/tour';
 import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
 import { TOUR, parseQuery } from '../../runs/share/query';
 import { isMistake, runTranscript } from '../../runs/transcript';
-import type { StageView } from '../../scene/diagram/view';
+import type { StageView } from '../../scene/stage/view';
 import { plainFlow } from '../../scene/plain';
 import { PLAIN_SIZE } from '../../scene/plain/layout';
 import { ring } from '../../scene/ring';

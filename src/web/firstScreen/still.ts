@@ -4,10 +4,10 @@ import type { Moment } from '../../export/figure/watch';
 import { carryOut } from '../../export/figure/work';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { StageInput } from '../../scene/diagram/stage';
-import { createStaging } from '../../scene/diagram/staging';
+import { createStaging } from '../../scene/stage/staging';
 import { roughly } from '../../scene/diagram/type';
 import type { SheetElement } from '../../scene/draw/sheet';
-import { drawSheet } from '../../scene/draw/still';
+import { drawSheet } from '../../scene/stage/still';
 import type { Row, Size } from './rows';
 
 export function momentOf(row: Row): Moment {

@@ -6,7 +6,7 @@ import { blocksHtml } from '../../lessons/format/markupHtml';
 import { tourIn } from '../../lessons/tour';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { plainWords } from '../../scene/plain/words';
-import { wholeWorld } from '../../scene/subject';
+import { wholeWorld } from '../../story/headline/subject';
 import { rows } from './rows';
 import { momentOf, stillOf } from './still';
 

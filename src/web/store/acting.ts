@@ -4,7 +4,7 @@ import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
 import { versionOfWorld } from '../../runs/share/compared';
-import { isServer } from '../../scene/diagram/servers';
+import { isServer } from '../../story/state/servers';
 import { translated } from '../../story/offers/translation';
 import type { Cluster } from '../../story/offers/translation';
 import { answerFrom } from './look';

@@ -1,7 +1,7 @@
 // Selects a message on the stage. Most of those on the stage have arrived by then, so time goes back to before the arrival.
 import { controls, front } from '.';
-import type { PickedMessage } from '../../scene/diagram/picked';
-import { linkName, messageName } from '../../scene/diagram/picked';
+import type { PickedMessage } from '../../story/state/picked';
+import { linkName, messageName } from '../../story/state/picked';
 
 export function lookAt(message: PickedMessage): void {
   const { from, to, sentAt, arrivesAt } = message;

@@ -1,7 +1,7 @@
 // The open menu of a thing on the stage.
 import { create } from 'zustand';
 import type { Point } from '../../scene/diagram/geometry';
-import type { Target } from '../../scene/diagram/targets';
+import type { Target } from '../../story/state/targets';
 
 export interface OpenMenu {
   readonly target: Target;

@@ -20,7 +20,7 @@ import { followForLesson, tellFollowed } from './following';
 import { tellWanted } from './wanted';
 import { chosenVersion, openingOn } from './version';
 import { yoursEntries } from './yoursEntry';
-import { scriptEndOf } from '../../story/offers/guide';
+import { scriptEndOf } from '../../story/state/guide';
 
 export interface Start {
   readonly remote: Remote;

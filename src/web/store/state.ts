@@ -16,7 +16,7 @@ import type { Language } from '../../runs/share/languages';
 import type { StageViewName, Theme } from '../../runs/share/query';
 import type { Catalogue } from '../../i18n';
 import type { WhatIf } from '../../scene/diagram/stage';
-import type { RunInfo, RunView } from '../../scene/run';
+import type { RunInfo, RunView } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
 
 export type { RunInfo };

@@ -5,7 +5,7 @@ import type { Config } from '../../engine/config';
 import type { Action, Instant, Note, TimedAction } from '../../engine/record';
 import { migrationOrder, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
-import { isServer } from '../../scene/diagram/servers';
+import { isServer } from '../../story/state/servers';
 import { changedActions, openingOn } from './version';
 
 const actions: readonly Action[] = [

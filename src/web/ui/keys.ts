@@ -1,7 +1,7 @@
 // Keys for the whole page. They work while no field, dialog or other control needs the key.
 import { useEffect } from 'react';
 import { controls, homeOf, panelOf, useLive, useStore } from '../store';
-import { readPicked } from '../../scene/diagram/picked';
+import { readPicked } from '../../story/state/picked';
 import { nextSpeed } from './speeds';
 import { focusNode } from './focus';
 import { isPopoverOpen } from './popover';

@@ -5,7 +5,7 @@ import { paintDots } from '../../scene/draw/paintDots';
 import type { Stage } from '../../scene/draw/paintDots';
 import type { Palette } from '../../scene/draw/palette';
 import { fitCanvas } from './surface';
-import type { Backdrop } from '../../scene/diagram/view';
+import type { Backdrop } from '../../scene/stage/view';
 
 export interface Bands {
   readonly resize: (width: number, height: number) => void;

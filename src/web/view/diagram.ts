@@ -1,36 +1,37 @@
 // The stage on a page: takes a StageInput, draws what differs from the last one, moves messages, and rests when nothing changes.
 // Boundary: owns its container's content; it reads what happens in the cluster and never guesses.
 import type { Point } from '../../scene/diagram/geometry';
-import { targetOfSelection } from '../../scene/diagram/targets';
-import type { HitTarget, Target } from '../../scene/diagram/targets';
+import type { HitTarget } from '../../scene/diagram/targets';
+import { targetOfSelection } from '../../story/state/targets';
+import type { Target } from '../../story/state/targets';
 import { drawTargets, targetAt } from './targets';
 import { pointer, select } from 'd3';
 import { createBands, createDots } from './canvases';
 import type { Bands, Dots } from './canvases';
 import type { Brush } from '../../scene/draw/brush';
-import { drawSigns } from '../../scene/draw/drawSigns';
+import { drawSigns } from '../../scene/stage/drawSigns';
 import { moverAt } from '../../scene/draw/paintDots';
-import type { StageView } from '../../scene/diagram/view';
+import type { StageView } from '../../scene/stage/view';
 import { isCrowd } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
 import { advance } from '../../scene/diagram/motion';
 import { rememberSeats } from './seats';
 import { readPalette } from './palette';
-import type { PickedMessage } from '../../scene/diagram/picked';
+import type { PickedMessage } from '../../story/state/picked';
 import type { Palette } from '../../scene/draw/palette';
 import { isNode, keepOneStop, listenToKeys, nameOf } from './pressing';
 import type { Scene } from '../../scene/diagram/shapes';
 import { shownIn } from '../../scene/diagram/spot';
 import type { Places } from '../../scene/diagram/spot';
 import type { PickedTile, StageInput } from '../../scene/diagram/stage';
-import { createStaging, sameSettings, updateStaging } from '../../scene/diagram/staging';
-import type { Staging } from '../../scene/diagram/staging';
+import { createStaging, sameSettings, updateStaging } from '../../scene/stage/staging';
+import type { Staging } from '../../scene/stage/staging';
 import { createSurface } from './surface';
 import type { Surface } from './surface';
 import { tileAt } from './tiles';
 import { faces, typeScale } from '../../scene/diagram/type';
-import type { DataWanted } from '../../scene/run';
+import type { DataWanted } from '../../story/state/run';
 
 interface DiagramOptions {
   readonly view: StageView;

@@ -10,9 +10,9 @@ import { pointAt } from '../../scene/diagram/paths';
 import { trackPath } from '../../scene/ring/routes';
 import { createPlacing, place } from '../../scene/ring/placing';
 import type { StageInput } from '../../scene/diagram/stage';
-import { clusterOf, flightsOf, moment } from '../../scene/diagram/testdata/cluster';
-import type { Sent } from '../../scene/diagram/testdata/cluster';
-import { election, redirect, suspicion } from '../../scene/diagram/testdata/moments';
+import { clusterOf, flightsOf, moment } from '../../scene/testdata/cluster';
+import type { Sent } from '../../scene/testdata/cluster';
+import { election, redirect, suspicion } from '../../scene/testdata/moments';
 import { roughly } from '../../scene/diagram/type';
 
 /** Only a large cluster has a track. */

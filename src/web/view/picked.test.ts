@@ -4,7 +4,7 @@ import { moverAt } from '../../scene/draw/paintDots';
 import { createMotion } from '../../scene/diagram/motion';
 import type { Mover } from '../../scene/diagram/motion';
 import { straight } from '../../scene/diagram/paths';
-import { linkName, messageName, readPicked } from '../../scene/diagram/picked';
+import { linkName, messageName, readPicked } from '../../story/state/picked';
 
 test('a selection is a process, a link or a message, and nothing else', () => {
   expect(readPicked(linkName('n1', 's12'))).toEqual({ from: 'n1', to: 's12', arrivesAt: null });

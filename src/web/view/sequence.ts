@@ -1,6 +1,5 @@
 // The sequence diagram on a page: it fills its container, scrolls when it must, and its arrows are buttons.
 // Boundary: owns its container's content. Screen readers get the rows as a list of sentences.
-import { targetOfSelection } from '../../scene/diagram/targets';
 import { select } from 'd3';
 import type { Selection } from 'd3';
 import type { Catalogue } from '../../i18n';
@@ -12,6 +11,7 @@ import { layOut } from '../../scene/sequence/layout';
 import type { LaneShape, RowShape, SequenceLayout } from '../../scene/sequence/layout';
 import type { Arrow } from '../../scene/sequence/rows';
 import type { Sequence } from '../../scene/sequence/sequence';
+import { targetOfSelection } from '../../story/state/targets';
 import { canvasMeasure } from './measure';
 
 export interface SequenceInput {

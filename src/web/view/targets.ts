@@ -3,9 +3,10 @@ import { select } from 'd3';
 import { toBytes } from '../../runs/transcript/bytes';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/stage';
-import type { HitTarget, Target } from '../../scene/diagram/targets';
+import type { HitTarget } from '../../scene/diagram/targets';
 import { grown } from '../../scene/diagram/geometry';
 import { rectOf, setAll } from '../../scene/draw/brush';
+import type { Target } from '../../story/state/targets';
 
 /** `own` are those that the view lists. */
 export function drawTargets(

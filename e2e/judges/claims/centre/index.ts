@@ -7,7 +7,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { splitText } from '../../../../src/runs/transcript/words';
 import { answeredHop, clientIn, detailOf } from '../../../../src/scene/diagram/exchange';
 import type { DetailKind } from '../../../../src/scene/diagram/exchange';
-import type { Exchange, Hop } from '../../../../src/scene/run';
+import type { Exchange, Hop } from '../../../../src/story/state/run';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { firstFalse, processOf } from '../headlines/truth';

@@ -6,7 +6,7 @@ import type { AnswerTo, Question } from '../../../../src/engine/insight';
 import { databaseAt, slotEntries } from '../../../../src/engine/server/keyspace/dataset';
 import type { Blocker, ClientView } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
-import { readSlots, slotsName } from '../../../../src/scene/diagram/picked';
+import { readSlots, slotsName } from '../../../../src/story/state/picked';
 import { rangesText, slotTableOf, stretchOf, subjectOf } from '../../../../src/story/headline/details';
 import type { Stretch } from '../../../../src/story/headline/details';
 import type { Screen } from '../../screens';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Action, Instant } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { boundariesOf, moveOf } from '../../../../src/scene/diagram/boundaries';
+import { boundariesOf, moveOf } from '../../../../src/story/offers/boundaries';
 import { isMovable, reshardOf, whyNoMove } from '../../../../src/story/offers/gestures';
 import { operate } from '../../../../src/story/offers/offer';
 import { reshardText } from '../../../../src/story/offers/progress';

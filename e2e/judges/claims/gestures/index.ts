@@ -3,8 +3,8 @@ import type { Instant } from '../../../../src/engine';
 import type { GestureRefusal } from '../../../../src/i18n/gestures';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
-import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/scene/diagram/boundaries';
-import type { Boundary, SlotMove } from '../../../../src/scene/diagram/boundaries';
+import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/story/offers/boundaries';
+import type { Boundary, SlotMove } from '../../../../src/story/offers/boundaries';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import {
   emptyMastersIn,
@@ -23,7 +23,7 @@ import { placeOf } from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { replicaText } from '../../../../src/story/offers/progress';
-import type { NodeView, ServerView } from '../../../../src/scene/run';
+import type { NodeView, ServerView } from '../../../../src/story/state/run';
 import { oneOf } from '../../randomWorld';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';

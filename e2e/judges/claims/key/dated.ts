@@ -3,7 +3,7 @@ import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { SetChapter } from '../../../../src/i18n/key';
-import { fateText, isOfScript, setChapterOf, setText } from '../../../../src/story/key/chapters';
+import { fateText, isOfScript, setChapterOf, setText } from '../../../../src/story/chapters/keyChapters';
 import { valueText } from '../../../../src/story/key/text';
 import { chaptersOf } from '../../../../src/story/chapters';
 import type { KeyView } from '../../../../src/worker/key/keyView';

@@ -1,7 +1,7 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyHeadlineOf, withKey } from '../../../../src/story/key/news';
+import { keyHeadlineOf, withKey } from '../../../../src/story/headline/key/news';
 import { showIn } from '../../../../src/story/key/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { checkClaims } from '../../checkClaims';

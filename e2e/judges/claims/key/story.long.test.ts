@@ -5,12 +5,12 @@ import { commandText } from '../../../../src/i18n/wire';
 import { parseConfig } from '../../../../src/engine';
 import type { Action, Config } from '../../../../src/engine';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { fateText, withFates } from '../../../../src/story/key/chapters';
-import { latestCommand } from '../../../../src/story/key/news';
+import { fateText, withFates } from '../../../../src/story/chapters/keyChapters';
+import { latestCommand } from '../../../../src/story/key/commands';
 import { senderOf } from '../../../../src/story/key/sender';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { entriesOf } from '../../../../src/story/headline/entries';
+import { entriesOf } from '../../../../src/story/chapters/entries';
 import { openPage } from '../../picture/page';
 
 function open(name: string, at: number) {

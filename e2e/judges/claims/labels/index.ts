@@ -25,7 +25,7 @@ import { truthOf } from './truth';
 import type { Truth } from './truth';
 import { isVersionOf } from './version';
 import { wordingClauses } from './wordings';
-import { isPromoted } from '../../../../src/scene/diagram/servers';
+import { isPromoted } from '../../../../src/story/state/servers';
 
 /** What an accessible name says besides role and state. */
 function spoken(node: NodeView, world: StatusContext, truth: Truth): Clauses {

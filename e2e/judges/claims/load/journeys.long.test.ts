@@ -6,7 +6,7 @@ import { parseConfig } from '../../../../src/engine/config';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import { offerContextOf } from '../../../../src/story/offers/context';
-import { scriptEndOf } from '../../../../src/story/offers/guide';
+import { scriptEndOf } from '../../../../src/story/state/guide';
 import { nextOffers } from '../../../../src/story/offers/next';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { storyOf } from '../../../../src/story/chapters';

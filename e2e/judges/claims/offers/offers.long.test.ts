@@ -1,6 +1,6 @@
 // Every offer does what it says, and the next acts bring service back.
 import { describe, expect, test } from 'vitest';
-import { hasSlots } from '../../../../src/scene/diagram/servers';
+import { hasSlots } from '../../../../src/story/state/servers';
 import { possible, readAllowed } from '../../../../src/story/offers/allowed';
 import { nextOffers } from '../../../../src/story/offers/next';
 import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/story/offers/offer';

@@ -6,7 +6,7 @@ import { offerContextOf } from '../../../../src/story/offers/context';
 import { nextOffers } from '../../../../src/story/offers/next';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { offersFor, offersForAll } from '../../../../src/story/offers/offers';
-import { trafficOf } from '../../../../src/story/headline/facts';
+import { trafficOf } from '../../../../src/story/state/facts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { truthOf } from '../labels/truth';

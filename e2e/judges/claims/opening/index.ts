@@ -2,7 +2,7 @@
 import type { Note } from '../../../../src/engine';
 import type { StartKind } from '../../../../src/i18n/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { startOf, startText } from '../../../../src/story/headline/opening';
+import { startOf, startText } from '../../../../src/story/chapters/opening';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { comingOn } from '../ahead';

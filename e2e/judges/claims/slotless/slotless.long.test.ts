@@ -6,7 +6,7 @@ import type { SlotlessSituation } from '../../../../src/i18n';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
 import { isMistake, parseTranscript } from '../../../../src/runs/transcript';
 import type { SeededWorld } from '../../../../src/runs/transcript';
-import { guides } from '../../../../src/story/offers/guide';
+import { guides } from '../../../../src/story/state/guide';
 import { checkClaims } from '../../checkClaims';
 import { actionOf } from '../../randomRun';
 import type { RandomRun } from '../../randomRun';

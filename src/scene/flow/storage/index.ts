@@ -1,6 +1,6 @@
 // A single server in Flow: its memory with keys, and below it the disk with the snapshot and the log. Pure.
 import { memoryOf } from '../../diagram/metrics';
-import { isServer } from '../../diagram/servers';
+import { isServer } from '../../../story/state/servers';
 import type { StorageView } from '../../../engine/survey/view';
 import { pilesIn, storesIn } from '../../diagram/data';
 import { rounded } from '../../diagram/geometry';

@@ -2,14 +2,14 @@
 import { isLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
-import { isUp, namesOf } from '../../../scene/run';
-import type { ServerView } from '../../../scene/run';
+import { isUp, namesOf } from '../../state/run';
+import type { ServerView } from '../../state/run';
 import { awaitedCopyOf } from '../firstCopy';
 import { clusterKinds } from '../kinds';
 import { newLoss } from '../lossFirst';
 import { copyingOf, resyncedOf } from '../resync';
-import { awayOf, costOf, cutLine, isSlow, latest } from '../facts';
-import type { Known } from '../facts';
+import { awayOf, costOf, cutLine, isSlow, latest } from '../../state/facts';
+import type { Known } from '../../state/facts';
 import { claimsSlots, isIsolated, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { redirected } from './operations';
 

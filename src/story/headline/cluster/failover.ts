@@ -1,10 +1,10 @@
 // Situations in which the others miss a master: how far its replacement has come, or why none comes. Pure.
 import { wasNever } from '../../../i18n';
 import type { Situation } from '../../../i18n';
-import { isAllServed, isUp, namesOf } from '../../../scene/run';
-import type { Outlook, ServerView } from '../../../scene/run';
-import { awayOf } from '../facts';
-import type { Known } from '../facts';
+import { isAllServed, isUp, namesOf } from '../../state/run';
+import type { Outlook, ServerView } from '../../state/run';
+import { awayOf } from '../../state/facts';
+import type { Known } from '../../state/facts';
 import { twoMasters } from './calm';
 import { claimsSlots, isIsolated, isOwner, named } from './nodes';
 import { heirOf } from './outcome';

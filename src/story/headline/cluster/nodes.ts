@@ -1,8 +1,8 @@
 // Questions about the nodes of a cluster that several situations ask. Pure.
 import { isFault } from '../../../engine/actions/notes';
-import { isUp } from '../../../scene/run';
-import type { Note, ServerView } from '../../../scene/run';
-import type { Known } from '../facts';
+import { isUp } from '../../state/run';
+import type { Note, ServerView } from '../../state/run';
+import type { Known } from '../../state/facts';
 
 export const isOwner = ({ slots }: ServerView): boolean => slots.length > 0;
 /** The node has slots by its own table. */

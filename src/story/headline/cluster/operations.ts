@@ -4,10 +4,10 @@ import { isAction } from '../../../engine/actions/notes';
 import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
 import { keyText } from '../../key/text';
-import { isUp } from '../../../scene/run';
-import type { Note, ServerView } from '../../../scene/run';
-import { latest } from '../facts';
-import type { Known } from '../facts';
+import { isUp } from '../../state/run';
+import type { Note, ServerView } from '../../state/run';
+import { latest } from '../../state/facts';
+import type { Known } from '../../state/facts';
 import { claimsSlots, isOwner, named, newsIn, owns } from './nodes';
 import { refusedBy } from './service';
 

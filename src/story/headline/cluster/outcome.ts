@@ -2,10 +2,10 @@
 import { isAction } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
-import { isUp, namesOf } from '../../../scene/run';
-import type { Note, ServerView } from '../../../scene/run';
-import { costOf, failoverCostOf, latest, smallerSide, wasShutOff } from '../facts';
-import type { Known } from '../facts';
+import { isUp, namesOf } from '../../state/run';
+import type { Note, ServerView } from '../../state/run';
+import { costOf, failoverCostOf, latest, smallerSide, wasShutOff } from '../../state/facts';
+import type { Known } from '../../state/facts';
 import { claimsSlots, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { refusedBy } from './service';
 

@@ -1,7 +1,7 @@
 // What the clients of a cluster get, as sentences need it. Pure.
 import type { Refused, Situation } from '../../../i18n';
-import { isAllServed, isUp, namesOf } from '../../../scene/run';
-import type { Known } from '../facts';
+import { isAllServed, isUp, namesOf } from '../../state/run';
+import type { Known } from '../../state/facts';
 import { claimsSlots } from './nodes';
 
 export function refusedBy(masters: readonly string[], known: Known): Refused {

@@ -1,6 +1,6 @@
 // The subject of words that an author has written: the headline of a lesson or a figure, or a question. Pure.
-import type { Subject } from '../../../scene/subject';
-import type { Known } from '../facts';
+import type { Subject } from '../subject';
+import type { Known } from '../../state/facts';
 import { about } from './shared';
 
 /** The servers and sentinels that the text names come first, in its order. `news` is what goes on meanwhile. */

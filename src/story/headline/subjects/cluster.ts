@@ -1,11 +1,11 @@
 // What each headline of a cluster is about. Those whom it names come first. Pure.
 import type { Situation } from '../../../i18n';
-import { isUp, namesOf } from '../../../scene/run';
-import { wholeWorld } from '../../../scene/subject';
-import type { Subject } from '../../../scene/subject';
+import { isUp, namesOf } from '../../state/run';
+import { wholeWorld } from '../subject';
+import type { Subject } from '../subject';
 import { isOwner, named } from '../cluster/nodes';
 import { predecessorOf } from '../cluster/outcome';
-import type { Known } from '../facts';
+import type { Known } from '../../state/facts';
 import { about, atRisk, link, links, request, sharedSubjects, sync, vote } from './shared';
 import type { Subjects } from './shared';
 

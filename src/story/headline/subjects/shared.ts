@@ -1,7 +1,7 @@
 // What the tables of subjects are made of, and their rows for the situations that all deployments share. Pure.
 import type { Said, Situation } from '../../../i18n';
-import type { Subject } from '../../../scene/subject';
-import type { Known } from '../facts';
+import type { Subject } from '../subject';
+import type { Known } from '../../state/facts';
 
 /** A sentence, and what it is about. */
 export interface Told extends Said {

@@ -1,8 +1,8 @@
 // What each headline of a world without slots is about. Those whom it names come first. Pure.
 import type { SlotlessSituation } from '../../../i18n';
-import { isUp, namesOf } from '../../../scene/run';
-import { wholeWorld } from '../../../scene/subject';
-import type { Known } from '../facts';
+import { isUp, namesOf } from '../../state/run';
+import { wholeWorld } from '../subject';
+import type { Known } from '../../state/facts';
 import { about, atRisk, link, links, request, sharedSubjects, sync, vote } from './shared';
 import type { Subjects } from './shared';
 

@@ -18,12 +18,12 @@ import { NodeMenu } from './NodeMenu';
 import { nextOffers } from '../../../story/offers/next';
 import { isAboutLoad } from '../../../story/offers/offer';
 import type { Offer, OfferContext } from '../../../story/offers/offer';
-import { hasPool } from '../../../scene/run';
+import { hasPool } from '../../../story/state/run';
 import { offerText } from '../../../story/offers/offerText';
 import { placeOf, promptIn } from '../../../story/offers/prompt';
 import { useOfferContext } from './useOfferContext';
 import { isUndoing, nextSteps } from '../../../story/offers/scaling';
-import { keyPrompt } from '../../../story/key/offers';
+import { keyPrompt } from '../../../story/offers/keyOffers';
 
 interface AtNodeProps {
   readonly layout: Layout;

@@ -6,7 +6,7 @@ import { controls, panelOf, useStore } from '../../store';
 import type { NodeView } from '../../store';
 import { setDrawer } from '../../store/drawer';
 import type { Layout } from '../../../scene/diagram/layout';
-import { isSentinel } from '../../../scene/diagram/servers';
+import { isSentinel } from '../../../story/state/servers';
 import { doubtOf, isUsual, noMetrics, standingOf, statusOf, watchOf } from '../../../scene/diagram/status';
 import type { StatusContext } from '../../../scene/diagram/status';
 import { useStatusContext } from '../../ui/useStatusContext';

@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { offerGroups } from '../../../i18n';
 import type { OfferGroup } from '../../../i18n';
 import type { NodeView } from '../../store';
-import { isServer } from '../../../scene/diagram/servers';
+import { isServer } from '../../../story/state/servers';
 import { useWords } from '../../ui/words';
 import { carryOut } from './carryOut';
 import { Lines } from './Lines';

@@ -1,8 +1,8 @@
 // Carries out a gesture, and keeps what the stage says about it: a refusal, the replica that was moved, a line for screen readers.
 import { createStore } from 'zustand';
 import type { GestureRefusal } from '../../../i18n/gestures';
-import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
-import type { Boundary, Half, SlotMove } from '../../../scene/diagram/boundaries';
+import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../story/offers/boundaries';
+import type { Boundary, Half, SlotMove } from '../../../story/offers/boundaries';
 import { atomicMoveOf, reshardOf, undoingOf, whyNoFill, whyNoMove } from '../../../story/offers/gestures';
 import { serverNamed } from '../../../story/offers/offer';
 import type { Offer, OfferContext } from '../../../story/offers/offer';

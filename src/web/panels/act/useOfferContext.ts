@@ -2,7 +2,7 @@
 // something changes on which offers depend.
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { trafficOf } from '../../../story/headline/facts';
+import { trafficOf } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useRunStores } from '../../ui/runStores';

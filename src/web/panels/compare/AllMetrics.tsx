@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { stamp } from '../../../i18n';
 import type { CompareTexts } from '../../../i18n';
 import { failoverTime } from '../../../story/headline/failoverTime';
-import { toWholeMs } from '../../../story/headline/facts';
+import { toWholeMs } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
 import type { Live, RunStores } from '../../store';
 import { LiveText } from '../../ui/live';

@@ -1,7 +1,7 @@
 // The way back through the details, and in the end to all nodes.
 import { useCallback, useState } from 'react';
 import { controls } from '../../store';
-import { readPicked } from '../../../scene/diagram/picked';
+import { readPicked } from '../../../story/state/picked';
 import { useRunState } from '../../ui/runStores';
 import { useEscape } from '../../ui/useEscape';
 import { useWords } from '../../ui/words';

@@ -1,7 +1,7 @@
 // The details of the selection: a node, a message, a link, a client or a piece of the ring; without a selection, all nodes.
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
-import { readPicked, readSlots } from '../../../scene/diagram/picked';
+import { readPicked, readSlots } from '../../../story/state/picked';
 import { subjectOf } from '../../../story/headline/details';
 import { useRunState } from '../../ui/runStores';
 import { All } from './All';

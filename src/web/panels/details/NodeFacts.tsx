@@ -6,7 +6,7 @@ import { versionName } from '../../../engine/versions';
 import { percentOf, slotsText, stamp } from '../../../i18n';
 import type { TermId } from '../../../i18n';
 import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
-import { isServer } from '../../../scene/diagram/servers';
+import { isServer } from '../../../story/state/servers';
 import { keysIn, lagText, memoryIn, offsetIn } from './metrics';
 import { LatestText } from '../../ui/live';
 import { useRunState } from '../../ui/runStores';

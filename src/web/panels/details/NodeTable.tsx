@@ -2,7 +2,7 @@
 import { memo, useCallback } from 'react';
 import { controls } from '../../store';
 import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
-import { hasSlots, isSentinel, isServer } from '../../../scene/diagram/servers';
+import { hasSlots, isSentinel, isServer } from '../../../story/state/servers';
 import { LatestText } from '../../ui/live';
 import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';

@@ -2,7 +2,7 @@
 import { LinkForm } from '../network/forms';
 import { controls } from '../../store';
 import type { SeenEnd, SeenLink } from '../../store';
-import { linkName } from '../../../scene/diagram/picked';
+import { linkName } from '../../../story/state/picked';
 import { cutOf } from '../../../story/headline/details';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';

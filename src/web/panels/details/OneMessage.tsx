@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { stamp } from '../../../i18n';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
-import { linkName, messageName } from '../../../scene/diagram/picked';
+import { linkName, messageName } from '../../../story/state/picked';
 import { readable } from '../../../i18n/wire';
 import { Fold } from '../../ui/Fold';
 import { useLook } from '../../ui/look';

@@ -1,11 +1,11 @@
 // The layer above the stage on which slots and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
-import { boundariesOf, isSameBoundary } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
+import { boundariesOf, isSameBoundary } from '../../../story/offers/boundaries';
+import type { Boundary } from '../../../story/offers/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
-import { readSlots } from '../../../scene/diagram/picked';
+import { readSlots } from '../../../story/state/picked';
 import { slotBandOf } from '../../../scene/diagram/slotBand';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';

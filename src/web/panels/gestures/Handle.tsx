@@ -1,7 +1,7 @@
 // The handle of a boundary: a slider whose value is the number of slots that it has moved upwards.
 import type { KeyboardEvent } from 'react';
-import { clamped, moveOf } from '../../../scene/diagram/boundaries';
-import type { Boundary } from '../../../scene/diagram/boundaries';
+import { clamped, moveOf } from '../../../story/offers/boundaries';
+import type { Boundary } from '../../../story/offers/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';

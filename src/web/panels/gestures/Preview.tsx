@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
-import { moveOf, moveOfHalf } from '../../../scene/diagram/boundaries';
-import type { SlotMove } from '../../../scene/diagram/boundaries';
+import { moveOf, moveOfHalf } from '../../../story/offers/boundaries';
+import type { SlotMove } from '../../../story/offers/boundaries';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { bandHue, hueClass } from '../../../scene/diagram/hues';
 import type { Layout } from '../../../scene/diagram/layout';

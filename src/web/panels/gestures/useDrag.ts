@@ -1,8 +1,8 @@
 // The drag that is going on, and the boundary under the mouse.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import { clamped, halfAt, isSameBoundary } from '../../../scene/diagram/boundaries';
-import type { Boundary, Half } from '../../../scene/diagram/boundaries';
+import { clamped, halfAt, isSameBoundary } from '../../../story/offers/boundaries';
+import type { Boundary, Half } from '../../../story/offers/boundaries';
 import { distance, touchesCircle } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';

@@ -1,7 +1,7 @@
 // The picture of a tour: Flow, Shards or the ring with few words. Nothing in it can be pressed.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
-import { stageKeyOf } from '../../../story/key/stageKey';
+import { stageKeyOf } from '../../../scene/diagram/stageKey';
 import { plainFlow } from '../../../scene/plain';
 import { plainWords } from '../../../scene/plain/words';
 import { firstStill } from '../../firstScreen/take';

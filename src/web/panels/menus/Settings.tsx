@@ -13,7 +13,7 @@ import {
 import { isMaster } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
 import { standingSettings } from '../../../story/offers/standing';
-import { isUp } from '../../../scene/run';
+import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
 import { useLook } from '../../ui/look';
 import { useOpenDrawer } from '../../ui/openDrawer';

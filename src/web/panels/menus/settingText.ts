@@ -1,7 +1,7 @@
 // The value of a setting in plain words. Pure.
 import type { Catalogue } from '../../../i18n';
 import type { SettingName, SettingValues } from '../../../i18n/menus';
-import { bytesIn } from '../../../scene/memorySize';
+import { bytesIn } from '../../../story/state/memorySize';
 
 const KB = 1024;
 /** Up to this time for a command, a server counts as real, µs. */

@@ -1,6 +1,6 @@
 // What the large button of a slide does now: play on, take an action, or open the next topic.
 import { useStore as useZustand } from 'zustand';
-import { keyPrompt } from '../../../story/key/offers';
+import { keyPrompt } from '../../../story/offers/keyOffers';
 import { goesOn, nextPress } from '../../../story/offers/clicker';
 import type { Offer } from '../../../story/offers/offer';
 import { beside, useLive, useStore } from '../../store';

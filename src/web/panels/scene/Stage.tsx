@@ -12,7 +12,7 @@ import { stageInputOf } from '../../store/stageInput';
 import { subjectIn, subjects } from '../story/subjects';
 import { wantData } from '../../store/wanted';
 import { useLater } from '../../ui/part';
-import type { StageView } from '../../../scene/diagram/view';
+import type { StageView } from '../../../scene/stage/view';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
@@ -22,7 +22,7 @@ import { useWords } from '../../ui/words';
 import { lookAt } from '../../store/lookAt';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
 import { useStepScene } from '../../store/stepScene';
-import { stageKeyOf } from '../../../story/key/stageKey';
+import { stageKeyOf } from '../../../scene/diagram/stageKey';
 import { isRingLayout, ring } from '../../../scene/ring';
 import type { StageViewName } from '../../../runs/share/query';
 

@@ -1,10 +1,11 @@
 // What the playground's stage has, and that of a lesson or a figure has not: menus for all things, and no removed servers.
 import type { Catalogue } from '../../../i18n';
 import type { Point } from '../../../scene/diagram/geometry';
-import { isRetired, isServer } from '../../../scene/diagram/servers';
+import { isRetired, isServer } from '../../../story/state/servers';
 import type { StageInput } from '../../../scene/diagram/stage';
-import type { HitTarget, Target } from '../../../scene/diagram/targets';
+import type { HitTarget } from '../../../scene/diagram/targets';
 import { keyText } from '../../../story/key/text';
+import type { Target } from '../../../story/state/targets';
 import { controls, panelOf, useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
 

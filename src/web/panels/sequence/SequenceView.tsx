@@ -1,10 +1,10 @@
 // The run as a sequence diagram, in the place of the ring. A press on an arrow goes to that message.
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { linkName, messageName } from '../../../scene/diagram/picked';
+import { linkName, messageName } from '../../../story/state/picked';
 import { shardsOf } from '../../../scene/sequence/drawSequence';
 import type { Arrow } from '../../../scene/sequence/rows';
 import type { Excerpt } from '../../../scene/sequence/sequence';
-import { targetOfSelection } from '../../../scene/diagram/targets';
+import { targetOfSelection } from '../../../story/state/targets';
 import { closeMenu, openMenu } from '../../store/menu';
 import { controls, homeOf, useStore } from '../../store';
 import type { RunStores } from '../../store';

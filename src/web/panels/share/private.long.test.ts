@@ -13,7 +13,7 @@ import type { SharedRun } from '../../../runs/share/run';
 import { readView } from '../../../runs/share/sharedView';
 import { parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
-import { createStill } from '../../../scene/draw/still';
+import { createStill } from '../../../scene/ring/still';
 import { createOnPage } from '../../../worker/page/onPage';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
 import { deploymentOf, ledgerOf, notesOf, transcriptOf } from './texts';

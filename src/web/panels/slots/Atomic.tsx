@@ -1,7 +1,7 @@
 // The choice between a reshard and an atomic migration, and the migrations that can be cancelled.
 import { cancelOrder, migratesAtomically } from '../../../engine/versions';
 import type { SlotTexts } from '../../../i18n';
-import type { ServerView } from '../../../scene/run';
+import type { ServerView } from '../../../story/state/run';
 import { useAtomicMoves } from '../../store/atomicMoves';
 import { takeStep } from '../act/carryOut';
 

@@ -1,5 +1,5 @@
 // The slots of each master, and which of them a move takes. Pure.
-import type { Range } from '../../../scene/run';
+import type { Range } from '../../../story/state/run';
 import type { ServerView, SlotMap } from '../../store';
 
 export interface Owner {

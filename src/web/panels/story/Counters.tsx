@@ -2,7 +2,7 @@
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
-import { toWholeMs } from '../../../story/headline/facts';
+import { toWholeMs } from '../../../story/state/facts';
 import { controls, useStore } from '../../store';
 import type { Live, Totals } from '../../store';
 import { LiveText } from '../../ui/live';

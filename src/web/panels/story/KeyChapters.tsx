@@ -1,6 +1,6 @@
 // The followed key in the story: what became of its value, and how its slot is computed.
 import { useState } from 'react';
-import { fateText } from '../../../story/key/chapters';
+import { fateText } from '../../../story/chapters/keyChapters';
 import { keyText } from '../../../story/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
 import type { KeyEvent } from '../../../worker/key/record';

@@ -7,8 +7,8 @@ import { part } from '../../ui/part';
 import { useRunStores } from '../../ui/runStores';
 import { Words } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { endsHere, isHindered } from '../../../story/headline/rows';
-import type { Row } from '../../../story/headline/rows';
+import { endsHere, isHindered } from '../../../story/chapters/rows';
+import type { Row } from '../../../story/chapters/rows';
 import { showParticipants } from './highlight';
 import { useWho } from './useWho';
 

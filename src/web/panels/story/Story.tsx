@@ -10,14 +10,14 @@ import { standAt } from '../time/moves';
 import type { Chapter } from '../../../story/chapters';
 import type { Coming } from '../../../story/chapters/ahead';
 import { NoteRow } from './NoteRow';
-import { rowsOf } from '../../../story/headline/rows';
+import { rowsOf } from '../../../story/chapters/rows';
 import { toneOfSummary } from '../../../story/headline/tone';
 import { chapterText } from '../../../story/chapters/text';
 import { useChapters, useComing, useDropped, useStart } from './useChapters';
 import { useFollowing } from './useFollowing';
-import { isKeyChapter, setText } from '../../../story/key/chapters';
-import { entriesOf, folded } from '../../../story/headline/entries';
-import type { Entry } from '../../../story/headline/entries';
+import { isKeyChapter, setText } from '../../../story/chapters/keyChapters';
+import { entriesOf, folded } from '../../../story/chapters/entries';
+import type { Entry } from '../../../story/chapters/entries';
 import { FateItem, WhySlot } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 

@@ -1,5 +1,5 @@
 // Shows on the stage which processes took part in a note.
-import { participantsOf } from '../../../story/headline/rows';
+import { participantsOf } from '../../../story/chapters/rows';
 import { controls } from '../../store';
 import type { Note, RunStores } from '../../store';
 

@@ -1,8 +1,8 @@
 // The subject of the headline that is shown for each world. Whoever shows the headline sets it, and the stage reads it.
 import { useLayoutEffect } from 'react';
 import { createStore } from 'zustand';
-import { wholeWorld } from '../../../scene/subject';
-import type { Subject } from '../../../scene/subject';
+import { wholeWorld } from '../../../story/headline/subject';
+import type { Subject } from '../../../story/headline/subject';
 import type { RunStores } from '../../store';
 
 export const subjects = createStore<ReadonlyMap<RunStores, Subject>>()(() => new Map());

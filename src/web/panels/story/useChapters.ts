@@ -1,6 +1,6 @@
 // The chapters of the panel's run, and the steps that are still to come.
 import { useMemo } from 'react';
-import { writesStillLost } from '../../../story/headline/facts';
+import { writesStillLost } from '../../../story/state/facts';
 import type { Dropped } from '../../../story/chapters/dropped';
 import { useLook } from '../../ui/look';
 import { useHasPrograms } from '../../ui/served';
@@ -10,8 +10,8 @@ import type { Chapter } from '../../../story/chapters';
 import { comingOf } from '../../../story/chapters/ahead';
 import type { Coming, Now } from '../../../story/chapters/ahead';
 import { droppedIn } from '../../../story/chapters/dropped';
-import { withoutFirstRedirects } from '../../../story/headline/entries';
-import { startOf, startText } from '../../../story/headline/opening';
+import { withoutFirstRedirects } from '../../../story/chapters/entries';
+import { startOf, startText } from '../../../story/chapters/opening';
 import type { Opening } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
 

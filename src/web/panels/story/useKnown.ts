@@ -1,8 +1,8 @@
 // What a headline is chosen from: the present state of the panel's run.
 import { useShallow } from 'zustand/react/shallow';
-import { isSentinel, isServer } from '../../../scene/diagram/servers';
-import { figuresOf, justFrom, recentFrom } from '../../../story/headline/facts';
-import type { Known } from '../../../story/headline/facts';
+import { isSentinel, isServer } from '../../../story/state/servers';
+import { figuresOf, justFrom, recentFrom } from '../../../story/state/facts';
+import type { Known } from '../../../story/state/facts';
 import { useRunLive, useRunState } from '../../ui/runStores';
 
 /** Null until the first frame. */

@@ -3,7 +3,7 @@
 import { useId } from 'react';
 import type { CSSProperties } from 'react';
 import { ratesIn } from '../../../runs/share/traffic';
-import { isServer } from '../../../scene/diagram/servers';
+import { isServer } from '../../../story/state/servers';
 import { controls, useLive, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { capacityOf, scaleOf } from './scale';

@@ -1,7 +1,7 @@
 // Why the master's successor did not get a lost or replaced write: how the two stood when it was acknowledged.
 // Source: the notes that the page has. Boundary: no texts; what those notes do not show is not said.
 import type { Note } from '../../../engine/record';
-import { isPromotion } from '../../../story/headline/facts';
+import { isPromotion } from '../../../story/state/facts';
 import type { LedgerPage } from '../../store';
 
 type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt' | 'isReplaced'>;

@@ -15,7 +15,7 @@ import { RULES } from '../../../runs/share/rules';
 import { readView } from '../../../runs/share/sharedView';
 import { printScenario } from '../../../audit/trials/printScenario';
 import type { StageInput } from '../../../scene/diagram/stage';
-import { createStill } from '../../../scene/draw/still';
+import { createStill } from '../../../scene/ring/still';
 import { startEngine } from '../../../worker/page/start';
 import { controls, front, useStore } from '../../store';
 import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';

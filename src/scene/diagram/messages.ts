@@ -1,0 +1,110 @@
+// Which messages are arrows. Pure. Boundary: names only; arrows.ts finds their places.
+import { MOST_WITH_MESSAGES } from '../../engine/config';
+import { cutTest, divisionOf } from '../../story/state/cuts';
+import { isPublish } from './exchange';
+import type { FlightRecord } from './flights';
+import type { ArrowKind, Exchange, StageInput, StageTexts } from './stage';
+import { shownName } from './marks';
+import { votesOf } from './status';
+
+export interface Message {
+  readonly kind: ArrowKind;
+  readonly from: string;
+  readonly to: string;
+  readonly about: string | null;
+  /** A request for a vote, or a vote, that a fault keeps from being counted. */
+  readonly isBlocked?: boolean;
+}
+
+export const wordingsOf = ({ kind, about, isBlocked }: Message, texts: StageTexts): readonly string[] =>
+  isBlocked ? texts.missingVote : texts.says(kind, about && shownName(about));
+
+/** With more arrows, the reports go, and then the silence. The suspect's label counts both. */
+const MOST_ARROWS = 6;
+
+function fewOf(all: readonly Message[]): readonly Message[] {
+  const fewer = all.length > MOST_ARROWS ? all.filter(({ kind }) => kind !== 'report') : all;
+  return fewer.length > MOST_ARROWS + 2 ? fewer.filter(({ kind }) => kind !== 'noAnswer') : fewer;
+}
+
+/** After a healed cut or a promotion, pings are pending until the connections are open again. That is no sign of a failure. */
+function isLeftOver(
+  { kind, from, to, about }: Message,
+  { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>,
+): boolean {
+  if (kind !== 'noAnswer' && kind !== 'report') return false;
+  const sender = nodes.find(({ name }) => name === from);
+  const suspect = nodes.find(({ name }) => name === (about ?? to));
+  const isCut = cutTest(cuts);
+  if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))
+    return false;
+  return !suspect.suspectedBy.includes(from) || sender.suspectedBy.length > 0;
+}
+
+function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>) {
+  const isCut = cutTest(cuts);
+  return ({ kind, from, to }: Message): boolean => {
+    const receiver = nodes.find(({ name }) => name === to);
+    if (kind === 'voteRequest') return receiver?.process !== 'up' || isCut(from, to);
+    if (kind !== 'vote' || !receiver || !isCut(from, to)) return false;
+    const own = receiver.role === 'sentinel' ? 1 : 0;
+    return (
+      (votesOf(receiver)?.have ?? Infinity) <
+      own + sent.filter((each) => each.kind === kind && each.to === to).length
+    );
+  };
+}
+
+/** From the server that has got a person's PUBLISH to the others that have delivered it. */
+export function publishedIn(
+  { clientDetails = [], nodes, deployment }: StageInput,
+  exchange: Exchange | null,
+): Message[] {
+  const from = exchange?.hops.at(-1)?.to;
+  if (!from || !isPublish(exchange)) return [];
+  return nodes
+    .filter((node) =>
+      deployment === 'cluster' ? node.name !== from : node.role === 'replica' && node.master === from,
+    )
+    .filter(({ name }) => clientDetails.some(({ delivery }) => delivery?.from === name))
+    .map(({ name: to }) => ({ kind: 'publish', from, to, about: null }));
+}
+
+/** Those that come first choose their places first. */
+const order: readonly ArrowKind[] = [
+  'vote',
+  'voteRequest',
+  'promote',
+  'handover',
+  'update',
+  'noAnswer',
+  'report',
+];
+
+/**
+ * Those of a failover stay until its next step. A planned handover and an order to step down are arrows while they are `flying`.
+ * What an isolated side believes of the others is left out, as in the labels.
+ */
+export function messagesIn(
+  { nodes, cuts, whatIf, hidesConditions }: Pick<StageInput, 'nodes' | 'cuts' | 'whatIf' | 'hidesConditions'>,
+  flying: readonly Pick<FlightRecord, 'kind' | 'from' | 'to' | 'about'>[],
+): Message[] {
+  if (whatIf || hidesConditions || nodes.length > MOST_WITH_MESSAGES) return [];
+  const sent = nodes.flatMap(({ name: from, sent: own = [] }) =>
+    own.map(({ kind, to, about = null }): Message => ({ kind, from, to, about })),
+  );
+  const walled = sent.length > 0 && cuts.length > 0 ? divisionOf(cuts, nodes).walled : null;
+  const messages = sent
+    .filter((message) => !isLeftOver(message, { nodes, cuts }))
+    .filter(
+      ({ kind, from, to, about }) => kind.startsWith('vote') || !walled?.has(from) || walled.has(about ?? to),
+    );
+  for (const { kind, from, to, about } of flying)
+    if ((kind === 'update' || kind === 'handover') && messages.every((other) => other.to !== to))
+      messages.push({ kind, from, to, about });
+  if (messages.length === 0) return [];
+  const isBlocked = isBlockedIn(sent, { nodes, cuts });
+  return fewOf(messages)
+    .map((message) => (isBlocked(message) ? { ...message, isBlocked: true } : message))
+    .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+}

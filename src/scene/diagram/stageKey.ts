@@ -1,0 +1,38 @@
+// The followed key as the stage needs it: what each chip says, and the slot to mark. Pure.
+import type { Catalogue } from '../../i18n';
+import type { KeyView } from '../../worker/key/keyView';
+import type { Chip, StageKey } from './stage';
+import { cutTo, keyText, showIn, valueText } from '../../story/key/text';
+
+function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
+  const name = keyText(key);
+  return copies.map(({ name: node, value, ttl, differs }) => {
+    const sign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
+    const end = `${ttl === null ? '' : ` TTL ${ttl}`}${sign}${differs && master ? ` ${master}` : ''}`;
+    const text = (most?: number): string =>
+      !value ? '(nil)' : value.type === 'stream' ? words.key.entries(value.count) : valueText(value, most);
+    return {
+      node,
+      wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5)],
+      ...(ttl === null && { value: text(9) }),
+      differs: differs !== null,
+      isEmpty: value === null,
+      spoken: words.key.spoken({
+        key: name,
+        value: value && showIn(words)(value),
+        ttl,
+        differs: differs !== null,
+      }),
+    };
+  });
+}
+
+export const stageKeyOf = (view: KeyView | null, words: Catalogue): StageKey | null =>
+  view && {
+    name: view.key,
+    slot: view.slot,
+    master: view.master,
+    chips: chipsOf(view, words),
+    ...(view.own && { kept: view.own.kept, lost: view.own.lost }),
+    ...(view.among && { names: view.among.keys }),
+  };

@@ -1,0 +1,167 @@
+import { expect, test } from 'vitest';
+import { answer, create, seededShare } from '../../engine';
+import { catalogue as en } from '../../i18n/en';
+import { parseQuery, printQuery } from '../../runs/share/query';
+import { toBytes } from '../../runs/transcript/bytes';
+import type { KeyView } from '../../worker/key/keyView';
+import { overlaps, touchesCircle } from '../diagram/geometry';
+import { isServer, shardOf } from '../../story/state/servers';
+import type { StageInput } from '../diagram/stage';
+import { createStaging, updateStaging } from '../stage/staging';
+import { moments } from '../testdata/moments';
+import { roughly, typeScale } from '../diagram/type';
+import { ring } from '.';
+import { boxesOf } from '../diagram/gaps';
+import { stageKeyOf } from '../diagram/stageKey';
+import { keyText, valueText } from '../../story/key/text';
+import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from '../../story/key/typed';
+
+const simulation = create({ deployment: 'standalone' }, 1);
+
+function read(line: string) {
+  const known = simulation.read((seen) => answer(questionOf(line), { ...seen, notes: [] }));
+  return known?.kind === 'command' && readTyped(line, known);
+}
+
+test.each([
+  ['set name "Ada L"', { type: 'command', argv: ['set', 'name', 'Ada L'], key: 'name' }],
+  ['MSET a 1 b 2', { type: 'command', key: 'a' }],
+  ['ping', { type: 'command', key: null }],
+  ['SETT a b', { type: 'command', key: null }],
+  ['"ping"', { type: 'key', key: 'ping' }],
+  [" Ada O'Brien ", { type: 'key', key: "Ada O'Brien" }],
+  ['{홍} 길동 😀', { type: 'key', key: toBytes('{홍} 길동 😀') }],
+  ['SET a "b', { type: 'quotes' }],
+  ['SET name “Ada L”', { type: 'curlyQuotes' }],
+  ['SET name ‘Ada"', { type: 'curlyQuotes' }],
+  ['“ping”', { type: 'curlyQuotes' }],
+  ['SET name "Ada “L”"', { type: 'command' }],
+  ['SET name O’Brien', { type: 'command' }],
+  ['blpop q 0', { type: 'needsTerminal', command: 'BLPOP' }],
+  ['subscribe news', { type: 'needsTerminal' }],
+  [' ', { type: 'nothing' }],
+])('the line %s is read', (line, typed) => {
+  expect(read(line)).toMatchObject(typed);
+});
+
+test.each([
+  ['{홍}:1', [toBytes('{홍}:1')]],
+  ['MGET ', []],
+  ['mget a b a', ['a', 'b']],
+  ['MSET a 1 b', ['a', 'b']],
+  ['RENAME a', ['a']],
+  ['RENAME a b', ['a', 'b']],
+  ['DEL a "b c', ['a', 'b c']],
+  ['SET a "b', ['a']],
+])('the half-typed line %s names its keys', (line, keys) => {
+  const known = simulation.read((seen) => answer(draftQuestionOf(line), { ...seen, notes: [] }));
+  expect(known?.kind === 'command' && draftKeysOf(line, known)).toEqual(keys);
+});
+
+test('any line is read, and any key is shown on one line and comes back from an address', () => {
+  const pieces = [
+    'SET ',
+    'get|',
+    ' ',
+    '"',
+    "'",
+    '\\',
+    '\n',
+    '\0',
+    '\xff',
+    '{',
+    '}',
+    '%2F',
+    '+&#',
+    toBytes('홍😀'),
+  ];
+  let drawn = 0;
+  const draw = (below: number): number => Math.floor(seededShare(7, drawn++) * below);
+  for (let round = 0; round < 500; round++) {
+    const key = Array.from({ length: draw(7) }, () => pieces[draw(pieces.length)]).join('');
+    expect(read(key)).toHaveProperty('type');
+    expect(keyText(key)).toMatch(/^[^\p{Cc}]{1,22}$/u);
+    expect(parseQuery(printQuery({ follow: key })).follow).toBe(key);
+  }
+});
+
+test('values are short, and not cut inside a letter', () => {
+  const long = `a${toBytes('홍'.repeat(99))}`.slice(0, 120);
+  expect(valueText({ type: 'string', elements: [[long]], count: 1 }, 4)).toBe('"a홍홍…"');
+  expect(valueText({ type: 'list', elements: [['a'], ['b'], ['c']], count: 9 })).toBe('[a, b, c +6]');
+});
+
+function viewIn({ nodes }: StageInput): KeyView {
+  const holders = nodes.filter((node) => isServer(node) && shardOf(node) === 0 && node.process !== 'dead');
+  const value = { type: 'string', elements: [['a rather long value of a key']], count: 1 } as const;
+  const copies = holders.map(({ name }, at) => {
+    return {
+      name,
+      value,
+      ttl: 59,
+      isMaster: at === 0,
+      redirectsReads: false,
+      differs: at === 0 ? null : 'value',
+      isEarlier: false,
+      isOwn: false,
+    } as const;
+  });
+  return {
+    key: 'user:1000',
+    slot: 1,
+    hashed: '',
+    crc: 1,
+    master: holders[0]?.name ?? null,
+    copies,
+    write: null,
+    fates: [],
+    receipts: [],
+  };
+}
+
+test.each([
+  [1060, 670],
+  [620, 470],
+  [390, 348],
+])('on a stage of %i × %i each holder has a chip, which covers nothing', (width, height) => {
+  const drawn = { type: typeScale(width, 'light'), measure: roughly };
+  for (const [name, input] of Object.entries(moments)) {
+    const view = viewIn(input);
+    const key = stageKeyOf(view, en);
+    const { scene } = updateStaging(createStaging({ width, height }, roughly, ring), { ...input, key }, 1);
+    const labels = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : []));
+    // In a crowd, a value goes with the label that has no room.
+    if (input.nodes.length <= 9) expect(scene.chips.length, name).toBe(view.copies.length);
+    else
+      expect(
+        scene.chips.map(({ node }) => node),
+        name,
+      ).toContain(view.master);
+    for (const { box, node } of scene.chips) {
+      const others = scene.chips.flatMap((chip) => (chip.node === node ? [] : chip.box));
+      expect(
+        [...labels, ...others].some((other) => overlaps(box, other)),
+        name,
+      ).toBe(false);
+      expect(
+        scene.nodes.some((circle) => touchesCircle(box, circle)),
+        name,
+      ).toBe(false);
+      expect(Math.min(box.left, box.top, width - box.right, height - box.bottom), name).toBeGreaterThan(0);
+    }
+  }
+});
+
+test('the chips and the answer of a command are drawn at once, as headline and field are', () => {
+  const [input] = Object.values(moments);
+  if (!input) throw new Error('no moment');
+  const key = stageKeyOf(viewIn(input), en);
+  const staging = createStaging({ width: 1060, height: 670 }, roughly, ring);
+  const playing = { ...input, playing: true, settings: { ...input.settings, reducedMotion: false } };
+  updateStaging(staging, { ...playing, exchanges: [], key: key && { ...key, chips: [] } }, 1);
+  const hops = [{ to: 'n1', how: 'ok', answer: 'OK', askedAt: 0, answeredAt: 1 }] as const;
+  const set = { client: 'c1', number: 1, text: 'SET name Bob', key: 'name', slot: 1, done: true, hops };
+  const { scene } = updateStaging(staging, { ...playing, exchanges: [set], key }, 2);
+  expect(staging.showcase.shown?.hops.at(-1)?.how).toBe('ok');
+  expect(scene.chips).not.toEqual([]);
+});

@@ -1,0 +1,22 @@
+// Draws what all views share over a view's own picture.
+import type { Staging } from './staging';
+import { setAttribute } from '../draw/brush';
+import type { Brush } from '../draw/brush';
+import { drawArrows } from '../draw/drawArrows';
+import { drawTraffic } from '../draw/drawTraffic';
+import type { Layers } from '../draw/layers';
+
+export function drawSigns(
+  root: Element | null,
+  layers: Layers,
+  { streams, arrows, scene }: Pick<Staging, 'streams' | 'arrows' | 'scene'>,
+  brush: Brush,
+): void {
+  setAttribute(root, 'data-focus', arrows.length > 0 ? 'arrows' : scene?.mesh?.length ? 'mesh' : null);
+  drawTraffic(layers.traffic, streams, brush);
+  drawArrows(
+    layers.arrows,
+    arrows.filter(({ isLeftOut }) => !isLeftOut),
+    brush,
+  );
+}

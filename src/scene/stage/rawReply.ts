@@ -1,0 +1,22 @@
+// A redirect as the server has sent it, in place of its short wording: after a click on it, or while its client is selected. Pure.
+import { answeredHop } from '../diagram/exchange';
+import type { Layout } from '../diagram/layout';
+import type { PillShape, Scene } from '../diagram/shapes';
+import type { SceneRequest } from './view';
+
+export function withRawReply<S extends Scene>(
+  scene: S,
+  { input, exchange, type, measure }: SceneRequest<Layout>,
+): S {
+  const hop =
+    exchange && (input.showsRawReply || input.selection === exchange.client) && answeredHop(exchange);
+  if (!hop) return scene;
+  const at = hop.answer.lastIndexOf(' ');
+  const lines = [hop.answer.slice(0, at), hop.answer.slice(at + 1)];
+  const width = Math.max(...lines.map((line) => measure(line, 'mono', type.mono))) + type.mono * 1.4;
+  const opened = (pill: PillShape): PillShape => {
+    const x = Math.max(width / 2, Math.min(scene.layout.width - width / 2, pill.x));
+    return { ...pill, lines, x, width, height: type.mono * 3.3 };
+  };
+  return { ...scene, pills: scene.pills.map((pill) => (pill.tone === 'redirected' ? opened(pill) : pill)) };
+}

@@ -1,0 +1,196 @@
+// What the stage keeps from one input to the next: places, the request in the middle, moving messages and the last scene.
+// While the run is paused, all of it follows from the input alone. Boundary: no DOM; wall time is handed in.
+import { isTrafficName } from '../../engine/names';
+import { arrowShapes } from '../signs/arrows';
+import type { ArrowShape } from '../signs/arrows';
+import { messagesIn, publishedIn } from '../diagram/messages';
+import { withLabels } from '../signs/streamLabels';
+import { standingStill, streamShapes } from '../signs/traffic';
+import type { StreamShape } from '../signs/traffic';
+import { controlBoxes } from '../diagram/corner';
+import { spelledOut } from '../diagram/exchange';
+import { isVoting } from '../diagram/flights';
+import { crowdFrom } from '../diagram/layout';
+import type { Layout } from '../diagram/layout';
+import { createMotion, followArrows, takeIn } from '../diagram/motion';
+import type { Motion } from '../diagram/motion';
+import { withRawReply } from './rawReply';
+import type { Scene } from '../diagram/shapes';
+import { choose, emptyShowcase, isAtRest, isOldNews } from '../diagram/showcase';
+import type { Showcase } from '../diagram/showcase';
+import type { StageInput } from '../diagram/stage';
+import { typeScale } from '../diagram/type';
+import type { Measure } from '../diagram/type';
+import type { Arranging, SceneRequest, StageView } from './view';
+
+export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
+  readonly view: StageView<L, S>;
+  readonly measure: Measure;
+  readonly motion: Motion;
+  readonly place: (request: Arranging) => L;
+  size: { readonly width: number; readonly height: number };
+  scene: S | null;
+  streams: readonly StreamShape[];
+  arrows: readonly ArrowShape[];
+  /** The input from which the scene was made. */
+  drawn: StageInput | null;
+  showcase: Showcase;
+  /** The rays of the request are left out. */
+  quiet: boolean;
+  /** Wall ms of the last scene, and of the last input. */
+  drawnAt: number;
+  updatedAt: number;
+}
+
+export const createStaging = <L extends Layout, S extends Scene<L>>(
+  size: Staging['size'],
+  measure: Measure,
+  view: StageView<L, S>,
+): Staging<L, S> => ({
+  view,
+  measure,
+  motion: createMotion(),
+  place: view.createLayout(),
+  size,
+  scene: null,
+  streams: [],
+  arrows: [],
+  drawn: null,
+  showcase: emptyShowcase,
+  quiet: false,
+  drawnAt: 0,
+  updatedAt: 0,
+});
+
+/** Offsets change with every write, but their text at most this often, wall ms. */
+const metricsEveryMs = 240;
+
+/** A countdown is drawn more often, unless the scene is a crowd and takes long. */
+const countdownEveryMs = 60;
+
+const everyMs = ({ nodes }: StageInput): number =>
+  nodes.length < crowdFrom && nodes.some((node) => 'countdown' in node) ? countdownEveryMs : metricsEveryMs;
+
+export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
+  a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
+
+/** The piles that also have a counter on the page. They must not lag behind it. */
+const countedIn = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
+
+/** Whether a person could see a difference. */
+function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): boolean {
+  if (!drawn || !now.playing) return true;
+  return (
+    now.nodes !== drawn.nodes ||
+    now.ring !== drawn.ring ||
+    now.subject !== drawn.subject ||
+    now.selection !== drawn.selection ||
+    now.highlight.join() !== drawn.highlight.join() ||
+    now.disputed !== drawn.disputed ||
+    now.covered !== drawn.covered ||
+    now.only !== drawn.only ||
+    now.hasMesh !== drawn.hasMesh ||
+    JSON.stringify(now.whatIf) !== JSON.stringify(drawn.whatIf) ||
+    JSON.stringify(now.key) !== JSON.stringify(drawn.key) ||
+    JSON.stringify(now.clientDetails) !== JSON.stringify(drawn.clientDetails) ||
+    !sameSettings(now, drawn) ||
+    now.texts !== drawn.texts ||
+    now.cuts !== drawn.cuts ||
+    !now.data !== !drawn.data ||
+    now.data?.tiles !== drawn.data?.tiles ||
+    now.data?.placement !== drawn.data?.placement ||
+    now.draftKeys !== drawn.draftKeys ||
+    now.showsRawReply !== drawn.showsRawReply ||
+    now.pickedTile !== drawn.pickedTile ||
+    (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||
+    (now.metrics !== drawn.metrics && wall - drawnAt > everyMs(now))
+  );
+}
+
+function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
+  const { shown } = showcase;
+  // Among votes, the OK to CLUSTER FAILOVER would pass for one.
+  if (
+    shown?.key === null &&
+    input.nodes.some(({ sent }) => sent?.some(({ kind }) => kind === 'vote')) &&
+    shown.hops.at(-1)?.answer === 'OK'
+  )
+    return true;
+  if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
+  // A sample stays for seconds of wall time, in which its server may stop.
+  const answered = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
+  if (input.nodes.some(({ name, process }) => name === answered && process !== 'up')) return true;
+  return isVoting(input) || isAtRest(showcase) || (quiet && isOldNews(showcase));
+}
+
+interface Staged<S> {
+  readonly scene: S;
+  /** The client's part changes far more often than the rest. */
+  readonly changed: 'all' | 'client' | 'moving' | 'nothing';
+}
+
+export function updateStaging<L extends Layout, S extends Scene<L>>(
+  staging: Staging<L, S>,
+  input: StageInput,
+  wall: number,
+): Staged<S> {
+  const { size, measure, view, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
+  staging.updatedAt = wall;
+  const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wall - updatedAt);
+  staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
+  const exchange = spelledOut(staging.showcase.shown, input);
+  const last = spelledOut(showcase.shown, input);
+  const quiet = (staging.quiet = isQuiet(staging, input));
+  const type = typeScale(size.width, input.settings.theme);
+  const layout = staging.place({ input, size, type, measure });
+  const request = { input, layout, type, exchange, quiet, measure };
+  const isOtherRequest = exchange !== last || (exchange !== null && quiet !== wasQuiet);
+  let staged: Staged<S>;
+  if (
+    layout !== before?.layout ||
+    exchange?.client !== last?.client ||
+    (!view.request && isOtherRequest) ||
+    isStale(staging, input, wall)
+  ) {
+    Object.assign(staging, { drawn: input, drawnAt: wall });
+    staged = { changed: 'all', scene: withRawReply(view.scene(request), request) };
+  } else if (view.request && !input.whatIf && isOtherRequest) {
+    staged = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
+  } else {
+    const moved = view.moving?.scene(request, before);
+    staged = moved ? { changed: 'moving', scene: moved } : { changed: 'nothing', scene: before };
+  }
+  staging.scene = staged.scene;
+  const isSequel = input.playing && layout === before?.layout && motion.generation === input.generation;
+  takeIn(motion, input, layout, staged.scene.walls);
+  placeSigns(staging, staged, request, isSequel);
+  return staged;
+}
+
+/** `isSequel`: the picture goes on from the last one, so what stands there may stay. */
+function placeSigns<L extends Layout, S extends Scene<L>>(
+  staging: Staging<L, S>,
+  { scene, changed }: Staged<S>,
+  { input, type, measure, exchange, quiet }: SceneRequest<L>,
+  isSequel: boolean,
+): void {
+  const { view, motion } = staging;
+  const letters = { type, measure };
+  const streams = streamShapes(input, (server) => view.streamTo(server, scene, letters));
+  staging.streams = withLabels(
+    isSequel && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams,
+    { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
+  );
+  const { seats } = scene.layout;
+  const messages = [
+    ...messagesIn(input, motion.movers),
+    ...publishedIn(input, quiet ? null : exchange),
+  ].filter(({ from, to }) => seats.has(from) && seats.has(to));
+  if (messages.length === 0) staging.arrows = [];
+  else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
+    const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];
+    const before = isSequel ? staging.arrows : [];
+    staging.arrows = arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
+  }
+  followArrows(motion, staging.arrows);
+}

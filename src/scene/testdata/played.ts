@@ -1,0 +1,56 @@
+// The stage at the end of a transcript, from a real run.
+import { create, requestsIn } from '../../engine';
+import type { Simulation } from '../../engine';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { createPlacing, place } from '../ring/placing';
+import { scene } from '../ring/scene';
+import type { RingScene } from '../ring/shapes';
+import { packRequests } from '../../worker/frames/requests';
+import type { Scene } from '../diagram/shapes';
+import type { StageInput } from '../diagram/stage';
+import { roughly, typeScale } from '../diagram/type';
+import { moment } from './cluster';
+
+function runAfter(lines: readonly string[]): Simulation {
+  const script = parseTranscript(lines.join('\n'));
+  const made: Simulation[] = [];
+  const done = isMistake(script)
+    ? script
+    : runTranscript(script, {
+        create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
+      });
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  return made[0] as Simulation;
+}
+
+export const inputAfter = (...lines: readonly string[]): StageInput => inputOf(runAfter(lines));
+
+/** With the workload's requests. */
+export function trafficAfter(...lines: readonly string[]): StageInput {
+  const simulation = runAfter(lines);
+  const { now, processes, state } = simulation;
+  return { ...inputOf(simulation), at: now, processes, requests: packRequests(requestsIn(state)) };
+}
+
+export function inputOf(simulation: Simulation): StageInput {
+  const { nodes, sentinels, ring, cuts } = simulation.survey();
+  return {
+    ...moment({ nodes: [...nodes, ...sentinels], ring, cuts }),
+    deployment: simulation.config.deployment,
+    data: simulation.data(nodes),
+  };
+}
+
+export function sceneOn(input: StageInput, size: { width: number; height: number }): RingScene {
+  const layout = place(createPlacing(), input, size, roughly);
+  return scene({ input, layout, type: typeScale(layout.width, 'light'), exchange: null });
+}
+
+export const sceneAfter = (...lines: readonly string[]): RingScene =>
+  sceneOn(inputAfter(...lines), { width: 985, height: 538 });
+
+/** What a node's label says about endangered or lost writes. */
+export const pileAt = ({ nodes }: Scene, name: string): string =>
+  (nodes.find((node) => node.name === name)?.label?.lines ?? [])
+    .flatMap(({ pile, text }) => (pile ? text : []))
+    .join(' ');

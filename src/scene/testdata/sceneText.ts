@@ -1,0 +1,43 @@
+// A scene as text, a line a shape, so that a test reads like the picture.
+import type { RingScene } from '../ring/shapes';
+
+const degrees = (angle: number) => `${Math.round((angle * 180) / Math.PI)}°`;
+
+export function sceneText({
+  segments,
+  spokes,
+  nodes,
+  links,
+  rays,
+  pills,
+  clients,
+  mark,
+  walls,
+}: RingScene): string[] {
+  return [
+    ...segments.map(
+      ({ shard, service, from, to }) => `ring ${degrees(from)}–${degrees(to)} shard ${shard} ${service}`,
+    ),
+    ...spokes.flatMap(({ key, kind }) => (kind === 'spoke' ? [`spoke to ${key}`] : [])),
+    ...nodes.map(({ name, look, crowned, doubt, votes, label }) =>
+      [
+        `${name} ${look}${crowned ? ', crowned' : ''}`,
+        doubt ? `, suspected by ${doubt.have} of ${doubt.need}` : '',
+        votes ? `, votes ${votes.have} of ${votes.need}` : '',
+        `: ${(label?.lines ?? []).map(({ text }) => text).join(' | ')}`,
+      ].join(''),
+    ),
+    ...links.map(({ name, state }) => `arrow ${name} ${state}`),
+    ...rays.map(({ kind, past }) => `ray ${kind}${past ? ', past' : ''}`),
+    ...pills.map(({ tone, lines }) => `pill ${tone} "${lines.join(' / ')}"`),
+    ...walls.map(
+      ({ kind, names, signs, words }) =>
+        `wall ${kind} ${names.join(' ')}${signs[0] ? `, ${signs[0].kind}` : ''}${words ? ` "${words.text}"` : ''}`,
+    ),
+    ...(mark ? [`mark at ${degrees(mark.angle)}`] : []),
+    `client ${clients
+      .flatMap(({ lines }) => lines)
+      .map(({ text }) => `"${text}"`)
+      .join(' ')}`,
+  ];
+}

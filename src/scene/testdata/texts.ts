@@ -1,0 +1,51 @@
+// Words for tests of the picture: plain English, so that no change of a catalogue changes a test.
+import { clients } from '../../i18n/en/clients';
+import { data } from '../../i18n/en/data';
+import { flow } from '../../i18n/en/flow';
+import { shards } from '../../i18n/en/shards';
+import type { StageTexts } from '../diagram/stage';
+
+export const plainTexts: StageTexts = {
+  stage: 'The cluster',
+  data,
+  flow,
+  clients,
+  shards,
+  serverName: (node) => `${node.name}, ${node.role}, ${node.state}, ${node.address}`,
+  role: ({ master }, standing) => (standing === 'replica' ? `replica of ${master ?? '?'}` : standing),
+  state({ slots, election }, { kind, doubt }) {
+    const owned = slots.map(([first, last]) => `${first}–${last}`).join(' ');
+    if (['up', 'serves', 'keepsUp', 'empty'].includes(kind)) return owned === '' ? [] : [`slots ${owned}`];
+    if (kind === 'unserved') return [`slots ${owned} not served`, 'not served'];
+    if (kind === 'suspected') return [`suspected ${doubt?.have ?? 0}/${doubt?.need ?? 0}`];
+    return kind === 'waitingVotes' ? [`needs ${election?.needed ?? 0} votes`] : [kind];
+  },
+  sentinel: {
+    name: ({ name, follows }) => `${name}, sentinel, watches ${follows}`,
+    role: () => 'sentinel',
+    state: (_, { kind }) => (kind === 'watches' ? [] : [kind]),
+  },
+  segment: ([first, last], owner) => `slots ${first} to ${last}, ${owner ?? 'nobody'}`,
+  partly: { readOnly: 'writes fail', writeOnly: 'reads fail' },
+  client: (name) => `client ${name}`,
+  link: (master, replica) => `${master} to ${replica}`,
+  slot: (slot) => `slot ${slot}`,
+  idle: 'idle',
+  hop: (how) => ({ timeout: 'no answer', refused: 'refused', disconnected: 'connection lost' })[how],
+  refused: 'refused',
+  scriptFailed: 'script failed',
+  wroteAndFailed: 'wrote, failed',
+  stale: (from) => `from ${from}: old`,
+  seeks: 'who is master?',
+  migrationEnds: ['gives slots', 'gets slots'],
+  redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
+  says: (kind) => [kind],
+  refusing: ['refuses'],
+  missingVote: ['no vote'],
+  arrowTo: (receiver, words) => `to ${receiver}: ${words}`,
+  rank: (rank) => `rank ${rank}`,
+  epoch: (epoch) => `epoch ${epoch}`,
+  failing: (requests) => [`${requests}/s fail`],
+  place: (zone, host) => `zone ${zone ?? '-'} host ${host ?? '-'}`,
+  cut: (oneWay) => (oneWay ? 'one way' : ''),
+};

@@ -1,0 +1,127 @@
+// What the story lists: actions and outcomes always, and the steps between them while they are new. Pure.
+import type { SummaryType } from '../../i18n/chapters';
+import type { SetChapter } from '../../i18n/key';
+import type { KeyView } from '../../worker/key/keyView';
+import type { KeyEvent } from '../../worker/key/record';
+import { setChapterOf, withFates } from './keyChapters';
+import type { Note } from '../state/run';
+import type { Chapter } from '.';
+
+type Weight = 'action' | 'outcome' | 'step';
+
+export interface Entry {
+  readonly key: string;
+  readonly of: Chapter | KeyEvent;
+  readonly weight: Weight;
+  /** It is told as the person's SET of the followed key. */
+  readonly set?: SetChapter;
+}
+
+const actions: readonly SummaryType[] = [
+  'action',
+  'cut',
+  'healed',
+  'repointed',
+  'did',
+  'asked',
+  'added',
+  'traffic',
+  'remedy',
+];
+const steps: readonly SummaryType[] = [
+  'suspected',
+  'cleared',
+  'failed',
+  'followed',
+  'replaced',
+  'resumed',
+  'missed',
+  'unreached',
+  'down',
+  'told',
+  'follows',
+  'joined',
+  'forgotten',
+];
+
+/** An attempt that fails explains why nothing more has happened, so it is an outcome. */
+function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean {
+  switch (summary.type) {
+    case 'loaded': // a full copy has replaced those keys
+      return chapters.some(
+        (later) => later.at >= at && later.summary.type === 'copied' && later.summary.node === summary.node,
+      );
+    case 'election':
+    case 'lead':
+      return summary.step !== 'expired';
+    case 'ordered':
+      return !summary.timedOut;
+    case 'copied':
+      return !summary.unreadable && summary.drops === 0 && !summary.isPastBacklog;
+    case 'redirected':
+      return summary.isWorkload;
+    default:
+      return steps.includes(summary.type);
+  }
+}
+
+const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): Weight =>
+  actions.includes(chapter.summary.type) ? 'action' : isStep(chapter, chapters) ? 'step' : 'outcome';
+
+/** A redirected SET is told at its answer, because only then was the value written. */
+function withSet(entries: readonly Entry[], asked: Chapter, set: SetChapter): readonly Entry[] {
+  const n = asked.notes[0]?.n;
+  const way = entries.filter(
+    ({ of }) =>
+      of === asked ||
+      ('summary' in of &&
+        (of.summary.type === 'redirected' || of.summary.type === 'answered') &&
+        of.notes[0]?.causes.some((cause) => cause === n)),
+  );
+  const end = way.find(({ of }) => 'summary' in of && of.summary.type === 'answered');
+  if (!end) return entries.map((entry) => (entry.of === asked ? { ...entry, set } : entry));
+  const { otherClient: _, ...rest } = set; // the command's own chapter names the client and the slot
+  return entries.map((entry): Entry => {
+    if (entry === end) return { ...entry, set: { ...rest, slot: null } };
+    return way.includes(entry) ? { ...entry, weight: entry.of === asked ? 'action' : 'step' } : entry;
+  });
+}
+
+export function entriesOf(
+  chapters: readonly Chapter[],
+  view: KeyView | null,
+  notes: readonly Note[],
+): readonly Entry[] {
+  const plain = withFates(chapters, view).map((of): Entry =>
+    'summary' in of
+      ? { key: of.key, of, weight: weightOf(of, chapters) }
+      : { key: `fate ${of.type} ${of.n}`, of, weight: 'outcome' },
+  );
+  return chapters.reduce<readonly Entry[]>((entries, chapter) => {
+    const set = view && setChapterOf(chapter, view, notes);
+    return set ? withSet(entries, chapter, set) : entries;
+  }, plain);
+}
+
+/** A failover by sentinels has so many steps. One that is watched is told whole. */
+const MOST_STEPS = 5;
+
+/** Without the steps before the last action, and without all but the latest after it. Entries in `kept` stay. */
+export function folded(entries: readonly Entry[], kept: ReadonlySet<string>): readonly Entry[] {
+  const latest = entries
+    .slice(entries.findLastIndex(({ weight }) => weight === 'action') + 1)
+    .filter(({ weight }) => weight === 'step')
+    .slice(-MOST_STEPS);
+  const shown = entries.filter(
+    (entry) => entry.weight !== 'step' || latest.includes(entry) || kept.has(entry.key),
+  );
+  return entries.length - shown.length > 1 ? shown : entries; // the button would take the place of a single one
+}
+
+/** A background client that fills its empty slot table is no news to a reader who has done nothing yet. */
+export function withoutFirstRedirects(chapters: readonly Chapter[]): readonly Chapter[] {
+  const first = chapters.findIndex(
+    ({ summary, notes }) => summary.type !== 'redirected' || notes[0]?.causes.length !== 0,
+  );
+  return first < 0 ? [] : chapters.slice(first);
+}

@@ -1,0 +1,77 @@
+// The followed key in the story: a SET of it is told as such, and what became of its value gets a chapter.
+// Pure. A chapter has a time, so it reads only what was recorded then, never the key's present copies.
+import type { Catalogue } from '../../i18n';
+import type { SetChapter } from '../../i18n/key';
+import type { KeyView } from '../../worker/key/keyView';
+import type { ScriptEvent } from '../../worker/key/milestones';
+import type { KeyEvent } from '../../worker/key/record';
+import { isAbout, isSet } from '../key/commands';
+import type { Note } from '../state/run';
+import type { Chapter } from '.';
+import { distinct } from './chapter';
+import type { ChapterText } from './text';
+import { withTerminalCommands } from '../key/terminalCommands';
+import { keyText, showIn, valueText } from '../key/text';
+
+export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>
+  summary.type === 'asked' && withTerminalCommands(notes).some((note) => isAbout(note, key));
+
+/** Null unless the chapter tells of a person's SET of the key that was answered with OK. */
+export function setChapterOf(chapter: Chapter, view: KeyView, all: readonly Note[]): SetChapter | null {
+  const notes = withTerminalCommands(all);
+  const { summary, notes: own } = chapter;
+  const [command] = withTerminalCommands(own);
+  if (summary.type !== 'asked' || summary.by !== 'you' || !command) return null;
+  if (!isAbout(command, view.key) || !isSet(command)) return null;
+  const selects = (note: Note): boolean =>
+    note.type === 'command' && note.process === command.process && /^select$/i.test(note.argv[0] ?? '');
+  if (notes.some((note) => note.n < command.n && selects(note))) return null; // perhaps another database
+  const reply = notes.find((note) => note.type === 'reply' && note.causes.includes(command.n));
+  if (reply?.type !== 'reply' || reply.reply.type !== 'simple' || reply.reply.text !== 'OK') return null;
+  const { sentTo = [], notSentTo = [] } =
+    view.receipts.find(({ causes }) => causes.includes(command.n)) ?? {};
+  return {
+    key: keyText(view.key),
+    value: valueText({ type: 'string', elements: [[command.argv[2] ?? '']], count: 1 }),
+    node: reply.from,
+    slot: command.context?.slot ?? null,
+    sentTo: distinct(sentTo),
+    notSentTo: distinct(notSentTo),
+    ...(summary.otherClient !== undefined && { otherClient: summary.otherClient }),
+    ...(summary.late && { late: summary.late }),
+  };
+}
+
+export const setText = (set: SetChapter, words: Catalogue): ChapterText => words.key.chapters.set(set);
+
+export const isOfScript = (event: KeyEvent): event is ScriptEvent =>
+  event.type === 'failed' || event.type === 'undone';
+
+export function fateText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
+  const { chapters } = words.key;
+  const key = keyText(name);
+  const show = showIn(words);
+  if (isOfScript(event)) return chapters[event.type]({ key, node: event.node });
+  if (event.type === 'moved') return chapters.moved({ ...event, key });
+  if (event.type === 'expired') return chapters.expired({ key, value: show(event.value) });
+  if (event.type === 'evicted') return chapters.evicted({ key, node: event.node, value: show(event.value) });
+  const { type, node, value, isOk, ttl } = event;
+  const of = { key, node, isOk, ttl };
+  return value ? chapters[type]({ ...of, value: show(value) }) : chapters.lostDeletion(of);
+}
+
+/** Chapters and fates in reading order. Within one instant, a fate stands before the chapters that begin with later notes. */
+export function withFates(
+  chapters: readonly Chapter[],
+  view: KeyView | null,
+): readonly (Chapter | KeyEvent)[] {
+  if (!view?.fates.length) return chapters;
+  const entries: (Chapter | KeyEvent)[] = [...chapters];
+  for (const fate of view.fates) {
+    const next = chapters.find(
+      ({ at, notes }) => at > fate.at || (at === fate.at && (notes[0]?.n ?? 0) > fate.n),
+    );
+    entries.splice(next ? entries.indexOf(next) : entries.length, 0, fate);
+  }
+  return entries;
+}

@@ -1,0 +1,68 @@
+// The paragraph that opens the story. It says what a kill leads to only where the steps to come say the same. Pure.
+import type { ChapterTexts, Opening, StartKind } from '../../i18n/chapters';
+import { presetNamed } from '../../runs/share/presets';
+import type { PresetName } from '../../runs/share/presets';
+import { scriptOf } from '../state/guide';
+import { hasPool } from '../state/run';
+import type { RunView } from '../state/run';
+import type { Chapter } from '.';
+import { isOpening } from './ahead';
+import type { Coming, Now } from './ahead';
+
+export interface Start {
+  readonly kind: StartKind | null;
+  /** Set while the preset is as it was made, so that its own paragraph holds. */
+  readonly preset: PresetName | null;
+}
+
+function kindOf({ ahead }: Coming, { run: { config }, nodes }: Now): StartKind | null {
+  const steps = ahead[0] === 'killMaster' ? ahead : [];
+  if (config.deployment === 'cluster') return steps.includes('elect') ? 'cluster' : 'anyCluster';
+  if (nodes.length === 1) return 'standalone';
+  if (steps.includes('promoteByHand'))
+    return nodes.filter(({ role }) => role === 'replica').length > 1 ? 'replication' : 'oneReplica';
+  if (!steps.includes('sentinelPromotes')) return null;
+  const sentinels = nodes.filter(({ role }) => role === 'sentinel').length;
+  if (sentinels === 1) return 'oneSentinel';
+  return config.quorum > sentinels / 2 ? 'sentinel' : 'lowQuorum';
+}
+
+/** `actions` are all actions of the run, also those to come. */
+type Run = Now & Pick<RunView['strip'], 'actions'>;
+
+/** A run from a file or a link gets a preset's name for its world alone, so it may lack the script or have more parameters. */
+function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: Run): PresetName | null {
+  const preset = presetNamed(run.preset ?? '');
+  if (!preset) return null;
+  const own = ['enable-debug-command', ...Object.keys(preset.config.parameters ?? {})];
+  const scripted = scriptOf(run.preset);
+  const isChanged =
+    [...scripted].some((due) => !actions.some(({ at }) => at === due)) ||
+    Object.keys(run.config.parameters).some((name) => !own.includes(name)) ||
+    (preset.config.version !== undefined && preset.config.version !== run.config.version) ||
+    cuts.length > 0 ||
+    chapters.some(({ summary, at }) => summary.type === 'did' && !scripted.has(at)) ||
+    notes.some((note) => note.type === 'typed' && /\b(?:config|sentinel)\s+(?:set|re)/i.test(note.line));
+  return isChanged ? null : preset.name;
+}
+
+/** A scenario about load keeps its paragraph, since its numbers mean nothing without it. */
+function slowedPreset({ run }: Run): PresetName | null {
+  const preset = presetNamed(run.preset ?? '');
+  if (!preset?.config.connections) return null;
+  const { parameters, ...settings } = preset.config;
+  const isSame = (['command-time', 'masters', 'replicas', 'value-size'] as const).every(
+    (name) => (settings[name] ?? run.config[name]) === run.config[name],
+  );
+  return isSame && parameters?.['maxmemory'] === run.config.parameters['maxmemory'] ? preset.name : null;
+}
+
+export function startOf(chapters: readonly Chapter[], coming: Coming, now: Run): Start {
+  if (hasPool(now.run.config)) return { kind: null, preset: slowedPreset(now) };
+  return isOpening(chapters, now)
+    ? { kind: kindOf(coming, now), preset: presetOf(chapters, now) }
+    : { kind: null, preset: null };
+}
+
+export const startText = ({ kind, preset }: Start, texts: ChapterTexts): Opening | null =>
+  (preset && texts.openings[preset]) ?? (kind && texts.start[kind]);

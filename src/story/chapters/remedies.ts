@@ -1,0 +1,44 @@
+// Which notes are remedies for load or memory, and why one cannot help. Pure.
+import type { Futility, Remedy } from '../../i18n/load';
+import { bytesIn } from '../state/memorySize';
+import type { Note, RunInfo } from '../state/run';
+
+export interface Tried {
+  readonly remedy: Remedy;
+  /** Requests a second, or bytes. */
+  readonly amount: number;
+  readonly futile: Futility | null;
+}
+
+/** `notes` and `config` tell how fast a server was before. */
+export function remedyIn(note: Note, notes: readonly Note[], config?: RunInfo['config']): Tried | null {
+  const shortage = note.context?.shortage;
+  if (!shortage) return null;
+  const { isOverloaded, isFull, isWriteBound, hotKey, maxmemory } = shortage;
+  const lacksOnlyRoom = isFull && !isOverloaded;
+  const lacksOnlySpeed = isOverloaded && !isFull;
+  if (note.type === 'workloadChanged') {
+    const futile = lacksOnlyRoom ? 'noRoom' : isOverloaded && isWriteBound ? 'noWrites' : null;
+    return (note.readFrom ?? 'master') === 'master' ? null : { remedy: 'replicas', amount: 0, futile };
+  }
+  if (note.process === '*') return null;
+  if (note.type === 'cpuChanged') {
+    const last = notes.findLast(
+      ({ n, type, process }) => n < note.n && type === note.type && process === note.process,
+    );
+    const before = last?.type === 'cpuChanged' ? last.commandTime : (config?.['command-time'] ?? 0);
+    if (note.commandTime >= before) return null;
+    return {
+      remedy: 'faster',
+      amount: Math.round(1_000_000 / note.commandTime),
+      futile: lacksOnlyRoom ? 'noMemory' : null,
+    };
+  }
+  if (note.type !== 'command') return null;
+  if (note.argv[0] === 'scale-out')
+    return { remedy: 'master', amount: 0, futile: lacksOnlySpeed && hotKey !== null ? 'oneKey' : null };
+  const amount = bytesIn(note.argv.slice(3).join(' '));
+  return maxmemory > 0 && amount > maxmemory
+    ? { remedy: 'larger', amount, futile: lacksOnlySpeed ? 'noSpeed' : null }
+    : null;
+}

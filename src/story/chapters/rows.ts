@@ -1,0 +1,119 @@
+// The notes of a chapter: repeated ones are folded into one row, and each knows the processes that took part. Pure; i18n
+// has the words.
+import type { Note } from '../state/run';
+import { inOrder } from '../../engine/names';
+
+export interface Row {
+  readonly note: Note;
+  /** How often it happened to the same process before the next important note. */
+  readonly times: number;
+  /** Other processes to which the same happened. */
+  readonly others: readonly string[];
+}
+
+/**
+ * Rows, the oldest first. What every node does in turn, what clients repeat while a slot is unserved, and a replica's attempts
+ * at a full copy are shown once.
+ */
+export function rowsOf(notes: readonly Note[]): readonly Row[] {
+  const rows: Row[] = [];
+  let open = new Map<string, number>();
+  for (const note of notes) {
+    if (isMoot(note)) continue;
+    const key = foldKey(note);
+    const index = key === null ? undefined : open.get(key);
+    const row = index === undefined ? undefined : rows[index];
+    if (row && index !== undefined) {
+      rows[index] = folded(row, note);
+      continue;
+    }
+    if (key === null) open = new Map();
+    else open.set(key, rows.length);
+    rows.push({ note, times: 1, others: [] });
+  }
+  return rows;
+}
+
+/** Once a quorum suspects a node, further reports change nothing. */
+const isMoot = (note: Note): boolean => note.type === 'failureReported' && note.reports > note.needed;
+
+function folded(row: Row, { process }: Note): Row {
+  if (process === row.note.process) return { ...row, times: row.times + 1 };
+  return row.others.includes(process) ? row : { ...row, others: [...row.others, process].sort(inOrder) };
+}
+
+/** Notes with the same key say the same; null: always shown. */
+function foldKey(note: Note): string | null {
+  switch (note.type) {
+    case 'fail':
+      return note.by === 'message' ? `${note.type} ${note.about}` : null;
+    case 'failCleared':
+    case 'pfailCleared':
+      return `${note.type} ${note.about}`;
+    case 'voteRefused':
+      return note.why === 'notMaster' ? `${note.type} ${note.for} ${note.epoch}` : null;
+    case 'clusterDown':
+      return `${note.type} ${note.why}`;
+    case 'clusterUp':
+      return note.type;
+    case 'slotsUpdated':
+      return `${note.type} ${note.owner} ${note.slots}`;
+    case 'updateSent':
+      return `${note.type} ${note.to} ${note.owner}`;
+    case 'clientError':
+      return `${note.type} ${note.process} ${note.error.split(' ')[0]}`;
+    case 'clientTimeout':
+    case 'clientRefused':
+    case 'clientDisconnected':
+    case 'redirectFollowed':
+      return `${note.type} ${note.process} ${note.to}`;
+    case 'redirected':
+      return `${note.type} ${note.to}`;
+    case 'slotTableUpdated':
+    case 'gaveUp':
+      return `${note.type} ${note.process}`;
+    case 'fullResync':
+      return `${note.type} ${note.process} ${note.master}`;
+    case 'copyUnreadable':
+      return `${note.type} ${note.process} ${note.master} ${note.format} ${note.dropped}`;
+    case 'outputLimitReached':
+      return `${note.type} ${note.process} ${note.replica} ${note.limit}`;
+    case 'writeLost':
+      return `${note.type} ${note.by} ${note.why}`;
+    default:
+      return null;
+  }
+}
+
+/** The note's own process, all that it names, and those in which its causes happened. */
+export function participantsOf(note: Note, inOrder: (n: number) => Note | null): readonly string[] {
+  const causes = note.causes.map(inOrder).filter((cause) => cause !== null);
+  return [...new Set([note, ...causes].flatMap(namesIn))];
+}
+
+/** Something was prevented, so a person may ask why. */
+export function isHindered(note: Note): boolean {
+  switch (note.type) {
+    case 'electionRefused':
+    case 'electionExpired':
+    case 'redirected':
+    case 'clientError':
+      return true;
+    case 'reply':
+      return note.reply.type === 'error';
+    default:
+      return false;
+  }
+}
+
+/** The note has no cause and is no person's action, which is an answer as well. */
+export function endsHere({ type }: Note): boolean {
+  return type === 'slotTableUpdated' || type === 'foundMaster' || type.endsWith('role-change');
+}
+
+const naming: ReadonlySet<string> = new Set(['about', 'by', 'for', 'from', 'to', 'master', 'owner', 'with']);
+
+function namesIn(note: Note): string[] {
+  const named = Object.entries(note).flatMap(([key, value]) => (naming.has(key) ? value : []));
+  return [note.process, ...named].filter((name) => typeof name === 'string' && /^[a-z]\d+$/.test(name));
+}

@@ -1,0 +1,40 @@
+// The headline after a client's command of which the followed key tells nothing: it got an error, or it names no key. Pure.
+import { isClientName } from '../../../engine/names';
+import type { Catalogue, Said } from '../../../i18n';
+import type { Answer } from '../../../i18n/key';
+import { printable, replyText } from '../../../i18n/wire';
+import type { KeyView } from '../../../worker/key/keyView';
+import { endOf, latestDeed } from '../../key/commands';
+import { isAllServed } from '../../state/run';
+import type { Known } from '../../state/facts';
+import { headlineKindOf } from '../headline';
+import { commandName, cutTo } from '../../key/text';
+
+const REPLY_LETTERS = 90;
+
+/** Trouble keeps its headline, and so does a state that the command may have caused, such as an open slot. */
+export function answerOf(view: KeyView | null, known: Known): Answer | null {
+  const sent = latestDeed(known.notes);
+  if (sent?.type !== 'command' || !isClientName(sent.process)) return null;
+  const isKeyless = sent.context?.isKeyless === true;
+  if (!isKeyless && !(view && sent.argv.includes(view.key, 1))) return null;
+  const end = endOf(sent, known.notes);
+  if (end?.type !== 'reply' || !known.nodes.some(({ name }) => name === end.from)) return null;
+  const phase = isAllServed(known) && headlineKindOf(known).phase;
+  if (!phase) return null;
+  const { from: node, reply } = end;
+  const command = commandName(sent.argv);
+  if (reply.type === 'error') {
+    const hasWritten = view?.write?.hasFailed && view.write.causes.includes(sent.n);
+    const type = hasWritten ? 'wrote' : 'error';
+    return { type, node, command, reply: cutTo(printable(reply.text), REPLY_LETTERS) };
+  }
+  if (command === 'CLIENT' && /^setname$/i.test(sent.argv[1] ?? '')) return null; // the card shows it
+  const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
+  if (!isKeyless || isKeyNews || (phase !== 'calm' && phase !== 'outcome')) return null;
+  const inCluster = command === 'PUBLISH' ? 'published' : 'anyNode';
+  const type = known.run.config.deployment === 'cluster' ? inCluster : 'keyless';
+  return { type, node, command, reply: cutTo(replyText(reply), REPLY_LETTERS) };
+}
+
+export const answerText = (answer: Answer, { key }: Catalogue): Said => key.answers[answer.type](answer);

@@ -1,0 +1,22 @@
+// The outcome for a person with several keys: which are lost, and which have an older value again. Pure.
+import { isLoss } from '../../../engine/actions/notes';
+import type { Catalogue } from '../../../i18n';
+import type { KeyView } from '../../../worker/key/keyView';
+import type { Known } from '../../state/facts';
+import { headlineKindOf } from '../headline';
+import type { Told } from '../subjects/shared';
+import { keyText } from '../../key/text';
+
+/** Null while requests fail, after the next fault or command, and if the followed key's own news tells it all. */
+export function lostKeysHeadline({ own, key }: KeyView, known: Known, words: Catalogue): Told | null {
+  if (!own || own.lost.every((lost) => lost.key === key) || !headlineKindOf(known).phase) return null;
+  // A command during the outage does not count: the outcome had not been told yet.
+  const repair = known.notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;
+  const since =
+    known.notes.findLast((note) => isLoss(note) || (note.type === 'command' && note.n > repair))?.n ?? 0;
+  if (own.lost.every(({ n }) => n < since)) return null;
+  const namesOf = (isOlder: boolean): string[] =>
+    own.lost.flatMap((lost) => (lost.isOlder === isOlder ? keyText(lost.key) : []));
+  const said = words.key.lostKeys({ ...own, gone: namesOf(false), older: namesOf(true) });
+  return { ...said, subject: { nodes: [...new Set(own.lost.map(({ master }) => master))] } };
+}

@@ -1,0 +1,150 @@
+// What there is to say about the followed key, and when it takes the headline or the line below it. Pure; i18n has the words.
+import { isAction, isLoss } from '../../../engine/actions/notes';
+import type { Catalogue, Said } from '../../../i18n';
+import type { Copy, KeyNews, KeySaid, Spread } from '../../../i18n/key';
+import type { CopyView, KeyView } from '../../../worker/key/keyView';
+import { endOf, isAbout, isSet, latestCommand } from '../../key/commands';
+import { isAllServed } from '../../state/run';
+import type { Note } from '../../state/run';
+import { isPromotion } from '../../state/facts';
+import type { Known } from '../../state/facts';
+import { headlineKindOf } from '../headline';
+import { withTerminalCommands } from '../../key/terminalCommands';
+import { keyText } from '../../key/text';
+import type { Show } from '../../key/text';
+
+export const actingCopy = ({ copies, master }: KeyView): CopyView | undefined =>
+  copies.find(({ name }) => name === master);
+
+const copyOf = ({ name, value }: CopyView, show: Show, unlike?: CopyView['value']): Copy => ({
+  node: name,
+  value: value && show(value, unlike),
+});
+
+function spreadOf({ copies }: KeyView, { name: master, value }: CopyView, show: Show): Spread {
+  const odd = copies.find(({ differs }) => differs === 'value');
+  const others = copies.filter(({ name, differs }) => name !== master && differs !== 'value');
+  return { master, others: others.map(({ name }) => name), odd: odd ? copyOf(odd, show, value) : null };
+}
+
+/** The key's master does not have what the person wrote. */
+function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
+  const { write, copies } = view;
+  if (!write || acting.isOwn) return null;
+  const key = keyText(view.key);
+  const master = acting.name;
+  const now = copyOf(acting, show, write.isValueKept ? null : write.value).value;
+  const value = write.value && show(write.value);
+  if (value === null && now === null) return null;
+  if (write.evictedBy) return now === null ? { type: 'evicted', key, master, node: write.evictedBy } : null;
+  const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
+  const fields = { key, master, now, by: write.by, isOk: write.isOk, value, ttl };
+  // Without `ttl` the sentence names only the value, so no server may have that.
+  const isGone = value === null || (ttl ? !copies.some(({ isOwn }) => isOwn) : !write.isValueLeft);
+  if (write.fate?.type === 'lost' && isGone) return { type: 'lost', ...fields };
+  if (write.isUndone && !write.hasExpired)
+    return { type: 'undone', key, master, now: copyOf(acting, show).value };
+  if (write.hasExpired && !ttl) return now === null ? { type: 'expired', key, master } : null;
+  return write.by === master || write.hasFailed ? null : { type: 'missed', ...fields };
+}
+
+/** The replica that has answered the person's last command without their write, as long as it lacks that. */
+function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): CopyView | undefined {
+  const fate = fates.at(-1);
+  const command = latestCommand(notes, key);
+  if (fate?.type !== 'stale' || !command || fate.n < command.n) return undefined;
+  return copies.find(({ name, differs }) => name === fate.node && differs === 'value');
+}
+
+/** Null while the key has no running master: then the failover is the news. */
+export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): KeyNews | null {
+  const { write, copies, slot, missingWrites } = view;
+  const acting = actingCopy(view);
+  if (!acting) return null;
+  const key = keyText(view.key);
+  const master = acting.name;
+  const { value } = copyOf(acting, show);
+  const rival = copies.find(({ isMaster, differs }) => isMaster && differs === 'value');
+  if (rival && acting.isMaster)
+    return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };
+  const spread = spreadOf(view, acting, show);
+  const lost = missingWrites && { lacked: missingWrites };
+  const lacking = missing(view, acting, show);
+  if (lacking || value === null)
+    return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd, ...lost };
+  const held = { key, value, slot, ...spread };
+  if (!write || !acting.isOwn) return { type: 'holds', ...held, ...lost };
+  const { fate } = write;
+  const stale = staleCopy(view, notes);
+  if (stale)
+    return { type: 'stale', ...held, node: stale.name, old: copyOf(stale, show, acting.value).value };
+  const isLatest = view.fates.every(({ n }) => n <= (fate?.n ?? 0)); // a later stale read or move ends the news
+  if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master && isLatest)
+    return { type: fate.type, ...held };
+  if (write.by !== master || write.hasFailed) return { type: 'holds', ...held };
+  const odd = copies.find(({ name }) => name === spread.odd?.node);
+  if (spread.odd && !write.isFresh && (odd?.isEarlier || spread.odd.value === null))
+    return { type: 'behind', ...held, isOk: write.isOk, node: spread.odd.node, old: spread.odd.value };
+  const command = withTerminalCommands(notes).findLast((note) => isAbout(note, view.key));
+  return { type: command && isSet(command) && write.causes.includes(command.n) ? 'set' : 'holds', ...held };
+}
+
+export interface KeyHeadline {
+  readonly news: KeyNews;
+  /** The news takes only the line below the headline. */
+  readonly isAside: boolean;
+}
+
+/** Whether the news is part of how the last fault has ended. */
+function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly Note[]): boolean {
+  const since = notes.findLast(isLoss)?.n ?? 0;
+  if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= since;
+  if (type === 'rivals' || type === 'missed') return true;
+  const isFate = type === 'promoted' || type === 'loaded' || type === 'lost';
+  return isFate && (write?.fate?.n ?? 0) > since;
+}
+
+const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
+
+/** Whether nothing but repairs has followed the incident that cost writes until `endedAt`. Its own failover may come later than that. */
+function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
+  const beganAt = notes.findLast((note) => isLoss(note) && note.at <= endedAt)?.at ?? endedAt;
+  const turn = notes.find((note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'));
+  const end = Math.max(endedAt, turn?.at ?? 0);
+  const isNew = (note: Note): boolean =>
+    isLoss(note) || isPromotion(note) || (isAction(note) && !isRepair(note));
+  return !notes.some((note) => note.at > end && isNew(note));
+}
+
+/** A failover and an outage keep their headlines, and the opening of a world does until the key is used. */
+export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadline | null {
+  const { notes } = known;
+  const news = keyNewsOf(view, notes, show);
+  const phase = news && headlineKindOf(known).phase;
+  if (!news || !phase) return null;
+  const whole = { news, isAside: false };
+  const command = latestCommand(notes, view.key);
+  const isServed = isAllServed(known);
+  if (command && isServed) return endOf(command, notes) ? whole : null;
+  if ('lacked' in news && view.missingWrites) {
+    if (phase === 'calm' && isServed) return whole;
+    return isLastIncident(view.missingWrites.endedAt, notes) ? { news, isAside: true } : null;
+  }
+  if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
+  const isOdd = view.copies.some(({ differs }) => differs === 'value');
+  const isUsed = view.write?.value != null || notes.some((note) => isAbout(note, view.key));
+  return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && isOdd)) ? whole : null;
+}
+
+/** The table has a text for each type of news, but the compiler cannot follow that. */
+export const newsText = (news: KeyNews, { key }: Catalogue): KeySaid =>
+  (key.news[news.type] as (of: KeyNews) => KeySaid)(news);
+
+export function withKey(usual: Said, found: KeyHeadline | null, words: Catalogue): Said {
+  if (!found) return usual;
+  const { news, isAside } = found;
+  const said = newsText(news, words);
+  const shown = isAside ? { headline: usual.headline, line: said.aside ?? usual.line } : said;
+  const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
+  return isMissing ? { ...shown, essential: said.aside } : shown;
+}

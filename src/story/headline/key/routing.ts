@@ -1,0 +1,63 @@
+// The headline after a command in a cluster, where the slots of its keys explain the outcome. Pure; i18n has the words.
+import { isClientName } from '../../../engine/names';
+import { hashedPart, keySlot } from '../../../engine/server/keyspace/slot';
+import type { Routing } from '../../../i18n/key';
+import { endOf, latestDeed } from '../../key/commands';
+import { isAllServed } from '../../state/run';
+import type { Note } from '../../state/run';
+import { named, owns } from '../cluster/nodes';
+import type { Known } from '../../state/facts';
+import { headlineKindOf } from '../headline';
+import { withTerminalCommands } from '../../key/terminalCommands';
+import { commandName, keyText } from '../../key/text';
+
+const tagOf = (key: string): string => key.slice(...hashedPart(key));
+
+type Reply = Extract<Note, { readonly type: 'reply' | 'clientError' }>;
+
+const errorIn = (note: Reply): string =>
+  note.type === 'clientError' ? note.error : note.reply.type === 'error' ? note.reply.text : '';
+
+/** Trouble keeps its headline. `followed` is the followed key, whose value is the news of a command on it alone. */
+export function routingOf(known: Known, followed: string | null): Routing | null {
+  const { notes, nodes, run, recentFrom } = known;
+  const sent = latestDeed(notes);
+  if (sent?.type !== 'command' || !isAllServed(known)) return null;
+  const { keys = [], slot = -1 } = sent.context ?? {};
+  const [key] = keys;
+  const owner = nodes.find((node) => owns(node, slot));
+  const { phase, isNoNews } = headlineKindOf(known);
+  if (key === undefined || !owner || !phase) return null;
+  const other = keys.find((each) => keySlot(each) !== slot);
+  const routing = (type: Routing['type'], node = owner.name): Routing => ({
+    type,
+    node,
+    command: commandName(sent.argv),
+    key: keyText(key),
+    tag: keyText(tagOf(key)),
+    slot,
+    other: keyText(other ?? key),
+  });
+  const reply = withTerminalCommands(notes).findLast(
+    (note): note is Reply =>
+      (note.type === 'reply' || note.type === 'clientError') && note.causes.includes(sent.n),
+  );
+  const isOpen = owner.relations.migrating.includes(slot);
+  if (reply && errorIn(reply)) {
+    if (!named(known, reply.from)) return null;
+    if (errorIn(reply).startsWith('CROSSSLOT ') && other !== undefined)
+      return routing('crossSlot', reply.from);
+    return errorIn(reply).startsWith('TRYAGAIN ') && isOpen ? routing('tryAgain', reply.from) : null;
+  }
+  if (!isClientName(sent.process)) return null;
+  // Beside a workload, one command is no news unless its key is followed.
+  if (!isNoNews || (followed === null ? run.config.rate > 0 : !keys.includes(followed))) return null;
+  if (keys.length === 1)
+    return followed === null && sent.n >= recentFrom
+      ? routing(tagOf(key) === key ? 'placed' : 'tagged')
+      : null;
+  if (!endOf(sent, notes)) return routing('several');
+  return reply?.from === owner.name && keys.every((each) => tagOf(each) === tagOf(key))
+    ? routing('together')
+    : null;
+}

@@ -1,0 +1,83 @@
+// The boundaries between masters on the ring or the bar, and the slots that change hands when one is moved. Boundary: pure.
+import { SLOTS } from '../../engine/server/keyspace/slot';
+import type { Range, Segment } from '../state/run';
+
+/** Neighbouring slots of one master. On the ring, they may go on past slot 0. */
+interface Side {
+  readonly owner: string;
+  readonly shard: number;
+  readonly length: number;
+}
+
+export interface Boundary {
+  /** The first slot of `after`. */
+  readonly at: number;
+  readonly before: Side;
+  readonly after: Side;
+}
+
+export interface SlotMove {
+  readonly from: string;
+  readonly to: string;
+  readonly count: number;
+  /** In ascending order; two if they lie on both sides of slot 0. */
+  readonly ranges: readonly Range[];
+}
+
+const wrapped = (slot: number): number => ((slot % SLOTS) + SLOTS) % SLOTS;
+
+/** Slots without an owner have no boundary, and neither have the ends of a line that is not closed. */
+export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundary[] {
+  const previous = <T>(all: readonly T[], index: number) => (isClosed ? all.at(index - 1) : all[index - 1]);
+  const starts = ring.filter(({ owner }, index) => owner !== previous(ring, index)?.owner);
+  const sides = starts.map(({ owner, shard, first }, index) => {
+    const length = wrapped((starts[(index + 1) % starts.length]?.first ?? 0) - first);
+    return owner === null ? null : { owner, shard, length };
+  });
+  return starts.flatMap(({ first }, index) => {
+    const before = previous(sides, index);
+    const after = sides[index];
+    return before && after ? { at: first, before, after } : [];
+  });
+}
+
+export const isSameBoundary = (a: Boundary, b: Boundary): boolean =>
+  a.at === b.at && a.before.owner === b.before.owner && a.after.owner === b.after.owner;
+
+/** A boundary moves by whole slots, upwards if positive, and at most up to the next one. */
+export const clamped = ({ before, after }: Boundary, by: number): number =>
+  Math.max(-before.length, Math.min(after.length, Math.round(by)));
+
+export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
+  const [source, target] = by > 0 ? [after, before] : [before, after];
+  const first = wrapped(at + Math.min(0, by));
+  const count = Math.abs(by);
+  const last = first + count - 1;
+  const ranges: Range[] = [[first, Math.min(last, SLOTS - 1)]];
+  if (last >= SLOTS) ranges.unshift([0, last - SLOTS]);
+  return { from: source.owner, to: target.owner, count, ranges };
+}
+
+/** What is dragged onto a server: of the piece with this slot, the half in which it lies. */
+export interface Half {
+  readonly from: string;
+  readonly range: Range;
+}
+
+export function halfAt(slot: number, ring: readonly Segment[]): Half | null {
+  const at = ring.findLastIndex(({ first }) => first <= slot);
+  const from = ring[at]?.owner;
+  if (!from) return null;
+  const start = ring.findLastIndex(({ owner }, index) => index < at && owner !== from) + 1;
+  const first = ring[start]?.first ?? 0;
+  const end = ring.find(({ owner }, index) => index > at && owner !== from)?.first ?? SLOTS;
+  const middle = Math.floor((first + end) / 2);
+  return { from, range: slot < middle ? [first, middle - 1] : [middle, end - 1] };
+}
+
+export const moveOfHalf = ({ from, range }: Half, to: string): SlotMove => ({
+  from,
+  to,
+  count: range[1] - range[0] + 1,
+  ranges: [range],
+});

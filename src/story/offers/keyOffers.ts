@@ -1,0 +1,106 @@
+// What the page suggests while a key is followed: to set it if it does not exist, to read it from a late replica, to move its slot
+// to an empty master, and to kill its master. Pure.
+import { isFault } from '../../engine/actions/notes';
+import type { Action } from '../../engine/record';
+import type { KeyView } from '../../worker/key/keyView';
+import { endOf, latestCommand } from '../key/commands';
+import { isCutFromClients } from '../state/cuts';
+import { reshardOf, takesAll, whyNoMove } from './gestures';
+import type { Offer, OfferContext } from './offer';
+import { lifeOffers } from './offers';
+import { nextSteps } from './scaling';
+import { isAllServed } from '../state/run';
+import type { Note } from '../state/run';
+import { actingCopy } from '../headline/key/news';
+import { readCommand } from '../key/typed';
+
+/** The value that the page offers for a key that does not exist. */
+export const FIRST_VALUE = 'hello';
+
+/** The person has just read a key that no running server has. A real program's key is left to that program. */
+export function maySet(view: KeyView, context: OfferContext, notes: readonly Note[]): boolean {
+  const command = latestCommand(notes, view.key);
+  if (!command || command.argv[0]?.toUpperCase() !== 'GET' || !endOf(command, notes) || !isAllServed(context))
+    return false;
+  return (
+    !context.hasPrograms && actingCopy(view) !== undefined && view.copies.every(({ value }) => value === null)
+  );
+}
+
+export interface ReplicaRead {
+  readonly node: string;
+  /** A cut keeps clients from it, so only the redis-cli on its machine gets an answer. */
+  readonly isLocal: boolean;
+  readonly commands: readonly (readonly string[])[];
+}
+
+/**
+ * A read from a running replica of the key's master that has another value. A cluster's replica redirects it without READONLY,
+ * and is not asked while it takes the cluster for down, as it does right after its start, or gives the slot to another master.
+ */
+export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
+  const answers = (name: string): boolean =>
+    context.servers.some(
+      (server) =>
+        server.name === name &&
+        server.process === 'up' &&
+        server.master === view.master &&
+        !server.condition &&
+        server.clusterState === 'ok',
+    );
+  const late = view.copies.find(
+    ({ name, isMaster, redirectsReads, differs }) =>
+      !isMaster && !redirectsReads && differs === 'value' && answers(name),
+  );
+  if (!late || !isAllServed(context)) return null;
+  const read = readCommand(view.key, (late.value ?? actingCopy(view)?.value)?.type);
+  return {
+    node: late.name,
+    isLocal: isCutFromClients(late.name, context.cuts),
+    commands: context.deployment === 'cluster' ? [['READONLY'], read] : [read],
+  };
+}
+
+export interface KeyMove {
+  readonly slot: number;
+  readonly to: string;
+  readonly action: Action;
+}
+
+/** The move of the key's slot to a master that waits for slots. Such a master has no boundary that could be dragged. */
+export function keyMove({ slot, master: from }: KeyView, context: OfferContext): KeyMove | null {
+  if (slot === null || from === null) return null;
+  const to = nextSteps(context).find(({ kind }) => kind === 'fill')?.who;
+  if (to === undefined || whyNoMove([from, to], context)) return null;
+  const move = { from, to, count: 1, ranges: [[slot, slot]] } as const;
+  return takesAll(move, context) ? null : { slot, to, action: reshardOf(move, context) };
+}
+
+/** The kill of the key's master, if that has the key and all is served. A program's key may come and go, as a lock does. */
+export function keyKill(view: KeyView | null, context: OfferContext): Offer | null {
+  const isThere = view && (actingCopy(view)?.value || (context.hasPrograms && actingCopy(view)));
+  const master = isThere && context.servers.find(({ name }) => name === view.master);
+  if (!master || !isAllServed(context)) return null;
+  return lifeOffers(master).find(({ kind }) => kind === 'kill') ?? null;
+}
+
+/** The red button: until the person causes a fault, and again after each command on the key. */
+export function keyPrompt(view: KeyView | null, context: OfferContext, notes: readonly Note[]): Offer | null {
+  const isDue = view && (latestCommand(notes, view.key) !== null || !notes.some(isFault));
+  return isDue ? keyKill(view, context) : null;
+}
+
+/** A suggested kill hits the key's master. It is left to the red button while that is shown. */
+export function withKeyKill(
+  next: readonly Offer[],
+  view: KeyView | null,
+  context: OfferContext,
+  notes: readonly Note[],
+): readonly Offer[] {
+  const kill = keyKill(view, context);
+  if (!view) return next;
+  if (latestCommand(notes, view.key)) return next.filter(({ kind }) => kind !== 'kill');
+  if (!kill) return next;
+  const isPrompted = keyPrompt(view, context, notes) !== null;
+  return next.flatMap((offer) => (offer.kind !== 'kill' ? [offer] : isPrompted ? [] : [kill]));
+}
