@@ -1,4 +1,5 @@
-// The bar below a figure: play or Replay, the track if its author wants it, and the link to the whole page.
+// The control bar below an embedded figure: Play or Replay, the optional time track, and a link to the
+// playground.
 import { useEffect, useState } from 'react';
 import { namingFields } from '../../runs/share/address';
 import { Track } from '../panels/time/Track';
@@ -13,7 +14,11 @@ import { replay } from './ending';
 import { linkToRun, wholePage } from './link';
 import { hasTranscript } from './transcript';
 
-/** The address names the run until the reader acts. A link takes a moment to make, so it is made before the click. */
+/**
+ * The link that opens the figure's run in the playground. It reuses the iframe's own URL, unless the run is a
+ * transcript or the reader has acted. Encoding a run is asynchronous, so that happens before the click: on a
+ * pause, an action, hover and focus.
+ */
 function WholePage() {
   const run = useRunState((state) => state.run?.number);
   const isPaused = useRunState(({ playing, isJumping }) => !playing && !isJumping);

@@ -1,4 +1,5 @@
-// A figure in somebody's slides goes from mark to mark. Without marks, it goes from beat to beat, as Present does.
+// Decides what a presentation clicker's keys do in a figure with `present`: they step from mark to mark.
+// Without marks, they step between turning points, as in the playground's Present mode.
 import { useEffect } from 'react';
 import { NEWS_US, restAfter } from '../../runs/timeline/results';
 import { usePress } from '../panels/present/usePress';
@@ -16,7 +17,10 @@ function jumpTo(at: number): void {
   controls.pause();
 }
 
-/** `stops` begin with the opening. A second press ends the way to a mark at once. */
+/**
+ * Returns the clicker's handlers for the next and the previous stop. `stops` are the start of the run and its
+ * marks, in µs. A second press during a glide jumps straight to the mark.
+ */
 function betweenMarks(stops: readonly number[], now: number): Beats {
   const next = stops.find((at) => at > now);
   const back = stops.findLast((at) => at < now && at + NEWS_US !== now);
@@ -28,6 +32,7 @@ function betweenMarks(stops: readonly number[], now: number): Beats {
   };
 }
 
+/** Publishes the clicker's handlers for the current instant. It renders nothing. */
 export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
   const now = useLive(({ at }) => at);
   const playing = useStore((state) => state.playing);

@@ -1,5 +1,5 @@
-// The embedded page: only scene, sentence, traffic and time, from 320 px on, and of those what its author wants. Keys work only while the frame
-// has the focus.
+// The root component of embed.html: the stage, the headline, the traffic slider and the time controls, as far
+// as the author wants them. It fits widths from 320 px. Shortcuts work only while the iframe has the focus.
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
 import { defaultView } from '../../runs/share/defaultView';
@@ -32,7 +32,7 @@ const noActions: readonly string[] = [];
 
 type Props = Opened & { readonly search: string };
 
-/** Selects a process as soon as the run is there, and stops where the author wants. */
+/** Applies the parameters `until`, `loop` and `selected` to each run once it has opened. */
 function useMoment({ until, loop }: Query, selected: string | null): void {
   const run = useRunState((state) => state.run?.number); // each run that is opened has its own moment
   useEffect(() => (run === undefined ? undefined : watchEnd(run, { until, loop })), [until, loop, run]);
@@ -44,7 +44,10 @@ function useMoment({ until, loop }: Query, selected: string | null): void {
   }, [selected, run]);
 }
 
-/** The query with the marks of its transcript, and what is still wrong with it then. */
+/**
+ * Parses the URL parameters with the marks of the transcript, and applies the author's display options.
+ * Returns the parameters, and the problems that remain once the marks are known.
+ */
 function useDirected({ fallen, search }: Props) {
   const marks = useRunState(({ opened }) => opened?.world.marks);
   const query = useMemo(() => parseQuery(search, marks), [search, marks]);
@@ -57,7 +60,7 @@ function useDirected({ fallen, search }: Props) {
   return { query, problems };
 }
 
-/** Whether the figure has the Traffic slider. Null leaves that to its world. */
+/** Returns whether the figure shows the Traffic slider, or null if its world decides that. */
 function trafficIn({ traffic, bare, actions, present }: Query): boolean | null {
   const isAllowed = actions?.some((line) => /^workload\s(?:.*\s)?rate=/.test(line)) ?? true;
   return traffic ?? (isAllowed && !bare && !present ? null : false);

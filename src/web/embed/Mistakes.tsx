@@ -1,4 +1,5 @@
-// An author's mistakes, with line and column. One in the transcript takes the figure's place; one in an attribute is a notice.
+// Shows an author's mistakes, with line and column. A mistake in the transcript replaces the figure, and a
+// mistake in an attribute is a notice.
 import { useMemo, useState } from 'react';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { figureMistakes } from '../../scene/figureMistakes';
@@ -6,7 +7,7 @@ import { Notice } from '../ui/Notice';
 import { useRunState } from '../ui/runStores';
 import { useWords } from '../ui/words';
 
-/** So much of a long line is shown on each side of the mistake. */
+/** How many characters of a long line are shown on each side of the mistake. */
 const CONTEXT = 120;
 
 function MarkedLine({ text, column }: { readonly text: string; readonly column: number }) {

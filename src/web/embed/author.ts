@@ -1,4 +1,5 @@
-// What only a figure's author can act on goes to the console: another hash, and odd lines of the transcript.
+// Console warnings for problems that only a figure's author can fix: a hash mismatch, and suspicious lines in
+// the transcript.
 import { RULES } from '../../runs/share/rules';
 import { useStore } from '../store';
 
@@ -13,6 +14,7 @@ export function tellOfOtherHash(rules = RULES): void {
   tellAuthor(`the run of this figure does not match its saved hash: ${why}. Check it, and share it again.`);
 }
 
+/** Warns the author whenever a shared run turns out not to match its saved hash. */
 export function watchHash(): void {
   useStore.subscribe(({ shared }, before) => {
     if (shared?.verdict === 'other' && shared !== before.shared) tellOfOtherHash(shared.rules);

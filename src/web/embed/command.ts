@@ -1,4 +1,5 @@
-// The element's act() and command(): carries a line out, and says why not, or what the reply was.
+// Implements the element's act() and command() inside the iframe: performs a line, and returns the reply or
+// throws the reason for a refusal.
 import { refusalText } from '../../engine/actions/refusals';
 import type { Action } from '../../engine/record';
 import { formatReply } from '../../runs/rediscli';
@@ -10,7 +11,10 @@ import { senderOf } from '../../story/key/sender';
 import type { CommandReply, ReplyValue } from '../player/types';
 import { controls, frames, front, useLive, useStore } from '../store';
 
-/** Throws the reason if the engine refuses. Else returns the last commands and replies. */
+/**
+ * Calls `send` and waits until the engine has handled it. Returns the latest commands and replies, or throws
+ * the reason if the engine refused the action.
+ */
 async function carryOut(send: () => void) {
   const { problem: before } = useStore.getState();
   send();
@@ -21,7 +25,7 @@ async function carryOut(send: () => void) {
   throw new Error(refusalText(problem.error));
 }
 
-/** Throws if there is no such server. */
+/** Replaces each reference to a master in an action with the name of that server. Throws if there is none. */
 function withRealNames(written: Action): Action {
   const { run, nodes } = useStore.getState();
   const action = withMasters(written, () => ({ nodes, deployment: run?.config.deployment ?? 'cluster' }));
@@ -29,7 +33,7 @@ function withRealNames(written: Action): Action {
   return action;
 }
 
-/** Throws what is wrong with the line. */
+/** Parses one line of a transcript into an action for the current run. Throws if the line is invalid. */
 export function actionOf(line: string): Action {
   const listed = useStore.getState().run?.config.servers.map(({ name }) => name);
   const parsed = parseActionLine(line, listed);
@@ -42,7 +46,10 @@ export async function act(line: string): Promise<void> {
   await carryOut(() => controls.perform(action));
 }
 
-/** As a line of a transcript does, a command waits for its reply. The figure itself tells its reader of a refusal. */
+/**
+ * Performs the action of a <hashslot-link>. If it is a command, this waits for the reply, as a transcript
+ * does. A refusal is not thrown, because the figure shows it to the reader.
+ */
 export async function actForReader(action: Action): Promise<void> {
   const { problem } = useStore.getState();
   controls.perform(action);
@@ -52,7 +59,10 @@ export async function actForReader(action: Action): Promise<void> {
   if (sent && isAwaited && useStore.getState().problem === problem) await replyTo(sent.n).catch(() => null);
 }
 
-/** `to` is a server or a client; empty for the client of the key field. */
+/**
+ * Sends a command, written as in redis-cli, and resolves with its reply. `to` names a server or a client. If
+ * it is empty, the client of the key field sends the command.
+ */
 export async function command(line: string, to: string): Promise<CommandReply> {
   const argv = splitText(line.trim());
   if (!argv) throw new Error('the quotes do not match');
@@ -63,12 +73,17 @@ export async function command(line: string, to: string): Promise<CommandReply> {
   const sent = lines.findLast(({ type }) => type === 'sent');
   if (!sent) throw new Error('the scene was closed');
   const { from, reply } = await replyTo(sent.n);
-  // The texts of COMMAND DOCS and HELP are 14 kB, and no figure needs them at its start.
+  // The texts of COMMAND DOCS and HELP are lazy loaded: they are 14 kB, and no figure needs them at its
+  // start.
   const whole = (await import('../../runs/commandDocs')).withDocuments(reply);
   const text = formatReply(whole, argv).replace(/\n$/, '');
   return { from, text: toText(text) ?? text, value: valueOf(whole), isError: reply.type === 'error' };
 }
 
+/**
+ * Resolves with the reply to the command whose `sent` note has this number. Rejects if the client gives up,
+ * or if the run is replaced or rewound.
+ */
 function replyTo(command: number): Promise<{ readonly from: string; readonly reply: Reply }> {
   const { opened } = useStore.getState();
   return new Promise((resolve, reject) => {
@@ -90,7 +105,7 @@ function replyTo(command: number): Promise<{ readonly from: string; readonly rep
   });
 }
 
-/** Bytes that are no UTF-8 stay one character each. */
+/** Decodes a byte string as UTF-8. If it is not valid UTF-8, each byte stays one character. */
 const textOf = (bytes: string): string => toText(bytes) ?? bytes;
 
 function valueOf(reply: Reply): ReplyValue {

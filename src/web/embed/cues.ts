@@ -1,4 +1,5 @@
-// What `seek()` and the links in a page's text ask of the figure. Boundary: a cue throws what its author did wrong.
+// The handlers of cues: the requests that `seek()`, a <hashslot-link> or a clicker's key makes of a figure.
+// Boundary: a handler throws if the author's value is wrong.
 import { parseQuery } from '../../runs/share/query';
 import { selectedIn } from '../../scene/figureMistakes';
 import { isReduced } from '../panels/scene/Stage';
@@ -12,13 +13,14 @@ import { awake, stopWaiting } from './seen';
 
 const marks = () => controls.opened()?.marks ?? [];
 
+/** Returns the instant of a mark's name or of a time such as `2.5s`, in µs. Throws if it is neither. */
 function instantOf(moment: string): number {
   const { t, problems } = parseQuery(new URLSearchParams({ t: moment }).toString(), marks());
   if (t === null) throw new Error(`expected ${problems[0]?.allowed}, not ${moment}`);
   return t;
 }
 
-/** Resolves when the jump that has just been asked for has arrived, or a later one has. */
+/** Resolves when the seek to `at` that was just requested has finished, or a later seek has. */
 const arrival = (at: number): Promise<void> =>
   new Promise((resolve) => {
     const before = frames.current();
@@ -38,7 +40,11 @@ function seek(at: number): Promise<void> {
   return awake(arrival(at));
 }
 
-/** Shows how the run gets to a moment from the mark before it. Marks are about the author's run, so a reader's actions are dropped. */
+/**
+ * Plays from the previous mark to `moment`, which is a mark or a time. It jumps instead under reduced motion,
+ * and when going back without `playsBackwards`. Marks refer to the author's run, so the reader's actions are
+ * dropped.
+ */
 async function go(moment: string, playsBackwards: boolean): Promise<void> {
   const to = instantOf(moment);
   const opening = controls.opened();
@@ -56,7 +62,7 @@ async function go(moment: string, playsBackwards: boolean): Promise<void> {
   await arrived;
 }
 
-/** `lines` have `;` between them. */
+/** Performs transcript lines, separated by `;`, one after another while the run plays. */
 async function act(lines: string): Promise<void> {
   stopWaiting();
   endGlide();
@@ -67,7 +73,7 @@ async function act(lines: string): Promise<void> {
   }
 }
 
-/** An empty name ends it. */
+/** Selects the process with this name. An empty name restores the selection that the author has set. */
 function point(name: string): void {
   const { run } = useStore.getState();
   const chosen = name || new URLSearchParams(location.search).get('selected');

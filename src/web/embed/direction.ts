@@ -1,10 +1,15 @@
-// Follows `only`, `headline` and `bare`, and the headlines of marks. Boundary: store/direction.ts passes them to the scene.
+// Applies an author's display options: `only`, `headline`, `bare`, `mesh`, the headlines of marks, and the
+// host page's colours.
+// Boundary: store/direction.ts passes them to the scene.
 import { NO_HEADLINE } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { useDirection } from '../store/direction';
 import { followMarks } from '../store/marks';
 
-/** Returns how to stop. */
+/**
+ * Stores the display options, and shows the headline of each mark as time passes. Returns the unsubscribe
+ * function.
+ */
 export function followDirection({ only, headline, bare, mesh }: Query): () => void {
   const given = headline === NO_HEADLINE ? null : headline;
   useDirection.setState({ only, isBare: bare === true, hasMesh: mesh === true, headline: given });
@@ -12,7 +17,10 @@ export function followDirection({ only, headline, bare, mesh }: Query): () => vo
   return followMarks(given);
 }
 
-/** The element tells a bare figure the colours of its page. */
+/**
+ * Sets the CSS colour variables from `paper` and `ink`, in which the element passes its page's colours to a
+ * bare figure.
+ */
 export function takeColours(search: string): void {
   const given = new URLSearchParams(search);
   for (const [property, name] of Object.entries({ paper: 'paper', surface: 'paper', ink: 'ink' })) {

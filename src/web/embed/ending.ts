@@ -1,5 +1,6 @@
-// The end of a figure: `until`, or the end of its transcript. Play stops there each time, and Replay or `loop` starts again.
-// Boundary: what never comes stops nothing.
+// Pauses a figure at its end, which is `until` or the end of its transcript. Replay or `loop` starts it
+// again.
+// If the event that `until` names never happens, it does not stop the figure.
 import { ending } from '../store/ending';
 import type { TimedAction } from '../../engine/record';
 import { leadIn } from '../../runs/share/figureScript';
@@ -13,26 +14,31 @@ import { controls, frames, useStore } from '../store';
 import type { Latest } from '../store';
 import { endGlide, followGlide, presentGlide } from './glide';
 
-/** After the last news, so that clients have followed. */
+/** How long a run goes on after its last important note, so that the clients have caught up. */
 const SETTLE_US = 1_000_000;
-/** Long enough to read the result. */
+/** The pause before a loop restarts, long enough to read the result. */
 const LOOP_AFTER_MS = 4000;
 
+/** The state with which one run's end is found and enforced. */
 interface Watch {
   readonly until: Query['until'];
-  /** Where `until` has come; null while that is not known. */
+  /** The instant at which the event of `until` happened, or null while that is unknown. */
   found: number | null;
-  /** Notes up to this instant are from before somebody's last action. */
+  /** The instant of the reader's last action, or -1. Only later notes can match `until`. */
   after: number;
-  /** Play has stopped at the end, and nobody has gone back since. */
+  /** Whether playback has already stopped at the end. Going back in time resets it. */
   isPassed: boolean;
-  /** The instant at which the worker has been told to pause. */
+  /** The instant at which the worker has been asked to pause. */
   told: number | null;
+  /** The actions that the reader has added to the run. */
   own: readonly TimedAction[];
   kept: KeptEnd | null;
 }
 
-/** What a figure has found out about its end. It has to know that again when it wakes at the instant `at`. */
+/**
+ * What is known about a figure's end when its iframe is unloaded. It applies again once the restored run has
+ * reached the instant `at`.
+ */
 export interface KeptEnd extends Pick<Watch, 'found' | 'isPassed'> {
   readonly at: number;
 }
@@ -45,13 +51,17 @@ export const keepEnd = (at: number): KeptEnd => ({
   isPassed: held.watch?.isPassed ?? false,
 });
 
-/** For the run that is opened next. */
+/** Remembers a saved end, which applies to the next run that opens. */
 export const restoreEnd = (kept: KeptEnd): void => void (held.kept = kept);
 
-/** A transcript without actions only describes a world, which readers act on. */
+/**
+ * Whether the run comes from a transcript with actions. A transcript without any only describes a world for
+ * readers to act on.
+ */
 export const isScripted = ({ opened } = useStore.getState()): boolean =>
   opened?.world.isScheduled === true && opened.world.timeline.length > 0;
 
+/** Plays the figure again from its start. A transcript gets its original timeline back. */
 export function replay(): void {
   const opening = controls.opened();
   if (!opening) return;
@@ -65,7 +75,10 @@ export function replay(): void {
   controls.play();
 }
 
-/** Where nothing more happens by itself, once that is known. */
+/**
+ * Returns the instant after which nothing more happens without an action, or undefined until the run has
+ * reached it.
+ */
 function outcomeAt({ at }: Latest): number | undefined {
   const { strip, notes, coming } = useStore.getState();
   const mark = strip.marks.at(-1);
@@ -75,6 +88,10 @@ function outcomeAt({ at }: Latest): number | undefined {
   return at >= end ? end : undefined;
 }
 
+/**
+ * Returns the instant at which the figure ends, or Infinity if none is known. It records in `tracker` when
+ * the event of `until` happens.
+ */
 function endOf(watch: Watch, latest: Latest): number {
   const { until, after, own } = watch;
   if (typeof until === 'number') return until;
@@ -87,7 +104,10 @@ function endOf(watch: Watch, latest: Latest): number {
   return Math.min(watch.found ?? Infinity, (isAsWritten && controls.opened()?.end) || Infinity);
 }
 
-/** An action before the end may change where the end is. One at the end plays on, unless it is a command, which gets its reply anyway. */
+/**
+ * Updates the tracker when the reader's actions have changed. An action before the end may move the end. An
+ * action at the end resumes playback, unless it is a command, which gets its reply anyway.
+ */
 function followActions(watch: Watch): void {
   const { branches, strip } = useStore.getState();
   const own = ownActions(branches, strip.actions);
@@ -99,6 +119,7 @@ function followActions(watch: Watch): void {
   if (last && ending.getState().isEnd && isScripted() && !keepsScheduled(last.action)) controls.play();
 }
 
+/** Pauses the run if this frame has reached the end, and publishes whether the figure has ended. */
 function onFrame(watch: Watch, latest: Latest): void {
   const { at, playing, reset } = latest;
   followActions(watch);
@@ -139,7 +160,10 @@ function onFrame(watch: Watch, latest: Latest): void {
   if (known.isEnd !== isEnd || known.goesOn !== goesOn) ending.setState({ isEnd, goesOn });
 }
 
-/** Follows one run. Returns how to stop. */
+/**
+ * Watches the frames of one run, pauses it at its end, and replays it if `loop` is set. Returns the cleanup
+ * function.
+ */
 export function watchEnd(run: number, { until, loop }: Pick<Query, 'until' | 'loop'>): () => void {
   const wanted = until ?? (loop && !isScripted() ? OUTCOME : null);
   const watch: Watch = {

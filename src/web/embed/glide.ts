@@ -1,17 +1,21 @@
-// Plays a part of the run in a second or three, however long it is, and pauses at its end. The figure has its own pace again then.
+// A glide plays a span of the run in at most three real seconds, however long it is, and pauses at its end.
+// The figure's own speed is then restored.
 // Boundary: ending.ts tells the worker where to pause.
 import { controls, useStore } from '../store';
 import type { Latest, State } from '../store';
 
-/** Wall seconds. */
+/** The limits of a glide's duration, in real seconds. */
 const SHORTEST = 1.2;
 const LONGEST = 3;
 
 interface Glide {
-  /** µs. */
+  /** The instant at which the glide ends, in µs. */
   readonly until: number;
   readonly pace: Pick<State, 'speed' | 'director'>;
-  /** A frame from before `until` has come, so later ones are not those of the place that it has left. */
+  /**
+   * Whether a frame from before `until` has arrived. Earlier frames may still show the instant before the
+   * seek.
+   */
   hasBegun: boolean;
 }
 
@@ -19,6 +23,7 @@ let glide: Glide | null = null;
 
 export const presentGlide = (): Pick<Glide, 'until' | 'pace'> | null => glide;
 
+/** Plays the run from `from` to `until`, both in µs, at the speed that fits a glide's duration. */
 export function startGlide(from: number, until: number): void {
   const { speed, director } = glide?.pace ?? useStore.getState();
   glide = { until, pace: { speed, director }, hasBegun: false };
@@ -29,6 +34,7 @@ export function startGlide(from: number, until: number): void {
   controls.play();
 }
 
+/** Ends the glide, if there is one, and restores the speed and the director. */
 export function endGlide(): void {
   if (!glide) return;
   const { speed, director } = glide.pace;
@@ -37,6 +43,7 @@ export function endGlide(): void {
   controls.director(director);
 }
 
+/** Ends the glide when a frame has reached its last instant. */
 export function followGlide({ at }: Latest): void {
   if (!glide) return;
   if (at < glide.until) glide.hasBegun = true;

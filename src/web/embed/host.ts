@@ -1,4 +1,4 @@
-// Waits for the page around the frame to hand over a port.
+// Waits for the host page, the page around the iframe, to send a MessagePort.
 import { GREETING } from '../player/messages';
 import { answerOn } from './port';
 import type { Scenes } from './port';

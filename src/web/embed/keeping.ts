@@ -1,5 +1,6 @@
-// A figure that is far out of sight gives up its frame. The element keeps this text, and gives it to the next frame.
-// Boundary: that frame has opened the same scene.
+// Saves a figure's state as JSON before its iframe is unloaded far outside the viewport, and restores it in
+// the next iframe. The element holds the text in between.
+// Boundary: the next iframe must already have opened the same URL.
 import { printKept, readKept } from '../../runs/share/kept';
 import { controls, frames, useStore } from '../store';
 import type { State } from '../store';
@@ -15,7 +16,10 @@ interface Kept extends Pick<State, 'playing' | 'speed' | 'director' | 'selection
   readonly isWaiting: boolean;
 }
 
-/** Throws if the run cannot be opened again as it is. A glide is kept as if it had ended. */
+/**
+ * Returns the run and its playback state as JSON. A glide is saved as if it had ended. Throws if the run
+ * could not be restored as it is.
+ */
 export function keep(): string {
   const state = useStore.getState();
   const glide = presentGlide();
@@ -39,7 +43,7 @@ export function keep(): string {
   return JSON.stringify(kept);
 }
 
-/** Opens the run, and sets out for its instant. Returns the process that was selected. */
+/** Opens a saved run and starts the seek to its instant. Returns the process that was selected. */
 export function restore(text: string): string | null {
   const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as Kept;
   const kept = readKept(run);

@@ -1,11 +1,16 @@
-// Keys that the scene does not use belong to the page around it: the next slide, a search, closing a dialog.
-// Boundary: a key is used when its event was prevented, or when the browser has a use for it where the focus is.
+// Forwards the keys that the figure does not use to the host page, for its next slide, its search or its
+// dialogs.
+// Boundary: a key counts as used if its event was prevented, or if the browser handles it in the focused
+// element.
 import type { ToPage } from '../player/messages';
 
 const typing = 'input, select, textarea, [contenteditable]';
-/** What a slide's clicker sends. The time track has other keys for the same. */
+/**
+ * The keys that a presentation clicker sends. They always go to the host page, since the time track has other
+ * keys for the same moves.
+ */
 const clicker: ReadonlySet<string> = new Set(['PageUp', 'PageDown']);
-/** Both a deck of slides and the scene have a use for these. */
+/** The keys that both a slide deck and the figure use. */
 const shared: ReadonlySet<string> = new Set([' ', 'ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']);
 const modifiers: ReadonlySet<string> = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta']);
 
@@ -15,12 +20,13 @@ function isUsed({ key, target, defaultPrevented }: KeyboardEvent): boolean {
 }
 
 /**
- * After a click or a clicker's key, the page is asked first for the shared keys. Somebody who has come with Tab keeps them.
- * Returns what to call when the page has no use for a key.
+ * Starts forwarding keys to the host page. After a click or a clicker's key, that page gets the shared keys
+ * first. If the reader came in with Tab, the figure keeps them.
+ * Returns the function to call with a key that the host page did not use, so that the figure handles it.
  */
 export function forwardKeys(post: (message: ToPage) => void): (key: string) => void {
   let isPageFirst = false;
-  /** The keys that the page was asked for. */
+  /** The events that were offered to the host page, by key. */
   const offered = new Map<string, KeyboardEvent>();
   const pass = ({ key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): void =>
     post({ type: 'key', key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey });

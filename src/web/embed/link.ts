@@ -1,13 +1,15 @@
-// The link to the run as it stands, for the page around the frame. It opens the whole page.
+// Makes a share link that opens the figure's current run in the playground.
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import { controls, useStore } from '../store';
 import { authoredNow } from '../store/marks';
 
-/** embed.htm is for servers that break addresses with .html. */
+/**
+ * The playground's URL, relative to the iframe. A site uses embed.htm if its server breaks URLs with .html.
+ */
 export const wholePage = location.pathname.endsWith('.htm') ? './' : './index.html';
 
-/** Null when there is no run, or when it is too large for a link. */
+/** Returns a share link to the current run, or null if there is no run or it is too large for a link. */
 export async function linkToRun(): Promise<string | null> {
   const authored = authoredNow();
   const record = await controls.record();

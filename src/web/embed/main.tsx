@@ -1,4 +1,4 @@
-// Composition root of the embedded page: only stage, sentence and transport, in a frame of another page.
+// The entry point of embed.html, which shows a figure inside an iframe of another page.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { EmbedPage } from './EmbedPage';

@@ -1,5 +1,7 @@
-// The frame's side of the port to the page around it: does what that page asks for, and tells it what happens in the scene.
-// Boundary: player/messages.ts reads what comes. The page can do what a reader can do in the frame, and nothing else.
+// The iframe's end of the MessageChannel to the host page: handles that page's requests, and reports what
+// happens in the run.
+// Boundary: player/messages.ts validates the messages. The host page can do only what a reader can do in the
+// iframe.
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { inSeconds, printTotals } from '../../runs/share/totals';
 import { describeMistake } from '../../runs/transcript';
@@ -26,9 +28,9 @@ interface Shown {
 }
 
 export interface Scenes {
-  /** The scene of the frame's own address. */
+  /** Resolves when the figure in the iframe's own URL has been opened or refused. */
   readonly first: Promise<Shown>;
-  /** Shows another scene in this document. */
+  /** Opens the figure of another URL without reloading the document. */
   readonly show: (address: { readonly search: string; readonly hash: string }) => Promise<Shown>;
 }
 
@@ -37,13 +39,20 @@ type Post = (message: ToPage) => void;
 const SECOND_US = 1_000_000;
 const POST_EVERY_MS = 200;
 
+/**
+ * Serves the host page on this port: handles its messages, and starts sending it time, state, notes and
+ * errors.
+ */
 export function answerOn(port: MessagePort, { first, show }: Scenes): void {
   const post: Post = (message) => port.postMessage(message);
   post({ type: 'hello' });
   const onUnusedKey = forwardKeys(post);
-  /** What the page asks for waits for the scene before. */
+  /** Resolves with whether the latest figure has opened. The host page's requests wait for it. */
   let scene = opened(first, post);
-  /** A slider sends scenes faster than they open, so only the last of those that wait is shown. */
+  /**
+   * The latest message. A slider sends `show` faster than runs open, so all but the last waiting one are
+   * skipped.
+   */
   let last: ToFrame | null = null;
   port.onmessage = ({ data }) => {
     const message = readToFrame(data);
@@ -66,7 +75,10 @@ export function answerOn(port: MessagePort, { first, show }: Scenes): void {
   postProblems(post);
 }
 
-/** Resolves when the engine has the run of the scene, or with false when it was refused. */
+/**
+ * Resolves with true when the engine has the figure's run. If the run was refused, it reports that to the
+ * host page and resolves with false.
+ */
 async function opened(scene: Promise<Shown>, post: Post): Promise<boolean> {
   const { refusal } = await scene;
   if (refusal) post({ type: 'refused', reason: reasonOf(refusal), isExplained: hasTranscript() });
@@ -74,7 +86,10 @@ async function opened(scene: Promise<Shown>, post: Post): Promise<boolean> {
   return !refusal;
 }
 
-/** What the page asks next does not wait for the picture: out of sight, a browser may hold that back. */
+/**
+ * Restores a saved figure, and answers the request when the run is back at its instant. Later requests wait
+ * only until the run has opened, because a browser may delay rendering outside the viewport.
+ */
 async function wake({ id, kept }: Extract<ToFrame, { type: 'restore' }>, post: Post): Promise<boolean> {
   const opening = (async () => {
     const selection = restore(kept);
@@ -151,6 +166,7 @@ function orTooLarge(link: string | null): string {
   return link;
 }
 
+/** Sends the result or the error of `work` as the answer to request `id`, and then calls `after`. */
 function answer(id: number, work: Promise<string>, post: Post, after?: () => void): void {
   const refuse = (refusal: string): void => post({ type: 'answer', id, text: '', refusal });
   void work
@@ -170,7 +186,10 @@ function moment(): ToPage {
   return { type: 'time', at: at / SECOND_US, speed, paused, ended: ending.getState().isEnd };
 }
 
-/** Tells the present instant, at most five times a second, and the last one in any case. */
+/**
+ * Sends the current time whenever it changes. This is throttled to five messages a second, and the last value
+ * is always sent.
+ */
 function postTime(post: Post): void {
   let timer = 0;
   let postedAt = -Infinity;
@@ -189,7 +208,10 @@ function postTime(post: Post): void {
   soon();
 }
 
-/** `asked` is the instant at which the totals were asked for. */
+/**
+ * Returns, for each mark's name, whether the run is paused at that mark. `queriedAt` is the instant at which
+ * the totals were queried, and must be the mark's too.
+ */
 function standsAtMarks(asked: number | undefined): Record<string, boolean> {
   const latest = frames.current();
   const here = marksNow().filter(({ at }) => at === asked && at === latest?.at && !latest.playing);
@@ -197,6 +219,7 @@ function standsAtMarks(asked: number | undefined): Record<string, boolean> {
   return Object.fromEntries(all.map(({ name }) => [name, here.some((mark) => mark.name === name)]));
 }
 
+/** Queries the totals and sends the figure's state, unless a seek is in progress. */
 async function sayState(post: Post): Promise<void> {
   const isStill = () => controls.hasArrived() && !controls.isSeeking() && !useStore.getState().isJumping;
   const asked = frames.current()?.at;
@@ -212,7 +235,7 @@ async function sayState(post: Post): Promise<void> {
   post({ type: 'state', json: JSON.stringify(state) });
 }
 
-/** Tells totals and headline as often as the page's own counters change. The element notices whether they differ. */
+/** Sends the totals and the headline whenever they may have changed. The element ignores repeats. */
 function postState(post: Post): void {
   let timer = 0;
   const soon = (): void => {
@@ -227,10 +250,12 @@ function postState(post: Post): void {
   soon();
 }
 
-/** Tells when a run stands at its first moment, and from then on what happens in it while time runs forward. */
+/**
+ * Sends `ready` when a run has reached its first instant, and then each of its notes, except during a seek.
+ */
 function postNotes(post: Post): void {
   let ready = 0;
-  /** The run hurries to another instant. It sets out and arrives with a frame that resets the page. */
+  /** Whether a seek is in progress. A seek begins and ends with a frame that has `reset`. */
   let isJumping = false;
   frames.subscribe(({ run, at, reset, fresh }) => {
     if (run !== ready && at >= (controls.opened()?.from ?? Infinity)) {

@@ -1,4 +1,5 @@
-// The run at a notch of a slider. If the setting can change the timeline, one engine carries out the transcript again. It ends when the slider rests.
+// Computes a transcript's run for a new value of a slider. If the setting can change the timeline, one reused
+// worker runs the transcript again. That worker is closed when the slider has been idle for a while.
 import type { Script } from '../../runs/transcript';
 import { hasSameTimeline } from '../../runs/transcript/sameTimeline';
 import { carryOutOn } from '../../worker/page/background';
@@ -12,7 +13,10 @@ const queue = createEngineQueue(startEngine);
 const never = new AbortController().signal;
 let timer = 0;
 
-/** `before` is the same transcript under other settings. A run that takes its timeline from there has no hints and no hash. */
+/**
+ * Runs a transcript with new settings. `before` is its result with other settings. If the timeline can be
+ * reused from there, nothing is run, and the result has no hints and no hash.
+ */
 export async function rerun(script: Script, before?: CarriedOut): Promise<CarriedOut> {
   if (before && 'triple' in before && hasSameTimeline(script, before.triple.config))
     return { ...before, hints: [], hash: '', triple: { ...before.triple, ...script.world } };

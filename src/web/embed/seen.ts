@@ -1,11 +1,12 @@
-// Whether a reader sees the figure. Time stands still while it is out of sight, and a transcript waits until enough of it shows.
+// Tracks whether the figure is in the viewport. Time stops while it is outside, and autoplay waits until
+// enough of it is visible.
 import { controls, useStore } from '../store';
 
-/** Half of the frame, or this many px of a tall one. */
+/** Autoplay starts when half of the iframe is visible, or this much of a tall one. */
 const ENOUGH_PX = 280;
 
 const seen = { any: true, enough: false, keptAwake: 0 };
-/** The run that is to play. */
+/** The opened run that waits for autoplay. */
 let waiting: object | null = null;
 
 function follow(): void {
@@ -30,19 +31,20 @@ export function watchSight(): void {
   observer.observe(document.documentElement);
 }
 
+/** Plays the opened run as soon as enough of the figure is in the viewport. */
 export function playWhenSeen(): void {
   waiting = useStore.getState().opened;
   follow();
 }
 
-/** The page has decided whether time runs. */
+/** Cancels a pending autoplay, because the host page has taken control of playback. */
 export function stopWaiting(): void {
   waiting = null;
 }
 
 export const isWaitingToPlay = (): boolean => waiting !== null && waiting === useStore.getState().opened;
 
-/** Time runs during this work, also out of sight. */
+/** Keeps simulated time running until `work` settles, even outside the viewport. */
 export async function awake<T>(work: Promise<T>): Promise<T> {
   seen.keptAwake += 1;
   follow();

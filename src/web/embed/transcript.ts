@@ -1,4 +1,5 @@
-// Opens the transcript that the element or the editor has put into the frame's address. Any other hash is a shared run.
+// Opens the transcript that the element or the editor has put into the hash of the iframe's URL. Any other
+// hash is opened as a shared run.
 import { isTranscriptLink } from '../../runs/share/codec';
 import { isRefusal, wrongLine } from '../../runs/share/refusal';
 import { authoredOf } from '../../runs/share/authored';
@@ -28,6 +29,7 @@ import { awake, playWhenSeen } from './seen';
 export const hasTranscript = (): boolean =>
   location.hash.startsWith(`#${TRANSCRIPT}`) || isTranscriptLink(location.hash.slice(1));
 
+/** Loads what the hash of a figure's URL holds: a transcript, or else a shared run. */
 export const arriveInFigure: Arrive = async (hash, query) => {
   if (!hash.startsWith(TRANSCRIPT) && !isTranscriptLink(hash)) return arrive(hash, query);
   const read = isTranscriptLink(hash)
@@ -44,7 +46,7 @@ function decoded(base64: string): { readonly text: string } | ShareRefusal {
   return isNotText(text) ? { why: 'notText', reason: text } : { text };
 }
 
-/** What the sliders in the text have chosen. */
+/** Returns the `setting=NAME=VALUE` parameters, which come from sliders in the host page's text. */
 const settingsIn = (search: string): readonly Setting[] =>
   new URLSearchParams(search).getAll('setting').map((setting) => {
     const [name = '', ...value] = setting.split('=');
@@ -53,9 +55,12 @@ const settingsIn = (search: string): readonly Setting[] =>
 
 let latest: { readonly text: string; readonly done: CarriedOut } | undefined;
 
-/** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
+/**
+ * Returns how to open a transcript's run, or why it is refused. A transcript's commands wait for their
+ * replies, so it is run once beforehand to learn when each was sent.
+ */
 async function arriveAtTranscript(text: string, query: Query): Promise<Arrival | ShareRefusal> {
-  // The whole line, so that the column can be marked in it.
+  // The refusal has the whole line, so that the column can be marked in it.
   const refuse = (mistake: Mistake): ShareRefusal =>
     Object.assign(wrongLine('', mistake), { text: linesOf(text)[mistake.line - 1] ?? '' });
   const settings = settingsIn(location.search);

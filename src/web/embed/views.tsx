@@ -1,4 +1,4 @@
-// The values of `view`: what a figure shows of its run.
+// Chooses the component for the values of the `view` parameter that replace the stage.
 import type { ReactNode } from 'react';
 import type { Query, View } from '../../runs/share/query';
 import { Sequence } from '../panels/sequence';
@@ -6,7 +6,10 @@ import { part } from '../ui/part';
 
 const Terminal = part(() => import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool));
 
-/** What takes the place of the ring, below the sentence. Null: the stage stays. */
+/**
+ * Returns the sequence diagram or the terminal to show below the headline, or null if the view uses the
+ * stage.
+ */
 export function inPlaceOfRing(view: View, { from, only }: Query): ReactNode {
   if (view === 'sequence') return <Sequence looks={false} from={from} only={only} />;
   return view === 'terminal' ? <Terminal showsClients /> : null;

@@ -1,6 +1,7 @@
-// The attributes of the element as the address of its frame. Boundary: the frame reads the query and says what is wrong with it.
+// Builds the URL of the iframe from the attributes of <hashslot-player>.
+// Boundary: the iframe parses the parameters and reports invalid ones.
 
-/** Attributes that are parameters of embed.html. */
+/** The attributes that are passed on as URL parameters of embed.html. */
 export const parameters = [
   'scenario',
   'deployment',
@@ -30,13 +31,17 @@ export const parameters = [
   'present',
 ] as const;
 
+/** The end of the iframe's URL, which says what the figure shows. */
 export interface Scene {
   readonly query: string;
-  /** What stands behind # in a shared link, or a packed transcript. */
+  /** The URL's hash without `#`: the payload of a share link, or an encoded transcript. */
   readonly run: string;
 }
 
-/** `given` are parameters that come from the page around the element. An attribute replaces one of its name. */
+/**
+ * Returns the query string and hash that describe an element's figure. `defaults` are parameters that come
+ * from the host page, such as its theme. An attribute of the same name overrides one.
+ */
 export function sceneOf(element: Element, given: string[][], transcript: string | null): Scene {
   const query = new URLSearchParams(given);
   for (const name of parameters) {
@@ -49,13 +54,19 @@ export function sceneOf(element: Element, given: string[][], transcript: string 
   };
 }
 
-/** As `max-width`. Pages write other values for their own reasons, such as `100%`; those set no limit. */
+/**
+ * Converts the `width` attribute to a CSS `max-width`. Anything but 320 to 1600 px gives '', since pages
+ * write values such as `100%` for their own reasons.
+ */
 export function maxWidthOf(width: string | null): string {
   const px = Number(width?.trim().replace(/px$/, ''));
   return Number.isInteger(px) && px >= 320 && px <= 1600 ? `${px}px` : '';
 }
 
-/** The page for frames of the site at `place`, which is a folder or one of its pages. Null when it is no address. */
+/**
+ * Returns the URL of embed.html on the site at `siteUrl`, which is the site's folder or a file in it. Returns
+ * null if that is not an HTTP or HTTPS URL.
+ */
 export function framePage(place: string | null, base: string): URL | null {
   if (place === null) return null;
   try {

@@ -1,8 +1,12 @@
-// What a bare figure takes from the page around it: its colours, and its height before anything has loaded.
-// Boundary: reads attributes and styles only.
+// Computes the height of a figure before it has loaded, and the colours that a `bare` figure inherits from
+// the host page.
+// Boundary: uses only attributes and styles.
 import { paperAt } from './scheme';
 
-/** px. Pictures have the same figures: `bareHeight` of each view. */
+/**
+ * The heights of a figure's sections, in px. Exported pictures use the same values: see `bareHeight` of each
+ * view.
+ */
 const heights = {
   boxed: 560,
   ringOrShards: 380,
@@ -13,9 +17,10 @@ const heights = {
   traffic: 56,
   bar: 56,
 } as const;
-/** Without `only`, Flow gets room for so many servers. */
+/** The number of servers for which Flow reserves room if `only` is not set. */
 const USUAL_ROWS = 3;
 
+/** Whether an attribute is present and not `no`, `false`, `off` or `0`. */
 export const isOn = (element: Element, flag: string): boolean =>
   !/^(?:no|false|off|0)$/i.test(element.getAttribute(flag) ?? 'no');
 
@@ -29,7 +34,10 @@ function stageHeight(element: Element): number {
   return heights.margin + heights.row * Math.max(2, servers) + sentinels; // a single server has its disk
 }
 
-/** That of the picture inside, if it names one. Otherwise it follows from the attributes. */
+/**
+ * Returns the element's height in px. A bare figure takes the height of the picture inside it, if that has
+ * one, or else computes it from its attributes.
+ */
 export function heightOf(element: Element): number {
   if (!isBare(element)) return heights.boxed;
   const drawn = Number(element.querySelector('img')?.getAttribute('height'));
@@ -39,7 +47,10 @@ export function heightOf(element: Element): number {
   return (drawn || stageHeight(element) + headline) + traffic + bar;
 }
 
-/** As parameters for the frame. An author's `theme` has colours of its own. */
+/**
+ * Returns the host page's colours as URL parameters for a bare figure, and none if the author has set
+ * `theme`. It also sets `--hashslot-paper` on the figure's wrapper.
+ */
 export function coloursOf(element: Element, probe: Element): string[][] {
   const box = element.closest<HTMLElement>('.hashslot-steps') ?? element.closest<HTMLElement>('div.hashslot');
   const isTaken = isBare(element) && !element.hasAttribute('theme');

@@ -1,4 +1,5 @@
-// The element's side of the port to its frame. Messages wait while there is no port, and each request has a promise.
+// The element's end of the MessageChannel to its iframe. It queues messages while there is no port, and gives
+// each request a promise for its answer.
 import type { ToFrame } from './messages';
 
 type WithoutId<Message> = Message extends { readonly id: number } ? Omit<Message, 'id'> : never;
@@ -12,21 +13,21 @@ interface Pending {
 export class Channel {
   #port: MessagePort | null = null;
   #isHeld = false;
-  /** What was said last of each kind while nothing could be sent. */
+  /** The messages that could not be sent yet: every request, and the latest message of each other type. */
   readonly #early = new Map<string, ToFrame>();
   readonly #pending = new Map<number, Pending>();
-  /** The promises of play(). */
+  /** The ids of the promises that resolve when playback starts. */
   readonly #starting: number[] = [];
   #count = 0;
-  /** How many messages have been said. */
+  /** How many messages have been sent or queued. */
   said = 0;
 
-  /** No request waits for its answer. */
+  /** Whether no request is waiting for its answer. */
   get isIdle(): boolean {
     return this.#pending.size === 0;
   }
 
-  /** Null closes the port. */
+  /** Closes the current port, and switches to this one, if any. */
   connect(port: MessagePort | null): void {
     this.#port?.close();
     this.#port = port;
@@ -37,7 +38,10 @@ export class Channel {
     return this.#port === port;
   }
 
-  /** While a transcript is downloaded, messages wait: they are meant for its run. */
+  /**
+   * Holds messages back, or sends those in the queue. They are held while a transcript downloads, since they
+   * are meant for its run.
+   */
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
     const early = [...this.#early.values()];
@@ -59,7 +63,9 @@ export class Channel {
     return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
   }
 
-  /** `refusal` is empty when it was done. */
+  /**
+   * Settles the promise of a request: rejects it with `refusal`, or resolves it with `text` if that is empty.
+   */
   answer(id: number, text: string, refusal = ''): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
@@ -67,6 +73,7 @@ export class Channel {
     else pending?.resolve(text);
   }
 
+  /** Returns a promise that `resolvePlaying` resolves and `rejectAll` rejects. */
   untilPlaying(): Promise<string> {
     const id = ++this.#count;
     this.#starting.push(id);
@@ -77,7 +84,7 @@ export class Channel {
     for (const id of this.#starting.splice(0)) this.answer(id, '');
   }
 
-  /** A request that is rejected must not be sent later. */
+  /** Rejects all pending requests, and removes them from the queue so that they are not sent later. */
   rejectAll(reason: string): void {
     for (const id of this.#pending.keys()) {
       this.#early.delete(`${id}`);

@@ -1,4 +1,5 @@
-// Gives a clicker's keys to the figure with `present` that is in sight, for as long as it has a use for them. The deck gets the others.
+// Sends a presentation clicker's keys to the visible figure with `present`, as long as it has a step in that
+// direction. Otherwise the slide deck gets them.
 import { directed } from './directed';
 
 const ways: Readonly<Record<string, 'next' | 'back'>> = {
@@ -9,7 +10,10 @@ const ways: Readonly<Record<string, 'next' | 'back'>> = {
   ArrowLeft: 'back',
 };
 
-/** Decks keep other slides in the window, but transparent or behind the present one. */
+/**
+ * Whether a figure is on the current slide. This needs a hit test, since decks keep other slides in the
+ * viewport, transparent or covered.
+ */
 function isInSight(figure: Element): boolean {
   const { x, y, width, height } = figure.getBoundingClientRect();
   const isInFront = figure.contains(document.elementFromPoint(x + width / 2, y + height / 2));

@@ -1,35 +1,42 @@
-// What a link in the text can ask of its figure. Boundary: no part of the element's public surface.
+// The internal handle through which <hashslot-link> and the clicker control a <hashslot-player>.
+// Boundary: none of this is in the element's public API.
 import type { Cue } from './messages';
 import type { Totals } from './types';
 
-/** What the frame says whenever it may have changed. */
+/** The state that the iframe reports whenever it may have changed. */
 export interface FigureState {
   readonly totals: Totals;
-  /** The totals as they stand in a sentence. */
+  /** The totals, formatted for use in a sentence. */
   readonly numbers: Readonly<Record<string, string | undefined>>;
   readonly headline: string;
-  /** For each mark, whether the figure stands still there, in the author's run. */
+  /** Whether the figure is paused at each mark of the author's run, by the mark's name. */
   readonly marks: Readonly<Record<string, boolean | undefined>>;
-  /** Whether it has a use for a clicker's keys. A site of an earlier release does not say. */
+  /** Whether a clicker can step forward and back. Sites of earlier releases do not send this. */
   readonly beats?: Readonly<Record<'next' | 'back', boolean>>;
 }
 
 export interface Directed {
   readonly element: HTMLElement;
   cue(cue: Cue, value: string): Promise<unknown>;
-  /** Runs the transcript again with another setting in its first line. */
+  /** Runs the transcript again with another value for a setting in its first line. */
   set(name: string, value: string): void;
   state(): FigureState | null;
 }
 
 export const directed = new WeakMap<Element, Directed>();
 
-/** The figure that a link names. A heading may have the same id. */
+/**
+ * Returns the player whose id is in a link's `figure` attribute. It matches the tag too, since a heading may
+ * have the same id.
+ */
 export function figureOf(link: Element): Directed | undefined {
   const id = CSS.escape(link.getAttribute('figure') ?? '');
   const figure = id && (link.getRootNode() as ParentNode).querySelector(`hashslot-player#${id}`);
   return figure ? directed.get(figure) : undefined;
 }
 
-/** The reason in events and rejections. It is the one that readers meet without an author's mistake. */
+/**
+ * The reason in events and rejections when the iframe never answers. It is the one error that readers can
+ * meet without a mistake by the author.
+ */
 export const NO_ANSWER = 'the site does not answer';

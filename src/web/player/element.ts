@@ -1,6 +1,7 @@
-// <hashslot-player>: a scene of Hashslot in a page, with the methods and events of a <video>. The picture inside is shown until
-// the scene is there, and on paper.
-// Boundary: the scene is a page of the site in a frame. They share one port, and neither can run code in the other.
+// The custom element <hashslot-player>, a live figure with the methods and events of a <video>. The picture
+// inside it is shown until the figure has loaded, and in print.
+// Boundary: the figure is embed.html in an iframe. The two share a MessagePort, and cannot run code in each
+// other.
 import { framePage, maxWidthOf, parameters, sceneOf } from './address';
 import type { Scene } from './address';
 import { coloursOf, heightOf, isBare } from './bare';
@@ -31,7 +32,7 @@ declare global {
 type Moment = Extract<ToPage, { type: 'time' }>;
 const nowhere = { at: 0, paused: true, ended: false };
 
-/** The address from which the site's script was loaded, for elements without `src`. */
+/** The URL from which this script was loaded. It locates the site for elements without `src`. */
 export const home: { script: string | null } = { script: null };
 
 export class HashslotPlayer extends HTMLElement {
@@ -59,19 +60,20 @@ export class HashslotPlayer extends HTMLElement {
       this.#close();
     },
   });
-  /** What the sliders in the text have chosen. */
+  /** The `NAME=VALUE` settings that sliders in the text have chosen, by name. */
   readonly #settings = new Map<string, string>();
   #frame: HTMLIFrameElement | null = null;
   #scene: Scene | null = null;
   #state: FigureState | null = null;
   #isWanted = false;
+  /** The source or failure that was applied last, as JSON, to detect a change. */
   #shown = '';
-  /** Why there is no run. It holds until the attributes change, or a run is ready after all. */
+  /** The reason why there is no run. It is cleared when the attributes change or a run becomes ready. */
   #failure: string | null = null;
   #at = 0;
   #speed = 1;
   #paused = true;
-  /** What the frame said last. The events follow it. */
+  /** The playback state that the iframe reported last. A change of it dispatches events. */
   #reported: Pick<Moment, 'at' | 'paused' | 'ended'> = nowhere;
 
   constructor() {
@@ -126,12 +128,12 @@ export class HashslotPlayer extends HTMLElement {
     return this.#paused;
   }
 
-  /** Whether the figure stands at its end. */
+  /** Whether the figure is paused at its end. */
   get ended(): boolean {
     return this.#reported.ended;
   }
 
-  /** Simulated seconds. */
+  /** The current time, in simulated seconds. */
   get currentTime(): number {
     return this.#at;
   }
@@ -140,7 +142,7 @@ export class HashslotPlayer extends HTMLElement {
     this.#say({ type: 'seek', at: this.#at });
   }
 
-  /** Simulated seconds a second. The scene chooses it, until a page does. */
+  /** The speed, in simulated seconds per real second. The figure chooses it until the page sets it. */
   get playbackRate(): number {
     return this.#speed;
   }
@@ -149,22 +151,22 @@ export class HashslotPlayer extends HTMLElement {
     this.#say({ type: 'speed', speed: this.#speed });
   }
 
-  /** Null until the figure has loaded. */
+  /** The run's counters, such as lost writes, or null until the figure has loaded. */
   get totals(): Totals | null {
     return this.#state?.totals ?? null;
   }
 
-  /** What the figure says now, or would say without `headline="none"`. */
+  /** The headline that the figure shows now, or would show without `headline="none"`. */
   get currentHeadline(): string {
     return this.#state?.headline ?? '';
   }
 
-  /** Goes to a mark, or to so many simulated seconds. Resolves when the figure is there. */
+  /** Jumps to a mark, or to a time in simulated seconds. Resolves when the figure is there. */
   async seek(to: string | number): Promise<void> {
     await this.#cue('seek', typeof to === 'number' ? `${Math.round(to * 1e6)}us` : to);
   }
 
-  /** Resolves when time runs. At the end of a figure, it goes on from there. */
+  /** Starts playback, and resolves when time runs. At the end of a figure, it continues from there. */
   play(): Promise<void> {
     return this.#start('play');
   }
@@ -192,7 +194,7 @@ export class HashslotPlayer extends HTMLElement {
     return JSON.parse(await this.#channel.ask({ type: 'command', line, to })) as CommandReply;
   }
 
-  /** The address of the whole page with the run as it stands. */
+  /** Returns a URL that opens the current run in the playground. */
   async link(): Promise<string> {
     this.#need();
     return this.#channel.ask({ type: 'link' });
@@ -211,7 +213,7 @@ export class HashslotPlayer extends HTMLElement {
     await this.#channel.ask({ type: 'cue', cue, value });
   }
 
-  /** Loads the scene for a request, or throws why it cannot be answered. */
+  /** Starts loading the figure for a request. Throws if `line` is invalid or the figure has failed. */
   #need(line = ''): void {
     if (typeof line !== 'string' || line.length > LONGEST_TEXT)
       throw new TypeError('expected a line of text');
@@ -220,7 +222,7 @@ export class HashslotPlayer extends HTMLElement {
     if (this.#failure !== null) throw new Error(this.#failure);
   }
 
-  /** Attributes that were set just before count first. */
+  /** Sends a message to the iframe, after applying any attributes that were set just before. */
   #say(message: ToFrame): void {
     this.#isWanted ||= this.#sleep.isAsleep;
     if (this.#frame || this.#sleep.isAsleep) this.#update();
@@ -239,7 +241,7 @@ export class HashslotPlayer extends HTMLElement {
     return inLanguage(startTexts, this.lang);
   }
 
-  /** Loads the frame, or tells it what the attributes say now, if that is something else. */
+  /** Applies the attributes: updates the styles, then loads the iframe or sends it the changed URL. */
   #update(): void {
     if (!this.isConnected) return;
     this.#poster.update(this.#texts);
@@ -255,7 +257,7 @@ export class HashslotPlayer extends HTMLElement {
     if (this.#sleep.isAsleep) void this.#sleep.wake((kept) => this.#show(kept)).then(() => this.#reveal());
     const source = this.#transcript(this.#texts);
     if (!source) {
-      // Another file is on its way, so the failure of the last one is no answer.
+      // Another file is downloading, so the failure of the last one no longer applies.
       if (this.#failure !== null) [this.#failure, this.#shown] = [null, ''];
       return this.#channel.hold(true);
     }
@@ -368,7 +370,7 @@ export class HashslotPlayer extends HTMLElement {
     if (moment.ended && !ended) this.#dispatch('ended');
   }
 
-  /** There is no run. The element shows `sentence` where the frame cannot say why. */
+  /** Reports that there is no run. The element shows `sentence` if the iframe cannot explain it. */
   #refuse(reason: string, sentence = ''): void {
     this.#failure = reason;
     if (!this.#poster.isWaiting) this.#poster.remove();

@@ -1,10 +1,14 @@
-// The frame of the element, and the port to it. Boundary: element.ts decides when there is one, and hears its messages.
+// Creates the element's iframe and the MessageChannel to it.
+// Boundary: element.ts decides when there is an iframe, and handles its messages.
 import type { Scene } from './address';
 import type { Channel } from './channel';
 import { GREETING, readToPage } from './messages';
 import type { ToPage } from './messages';
 
-/** Counted from when the frame has loaded, and its script with it, so a slow line does not matter. */
+/**
+ * How long the iframe may take to answer the greeting. This counts from its `load` event, after its script
+ * has arrived, so a slow network does not matter.
+ */
 const ANSWER_WITHIN_MS = 5000;
 
 interface Hearing {
@@ -12,11 +16,16 @@ interface Hearing {
   onSilence(): void;
 }
 
+/**
+ * Creates an iframe that shows `source` in the page at `embedUrl`, and connects `channel` to it once it has
+ * loaded.
+ */
 export function createFrame(page: URL, scene: Scene, channel: Channel, hearing: Hearing): HTMLIFrameElement {
   const frame = document.createElement('iframe');
   frame.allow = 'fullscreen';
   frame.src = `${page.href}${scene.query}${scene.run && `#${scene.run}`}`;
-  // Each document in the frame gets one port. There is a second document when a reader reloads the frame.
+  // Each document in the iframe gets its own port. There is a second document when a reader reloads the
+  // iframe.
   frame.onload = () => {
     const { port1, port2 } = new MessageChannel();
     const timer = setTimeout(() => channel.isOn(port1) && hearing.onSilence(), ANSWER_WITHIN_MS);

@@ -1,5 +1,6 @@
-// <hashslot-link>: words in a page's text that direct a figure or follow it. Without this script, and on paper, they are plain text.
-// Boundary: directed.ts is all that it knows of the figure.
+// The custom element <hashslot-link>: words in a page's text that control a figure or show one of its totals.
+// Without this script, and in print, they are plain text.
+// Boundary: it reaches the figure only through directed.ts.
 import { figureOf, NO_ANSWER } from './directed';
 import type { Cue } from './messages';
 import { showFigure } from './pin';
@@ -8,17 +9,19 @@ import { addStep, markStep } from './steps';
 import { styleLink } from './style';
 import { inLanguage } from './support';
 
+/** What the function that renders one kind of link needs. */
 interface Parts {
   readonly link: HTMLElement;
-  /** That of the attribute which says what it does. */
+  /** The value of the attribute that chooses the link's kind, such as `go` or `total`. */
   readonly value: string;
-  /** The author's text. */
+  /** The slot that shows the author's text. */
   readonly slot: HTMLSlotElement;
   readonly signal: AbortSignal;
-  /** Shows an author's mistake beside the link; an empty text removes it. */
+  /** Shows an author's mistake beside the link. An empty message removes it. */
   complain(message: string): void;
 }
 
+/** Returns the figure that a link controls, and shows a mistake if there is none. */
 function figureFor({ link, complain }: Parts) {
   const figure = figureOf(link);
   complain(figure ? '' : `there is no figure with id=${link.getAttribute('figure')}`);
@@ -32,7 +35,7 @@ function cue(parts: Parts, name: Cue, value = parts.value): void {
   });
 }
 
-/** Not a <button>, which cannot be broken across lines. */
+/** Wraps the link's text in a span that acts as a button. A real <button> cannot wrap across lines. */
 function button({ slot }: Parts, press: () => void): HTMLElement {
   const span = document.createElement('span');
   span.setAttribute('role', 'button');
@@ -47,7 +50,10 @@ function button({ slot }: Parts, press: () => void): HTMLElement {
   return span;
 }
 
-/** A figure that is out of sight stands still, so it is brought into sight. */
+/**
+ * Returns a button that brings the figure into the viewport and sends it a cue. Outside the viewport, a
+ * figure's time stops.
+ */
 const showing = (parts: Parts, name: Cue): HTMLElement =>
   button(parts, () => {
     const figure = figureOf(parts.link);
@@ -69,7 +75,10 @@ function point(parts: Parts): Node[] {
   ];
 }
 
-/** A number that belongs to a mark keeps its text, except while the figure stands at that mark. */
+/**
+ * Returns the nodes that show a live total, such as `writesLost`. With `NAME at MARK`, the number updates
+ * only while the figure is paused at that mark.
+ */
 function total({ link, value, slot, signal, complain }: Parts): Node[] {
   const [name = '', mark] = value.trim().split(/\s+at\s+/);
   const number = document.createElement('b');
@@ -88,6 +97,7 @@ function total({ link, value, slot, signal, complain }: Parts): Node[] {
   return [number, slot];
 }
 
+/** Returns a slider for `set="NAME VALUE VALUE …"`, which reruns the figure with the chosen value. */
 function slider(parts: Parts): Node[] {
   const { link, slot } = parts;
   const [name = '', ...values] = parts.value.trim().split(/\s+/);
@@ -118,6 +128,7 @@ function slider(parts: Parts): Node[] {
   return [input, shown, slot];
 }
 
+/** The render function for each attribute that chooses a kind of link. */
 const kinds: Readonly<Record<string, (parts: Parts) => Node[]>> = {
   go: (parts) => [showing(parts, 'go')],
   act: (parts) => [showing(parts, 'act')],

@@ -1,4 +1,5 @@
-// The script that a page loads for <hashslot-player> and <hashslot-link>. Boundary: element.ts and link.ts are the elements.
+// The entry point of hashslot.js, which registers the custom elements <hashslot-player> and <hashslot-link>.
+// Boundary: element.ts and link.ts implement them.
 import { listenToClicker } from './clicker';
 import { HashslotPlayer, home } from './element';
 import { HashslotLink } from './link';

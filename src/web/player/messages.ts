@@ -1,13 +1,13 @@
-// What the element in a page and the scene in its frame say to each other, and how each reads what it hears.
-// Boundary: a message is made anew from the fields of this table, so nothing else passes. Values beyond their limits are nonsense too.
+// The message protocol between <hashslot-player> and its iframe: the schemas, their types, and their parsers.
+// Boundary: a parser copies only the fields of the schema, and rejects a message with a value out of range.
 
-/** What the page says when it hands over the port. It is the only message beside that port. */
+/** The message with which the host page hands over the port. All other messages go through that port. */
 export const GREETING = 'hashslot';
 
-/** Returns undefined for nonsense. */
+/** Validates one field of a message. Returns undefined if the value is invalid. */
 type Read<T> = (value: unknown) => T | undefined;
 
-/** What a transcript begins with in the hash of the frame's address. Its bytes follow, as base64. */
+/** The prefix of a transcript in the hash of the iframe's URL. The transcript's bytes follow, as base64. */
 export const TRANSCRIPT = 't1:';
 
 export const LONGEST_TEXT = 600_000; // a link of 256 KiB, as base64
@@ -22,7 +22,7 @@ const within =
   (value) =>
     typeof value === 'number' && value >= least && value <= most ? value : undefined;
 const whole: Read<number> = (value) => (Number.isSafeInteger(value) ? (value as number) : undefined);
-/** Simulated time. A run that plays on may get far beyond the last instant that a page can ask for. */
+/** Validates a time in simulated seconds. A run that keeps playing may get far beyond the limit of a seek. */
 const instant = within(0, 1e9);
 
 const cueNames = ['seek', 'go', 'step', 'act', 'point', 'beat'] as const;
@@ -30,43 +30,46 @@ export type Cue = (typeof cueNames)[number];
 const cue: Read<Cue> = (value) => cueNames.find((name) => name === value);
 
 const toFrame = {
-  /** Shows the scene of this query and of this run, which stands behind # in a shared link. */
+  /** Opens the figure with this query string. `run` is the URL's hash without `#`, as in a share link. */
   show: { query: text, run: text },
   play: {},
   pause: {},
   replay: {},
-  /** Seconds. */
+  /** Jumps to a time in simulated seconds. */
   seek: { at: within(0, LONGEST_S) },
-  /** Simulated seconds a second. */
+  /** Sets the speed, in simulated seconds per real second. */
   speed: { speed: within(1 / 1000, 100) },
-  /** A line of a transcript. The answer has the same number. */
+  /** Performs a line of a transcript. As for every request, the answer has the same `id`. */
   act: { id: whole, line: text },
-  /** A command as in redis-cli, to a server or a client; `to` may be empty. The answer is a CommandReply as JSON. */
+  /**
+   * Sends a command, written as in redis-cli, to a server or a client. `to` may be empty. The answer is a
+   * CommandReply as JSON.
+   */
   command: { id: whole, line: text, to: word },
   link: { id: whole },
-  /** From seek(), or from a link in the text. */
+  /** A request from seek(), a <hashslot-link> or a clicker's key. */
   cue: { id: whole, cue, value: text },
-  /** The answer is all that another frame needs to go on. That frame gets it with `restore`. */
+  /** Asks for the figure's saved state, which the next iframe gets with `restore`. */
   keep: { id: whole },
   restore: { id: whole, kept: text },
-  /** The page has no use for this key, which the frame has passed to it. */
+  /** Returns a forwarded key that the host page did not use. */
   unusedKey: { key: word },
 } as const;
 
 const toPage = {
   /** The answer to the greeting. */
   hello: {},
-  /** The run stands at its first moment. */
+  /** The run has reached its first instant. */
   ready: {},
-  /** Seconds, and simulated seconds a second. */
+  /** The playback state. `at` is in simulated seconds, and `speed` in simulated seconds per real second. */
   time: { at: instant, paused: flag, ended: flag, speed: within(0, 1e6) },
   /** Something happened in the run. `about` is the process that it is about, or empty. */
   note: { what: word, process: word, about: word, at: instant },
-  /** A FigureState. */
+  /** A FigureState as JSON. */
   state: { json: text },
-  /** `refusal` is empty when it was done. */
+  /** The answer to a request. `refusal` is empty if it succeeded. */
   answer: { id: whole, text, refusal: text },
-  /** A key that the scene does not use. */
+  /** A key press that is forwarded to the host page. */
   key: {
     key: word,
     code: word,
@@ -76,7 +79,7 @@ const toPage = {
     altKey: flag,
     metaKey: flag,
   },
-  /** No run was opened. With `isExplained`, the frame shows the mistake. */
+  /** No run was opened. If `isExplained` is set, the iframe shows the mistake itself. */
   refused: { reason: text, isExplained: flag },
   error: { reason: text },
 } as const;
@@ -106,6 +109,6 @@ const reader =
     return message as MessageOf<T>;
   };
 
-/** Both return null for nonsense. */
+/** Parses a message to the iframe. Like the parser below, it returns null for an invalid one. */
 export const readToFrame = reader(toFrame);
 export const readToPage = reader(toPage);

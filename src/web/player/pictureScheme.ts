@@ -1,8 +1,8 @@
-// Gives a figure's SVG pictures the scheme of their page, by a fragment in their address.
-// Safari does not pass `color-scheme` into an image.
+// Passes the page's colour scheme to the SVG pictures inside a figure, as a fragment in their URLs. Safari
+// does not pass `color-scheme` into an image.
 import type { Scheme } from './scheme';
 
-/** One address of an SVG file, without a fragment of the author's. */
+/** Matches a single URL of an SVG file, unless the author has given it another fragment. */
 const SVG = /^(data:image\/svg[^#\s]*|[^#\s]*\.svg(?:\?[^#\s]*)?)(?:#dark|#light)?$/;
 
 export function setPictureScheme(figure: Element, scheme: Scheme): void {

@@ -1,12 +1,16 @@
-// Shows a figure together with the link that directs it. Boundary: looks at boxes only.
+// Brings a figure into the viewport without hiding the link that controls it.
+// Boundary: uses only bounding rectangles.
 
 const PINNED = 'hashslot-pinned';
-/** Between the figure and the link, for the line before it, px. */
+/** The gap between a pinned figure and the link, which leaves room for the line of text before the link. */
 const GAP = 40;
 
 let release = (): void => undefined;
 
-/** Where scrolling up to the figure would hide the link, the figure sticks to the top until the reader moves on. */
+/**
+ * Scrolls a figure into view. If that would hide the link, the figure becomes sticky at the top instead,
+ * until the reader scrolls on.
+ */
 export function showFigure(figure: Element, link: Element): void {
   release();
   const box = figure.closest('div.hashslot:not(.hashslot-steps > *)');
@@ -18,7 +22,7 @@ export function showFigure(figure: Element, link: Element): void {
   figure.scrollIntoView({ block: 'nearest', behavior });
 }
 
-/** False if the page's layout does not let it stick. */
+/** Makes a figure's wrapper sticky above the link. Returns false if the page's layout prevents that. */
 function pin(box: Element, link: Element): boolean {
   const gap = (): number => link.getBoundingClientRect().top - box.getBoundingClientRect().bottom;
   const follow = (): void => {

@@ -1,10 +1,12 @@
-// The buttons on the picture of a figure that waits for a click: one loads the figure, and one stops a picture that moves.
-// Boundary: element.ts loads the frame. A picture moves if a <source> in it is for readers who allow motion.
+// The buttons on the picture of a figure with `loading="click"`: one loads the figure, and one stops an
+// animated picture.
+// Boundary: element.ts loads the iframe. A picture counts as animated if it has a <source> for readers who
+// allow motion.
 import type { StartTexts } from '../../i18n/start';
 import { isBare, isOn } from './bare';
 
 const MOVING = 'source[media*="prefers-reduced-motion"]';
-/** Appended to a media query, it makes that false. */
+/** A suffix that makes any media query false. */
 const NEVER = ' and (max-width: 0px)';
 
 /** Whether readers can change the run, as far as the attributes show. */
@@ -48,7 +50,7 @@ export class Poster {
     });
   }
 
-  /** The reader has not asked for the figure yet. */
+  /** Whether the poster is shown and the reader has not clicked it yet. */
   get isWaiting(): boolean {
     return this.#phase === 'waiting';
   }
@@ -63,7 +65,7 @@ export class Poster {
     this.#sight.observe(this.#figure);
   }
 
-  /** The frame is on its way. */
+  /** Shows that the iframe is loading. */
   wait(): void {
     if (this.isWaiting) this.#phase = 'loading';
     this.update();
@@ -100,7 +102,10 @@ export class Poster {
     this.update();
   }
 
-  /** Without its moving source, the browser shows the still. With it again, the picture moves from its beginning. */
+  /**
+   * Disables the animated source while the picture is stopped or outside the viewport, so that the browser
+   * shows the still. Enabling it again restarts the animation.
+   */
   #chooseSource(): void {
     const isStill = this.#isStopped || !this.#isInSight;
     for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(MOVING))

@@ -1,10 +1,11 @@
-// Whether the page around an element is light or dark there, and when that changes. A page may say it with `color-scheme`, or only
-// paint its text light: by a class on <html>, or by a style sheet that resets `color-scheme`.
-// Boundary: looks at computed styles only. All of them lead to a transition of the probe, so nothing has to be polled.
+// Detects whether the host page is light or dark around an element. A page may declare `color-scheme`, or
+// only make its text light: by a class on <html>, or by a style sheet that resets `color-scheme`.
+// Boundary: reads only computed styles. Any change starts a CSS transition on a hidden probe element, so
+// nothing is polled.
 
 export type Scheme = 'light' | 'dark';
 
-/** Styles of the probe. Its background is the colour of the text, converted to sRGB. */
+/** The CSS of the probe element. Its background is the text colour, converted to sRGB. */
 export const probeStyle = `i {
   position: absolute;
   visibility: hidden;
@@ -25,11 +26,11 @@ export function schemeAt(probe: Element): Scheme {
 
 const isOpaque = (colour: string): boolean => !/^rgba|\//.test(colour);
 
-/** The colour behind an element: that of the nearest box around it that has one. */
+/** Returns the background colour of the element, or of its nearest ancestor that has an opaque one. */
 export function paperAt(element: Element, probe: Element): string {
   for (let box: Element | null = element; box; box = box.parentElement) {
     const { backgroundColor } = getComputedStyle(box);
-    // The box of a figure with steps has its colour from here.
+    // The wrapper of a figure with steps gets its own colour from this function, so it is skipped.
     if (isOpaque(backgroundColor) && !box.matches('.hashslot-steps > *')) return backgroundColor;
   }
   return getComputedStyle(probe).borderTopColor;

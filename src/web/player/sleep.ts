@@ -1,13 +1,17 @@
-// A figure that has been far out of sight for a while gives up its frame, and with it its worker. Its time stands still there anyway.
-// Boundary: embed/keeping.ts says what is kept; the element removes and loads the frame.
+// Unloads the iframe of a figure, and with it the worker, when it has been far outside the viewport for a
+// while. Its time is stopped there anyway. The figure's state is restored when it is needed again.
+// Boundary: embed/keeping.ts decides what is saved. The element removes and creates the iframe.
 import type { Scene } from './address';
 import type { Channel } from './channel';
 
-/** After the last message, so that a reader who scrolls to and fro wakes nothing. */
+/**
+ * The idle time after the last message before a figure is unloaded, so that scrolling back and forth reloads
+ * nothing.
+ */
 const SLEEP_AFTER_MS = 1000;
 
 interface Sleeper {
-  /** The scene in its frame, or null if it has to stay awake. */
+  /** Returns what the iframe shows, or null if the figure must stay loaded. */
   scene(): Scene | null;
   close(): void;
 }
@@ -18,7 +22,9 @@ export class Sleep {
   #kept: { readonly scene: Scene; readonly kept: string } | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   isFar = false;
-  /** The new frame is on its way to where the old one was. What it says until then is no news. */
+  /**
+   * Whether a new iframe is still seeking to the saved instant. The element ignores its reports until then.
+   */
   isWaking = false;
 
   constructor(channel: Channel, figure: Sleeper) {
@@ -30,7 +36,7 @@ export class Sleep {
     return this.#kept !== null;
   }
 
-  /** Something has happened, so the wait begins again. */
+  /** Restarts the idle timer. It runs only while the figure is far from the viewport. */
   postpone(): void {
     clearTimeout(this.#timer);
     if (this.isFar) this.#timer = setTimeout(() => void this.#fall(), SLEEP_AFTER_MS);
@@ -40,7 +46,10 @@ export class Sleep {
     this.#kept = null;
   }
 
-  /** `load` makes a frame with the scene that it had. Resolves when that shows the same instant. */
+  /**
+   * Restores an unloaded figure, for which `load` must create the iframe. Resolves when that shows the saved
+   * instant.
+   */
   async wake(load: (scene: Scene) => void): Promise<void> {
     if (!this.#kept) return;
     const { scene, kept } = this.#kept;

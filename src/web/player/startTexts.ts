@@ -1,5 +1,4 @@
-// The start texts of all languages, without the rest of their catalogues.
-/// <reference types="vite/client" />
+// The texts about loading and failing to start, in all languages, without the rest of their catalogues.
 import type { StartTexts } from '../../i18n/start';
 import { minimumVersions } from './support';
 

@@ -1,12 +1,14 @@
-// Paragraphs that step through a figure: the one at the reader's eye is the present step. Boundary: looks at boxes only.
+// Scrollytelling: as the reader scrolls, the paragraph at the reading line becomes the current step of its
+// figure.
+// Boundary: uses only bounding rectangles.
 import { figureOf } from './directed';
 
-/** The reader's eye is so far down the part of the window that the figure leaves free. */
+/** The position of the reading line, as a fraction of the viewport's height that the figure leaves free. */
 const EYE = 0.6;
 
-/** Each link, with how it shows its step. */
+/** All step links, each with the function that shows its step. */
 const steps = new Map<Element, () => void>();
-/** The present step of each figure. */
+/** The link of each figure's current step. */
 const present = new WeakMap<Element, Element>();
 let request = 0;
 
@@ -34,6 +36,7 @@ function follow(): void {
     const link = stepAtEye(figure, links);
     if (!link || link === present.get(figure)) continue;
     present.set(figure, link);
+    /** Moves `aria-current` to this link's paragraph from the other steps of its figure. */
     markStep(link);
     steps.get(link)?.();
   }
@@ -47,7 +50,9 @@ export function markStep(link: Element): void {
 
 const followSoon = (): void => void (request ||= requestAnimationFrame(follow));
 
-/** Until the signal ends it. */
+/**
+ * Registers a step link until `signal` aborts. `show` is called whenever scrolling makes it the current step.
+ */
 export function addStep(link: Element, show: () => void, signal: AbortSignal): void {
   steps.set(link, show);
   signal.addEventListener('abort', () => steps.delete(link));

@@ -1,4 +1,5 @@
-// The styles of the element, and of the picture inside it. They are constructed sheets, since a strict policy allows no <style>.
+// The CSS of both custom elements and of the picture inside a player. It uses constructed style sheets, since
+// a strict Content Security Policy allows no <style>.
 import { probeStyle } from './scheme';
 
 const own = `
@@ -36,8 +37,8 @@ slot:not(.picture) ~ p { inset: 0 0 auto }
 ${probeStyle}`;
 
 /**
- * The height of what stays at the top of the window, in the default themes of Docusaurus 3 and VitePress 1.6.
- * VitePress fixes its header from 960 px on, and has a second bar of 48 px below 1280 px.
+ * CSS that sets `--hashslot-header` to the height of the fixed header in the default themes of Docusaurus 3
+ * and VitePress 1.6. VitePress fixes its header from 960 px on, and has a second bar of 48 px below 1280 px.
  */
 const headers = `
 .navbar--fixed-top:not([class*='navbarHidden']) ~ * { --hashslot-header: var(--ifm-navbar-height) }
@@ -46,7 +47,10 @@ const headers = `
 @media not all and (min-width: 960px) { .VPLocalNav ~ .VPContent { --hashslot-local-nav: 48px } }
 @media not all and (min-width: 1280px) { .VPLocalNav:not(.empty) ~ .VPContent { --hashslot-local-nav: 48px } }`;
 
-/** Markdown wraps a picture in a paragraph, where ::slotted() does not reach. Any rule of the page wins over these. */
+/**
+ * CSS for the host document: the picture, steps and pinned figures. Markdown wraps a picture in a paragraph,
+ * where ::slotted() does not reach. Any rule of the page overrides those in `:where()`.
+ */
 const picture = `
 :where(hashslot-player img, hashslot-player > svg) { display: block; width: 100%; height: 100%; max-height: 100%; object-fit: contain }
 :where(div.hashslot) { margin-block: 16px }
@@ -93,5 +97,5 @@ export const styleElement = (root: ShadowRoot): void => adopt(root, own);
 
 export const styleLink = (root: ShadowRoot): void => adopt(root, link);
 
-/** Fits the picture into the element. */
+/** Adds the CSS that fits the picture into the element to the element's document or shadow root. */
 export const stylePicture = (element: Element): void => adopt(element.getRootNode(), picture);

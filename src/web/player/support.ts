@@ -1,10 +1,11 @@
-// The oldest browsers that Hashslot supports. The build, both pages and the element all go by this file.
+// The oldest browsers that Hashslot supports, and their feature detection. The build, both pages and the
+// element all use this file.
 
 export const minimumVersions = { safari: 16.4, firefox: 115, chrome: 111 } as const;
 
 /**
- * Tests one needed feature that came with each of those versions, in their order. The pages contain the source of this function,
- * so it is ES5 and uses only globals.
+ * Whether the browser is new enough. It tests one needed feature for each of `minimumVersions`, in their
+ * order. The build inlines this function's source into the pages, so it is ES5 and uses only globals.
  */
 export function isSupported(): boolean {
   return (
@@ -14,7 +15,10 @@ export function isSupported(): boolean {
   );
 }
 
-/** The texts of the chosen language, else of the browser's, else in English. ES5, for the same reason. */
+/**
+ * Returns the texts in the chosen language, else in the browser's, else in English. The build inlines this
+ * function, so it is ES5.
+ */
 export function inLanguage<Texts extends { readonly language: string }>(
   all: readonly Texts[],
   chosen: string,

@@ -1,16 +1,19 @@
-// Where the element finds its transcript: in an attribute, in a script inside it, or in a file.
-// Boundary: passes bytes on; the frame decodes and reads them.
+// Finds the transcript of a <hashslot-player>: in an attribute, in a <script> inside it, or in a file.
+// Boundary: only passes the bytes on. The iframe decodes and parses them.
 import type { StartTexts } from '../../i18n/start';
 import { TRANSCRIPT } from './messages';
 
 const LONGEST_KB = 256;
 
-/** The transcript for the hash of the frame's address, or why there is none. */
+/**
+ * A transcript encoded for the hash of the iframe's URL, or why it failed to load. `packed` is null if the
+ * element has no transcript.
+ */
 export type Source = { readonly packed: string | null } | { readonly failure: string };
 
 type Texts = Pick<StartTexts, 'noFile' | 'tooLong'>;
 
-/** Removes the line break after the opening tag, and the indentation of the HTML around. */
+/** Removes the line break after the opening tag, and the indentation that comes from the surrounding HTML. */
 export function dedent(text: string): string {
   const [first = '', ...rest] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
   const indents = rest.filter((line) => line.trim() !== '').map((line) => line.search(/\S/));
@@ -44,7 +47,10 @@ function isParsed(element: Element): boolean {
   return node !== null || document.readyState !== 'loading';
 }
 
-/** Returns the reader of an element's transcript. That returns null while it waits, and then `onChange` is called. */
+/**
+ * Returns a function that reads an element's transcript, or returns null while that is still loading.
+ * `onChange` is called whenever the result may have changed.
+ */
 export function watchTranscript(element: Element, onChange: () => void): (texts: Texts) => Source | null {
   let last: { readonly file: string; source: Source | null } | null = null;
   new MutationObserver(onChange).observe(element, { childList: true, characterData: true, subtree: true });

@@ -1,25 +1,28 @@
-// What the element gives to its page.
+// The public types of <hashslot-player>: its events, replies and totals.
 
-/** What happened in the scene. */
+/** Something that happened in the run: the `detail` of a `note` event. */
 export interface Happening {
-  /** As in a transcript, such as `promoted`. */
+  /** The note's type, as in a transcript, such as `promoted`. */
   readonly type: string;
   readonly process: string;
   /** The process that it is about, or ''. */
   readonly about: string;
-  /** Simulated seconds. */
+  /** The time, in simulated seconds. */
   readonly at: number;
 }
 
-/** A map is a list of its keys and values in turn. An integer beyond 2^53 is its digits. */
+/**
+ * A Redis reply as a JavaScript value. A map is a flat list of keys and values. An integer beyond 2^53 is a
+ * string of digits.
+ */
 export type ReplyValue = string | number | boolean | null | readonly ReplyValue[];
 
 export interface CommandReply {
   /** The server that answered. */
   readonly from: string;
-  /** As redis-cli prints it. */
+  /** The reply as redis-cli prints it. */
   readonly text: string;
-  /** Of an error, its message. */
+  /** The reply as a JavaScript value. For an error, this is its message. */
   readonly value: ReplyValue;
   readonly isError: boolean;
 }
@@ -31,15 +34,21 @@ export interface Totals {
   readonly writesAtRisk: number;
   /** Missing writes whose key was overwritten or deleted later. */
   readonly writesReplaced: number;
-  /** Error replies by their first word. */
+  /** The number of error replies, by their first word. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Simulated seconds. */
+  /** The longest and the current pause in service, in simulated seconds. */
   readonly longestPause: number;
   readonly currentPause: number;
-  /** Of any server, 0 to 1: the share of the last two seconds in which it worked, and the share of its `maxmemory` in use. */
+  /**
+   * The highest load and memory use of any server, from 0 to 1: the share of the last two seconds in which it
+   * worked, and the share of its `maxmemory` in use.
+   */
   readonly highestLoad: number;
   readonly highestMemoryShare: number;
-  /** The workload's average in the last two seconds, or 0 without any reply. Simulated seconds. */
+  /**
+   * The workload's average response time over the last two seconds, in simulated seconds. It is 0 without any
+   * reply.
+   */
   readonly responseTime: number;
   /** The workload's requests that wait for a server now. */
   readonly requestsWaiting: number;
@@ -47,13 +56,17 @@ export interface Totals {
   readonly keysEvicted: number;
 }
 
-/** The events whose `detail` says more. `ready`, `play`, `pause`, `ended`, `timeupdate` and `statechange` have none. */
+/**
+ * The events that have a `detail`. `ready`, `play`, `pause`, `ended`, `timeupdate` and `statechange` have
+ * none.
+ */
 export interface HashslotPlayerEvents {
   readonly note: CustomEvent<Happening>;
-  /** The reason. */
+  /** An error, with its reason as `detail`. */
   readonly error: CustomEvent<string>;
 }
 
+/** The type of `addEventListener` and `removeEventListener` for a map of events. */
 export type On<Events> = <Type extends keyof Events>(
   type: Type,
   listener: (event: Events[Type]) => void,

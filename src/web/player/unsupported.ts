@@ -1,4 +1,5 @@
-// <hashslot-player> in a browser that is too old: it keeps its picture, names the versions that it needs, and sends `error`.
+// The fallback for <hashslot-player> in a browser that is too old. It keeps its picture, names the browser
+// versions that it needs, and dispatches `error`.
 // Boundary: uses only what every browser with custom elements has.
 import { startTexts } from './startTexts';
 import { inLanguage } from './support';
@@ -24,7 +25,7 @@ export class UnsupportedPlayer extends HTMLElement {
     sentence.lang = language;
     box.append(styled('slot', 'display: block; flex: auto; overflow: hidden'), sentence);
     this.attachShadow({ mode: 'open' }).append(box);
-    // Not before the scripts of the page have added their listeners.
+    // The event waits until the page's scripts have added their listeners.
     const report = () => setTimeout(() => this.dispatchEvent(new CustomEvent('error', { detail: tooOld })));
     if (document.readyState === 'complete') report();
     else addEventListener('load', report);
