@@ -22,19 +22,19 @@ import { hasTranscript } from './transcript';
 function WholePage() {
   const run = useRunState((state) => state.run?.number);
   const isPaused = useRunState(({ playing, isJumping }) => !playing && !isJumping);
-  const acted = useRunState(({ branches, strip }) => ownActions(branches, strip.actions).length);
-  const needsLink = acted > 0 || hasTranscript();
+  const actionCount = useRunState(({ branches, strip }) => ownActions(branches, strip.actions).length);
+  const needsLink = actionCount > 0 || hasTranscript();
   const [link, setLink] = useState<string | null>(null);
-  const [approaches, setApproaches] = useState(0);
+  const [refreshCount, setRefreshCount] = useState(0);
   useEffect(() => {
     if (!needsLink || run === undefined) return;
-    let isWanted = true;
-    void linkToRun().then((made) => isWanted && setLink(made));
+    let isCurrent = true;
+    void linkToRun().then((newLink) => isCurrent && setLink(newLink));
     return () => {
-      isWanted = false;
+      isCurrent = false;
     };
-  }, [needsLink, run, acted, isPaused, approaches]);
-  const approach = () => setApproaches(approaches + 1);
+  }, [needsLink, run, actionCount, isPaused, refreshCount]);
+  const refreshLink = () => setRefreshCount(refreshCount + 1);
   const hash = needsLink ? (link ? new URL(link).hash : '') : location.hash;
   const search = new URLSearchParams(location.search);
   if (needsLink) for (const field of [...namingFields, 'autoplay', 'until', 'setting']) search.delete(field);
@@ -44,8 +44,8 @@ function WholePage() {
       href={`${wholePage}?${search.toString()}${hash}`}
       target="_blank"
       rel="noreferrer"
-      onPointerEnter={approach}
-      onFocus={approach}
+      onPointerEnter={refreshLink}
+      onFocus={refreshLink}
     >
       hashslot <span aria-hidden="true">↗</span>
     </a>

@@ -42,11 +42,11 @@ export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
   useEffect(() => {
     const { from = 0, marks = [], timeline = [] } = controls.opened() ?? {};
     const stops = marks.flatMap(({ at }) => (at > from ? at : []));
-    const rest =
+    const restAt =
       !playing && stops.includes(now)
         ? restAfter(now, useStore.getState().notes, [...marks, ...timeline])
         : now;
-    if (rest === now + NEWS_US) jumpTo(rest);
+    if (restAt === now + NEWS_US) jumpTo(restAt);
     const steps =
       stops.length > 0
         ? betweenMarks([from, ...stops], now)

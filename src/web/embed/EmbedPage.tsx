@@ -34,7 +34,7 @@ type Props = Opened & { readonly search: string };
 
 /** Applies the parameters `until`, `loop` and `selected` to each run once it has opened. */
 function useMoment({ until, loop }: Query, selected: string | null): void {
-  const run = useRunState((state) => state.run?.number); // each run that is opened has its own moment
+  const run = useRunState((state) => state.run?.number); // both effects start again for each run
   useEffect(() => (run === undefined ? undefined : watchEnd(run, { until, loop })), [until, loop, run]);
   useEffect(() => {
     const config = useStore.getState().run?.config;
@@ -72,8 +72,8 @@ function Layout(props: Props) {
   const { labels } = useWords();
   useKeys(moreKeys);
   useMoment(query, new URLSearchParams(search).get('selected'));
-  const shown = query.controls ?? (query.bare || query.present ? 'none' : 'full');
-  const usual = useRunState(({ run, opened }) =>
+  const controlsMode = query.controls ?? (query.bare || query.present ? 'none' : 'full');
+  const fallbackView = useRunState(({ run, opened }) =>
     defaultView(
       {
         config: run?.config,
@@ -84,18 +84,20 @@ function Layout(props: Props) {
       'released',
     ),
   );
-  const view = query.view ?? usual;
+  const view = query.view ?? fallbackView;
   const { isEnd } = useEnding();
-  const isThere = useRunState(({ run }) => run !== null);
+  const hasRun = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   const findsSlots = view === 'key' && hasSlots;
-  const isDefault = useRunState(({ nodes }) => nodes.every(({ version }) => version === DEFAULT_VERSION));
-  const isWatched = useRunState(isScripted) || view === 'key' || query.bare;
+  const hasDefaultVersion = useRunState(({ nodes }) =>
+    nodes.every(({ version }) => version === DEFAULT_VERSION),
+  );
+  const isWatchOnly = useRunState(isScripted) || view === 'key' || query.bare;
   return (
     <main
       className="embed"
       style={{ maxWidth: query.width ?? undefined }}
-      data-controls={shown}
+      data-controls={controlsMode}
       data-presenting={query.present === true}
       data-end={isEnd}
       data-headless={query.headline === NO_HEADLINE}
@@ -112,25 +114,27 @@ function Layout(props: Props) {
         }
         view={inPlaceOfRing(view, query)}
         picture={findsSlots ? 'shards' : stageViewIn(view)}
-        acts={query.actions ?? (isWatched ? noActions : true)}
+        acts={query.actions ?? (isWatchOnly ? noActions : true)}
         field={findsSlots || (query.field ?? view === 'key')}
         isEnd={isEnd}
       />
       <TrafficRow isShown={trafficIn(query)} />
-      {shown !== 'none' && <Bar hasTrack={shown === 'full'} />}
-      {shown === 'none' && !query.bare && (query.version !== null || !isDefault) && <RunVersion />}
-      {isThere && <Announcer />}
-      {isThere && query.present && <Clicker isEnd={isEnd} />}
+      {controlsMode !== 'none' && <Bar hasTrack={controlsMode === 'full'} />}
+      {controlsMode === 'none' && !query.bare && (query.version !== null || !hasDefaultVersion) && (
+        <RunVersion />
+      )}
+      {hasRun && <Announcer />}
+      {hasRun && query.present && <Clicker isEnd={isEnd} />}
     </main>
   );
 }
 
 export function EmbedPage(props: Props) {
   const { first, refusal } = props;
-  const Refused = hasTranscript() ? WrongTranscript : RefusedPage;
+  const RefusalPage = hasTranscript() ? WrongTranscript : RefusedPage;
   return (
     <LanguageProvider first={first}>
-      {refusal ? <Refused refusal={refusal} /> : <Layout {...props} />}
+      {refusal ? <RefusalPage refusal={refusal} /> : <Layout {...props} />}
     </LanguageProvider>
   );
 }

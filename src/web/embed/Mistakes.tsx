@@ -46,8 +46,8 @@ export function WrongAttributes({ search }: { readonly search: string }) {
   const marks = useRunState(({ opened }) => opened?.world.marks);
   const [closed, setClosed] = useState<readonly string[]>([]);
   const mistakes = useMemo(() => {
-    const known = (actions.length > 0 ? actions : (timeline ?? [])).map(({ action }) => action);
-    return config ? figureMistakes(new URLSearchParams(search), { config, actions: known, marks }) : [];
+    const runActions = (actions.length > 0 ? actions : (timeline ?? [])).map(({ action }) => action);
+    return config ? figureMistakes(new URLSearchParams(search), { config, actions: runActions, marks }) : [];
   }, [search, config, actions, timeline, marks]);
   return mistakes
     .map(({ field, line, column, message }) => embed.mistakeIn(field, line, column, message))

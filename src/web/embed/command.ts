@@ -18,10 +18,10 @@ import { controls, frames, front, useLive, useStore } from '../store';
 async function carryOut(send: () => void) {
   const { problem: before } = useStore.getState();
   send();
-  const said = await controls.look(front, { kind: 'said', count: 2 }); // the engine answers in order
+  const history = await controls.look(front, { kind: 'said', count: 2 }); // the engine answers in order
   const { problem } = useStore.getState();
-  if (problem === before || problem?.kind !== 'action') return said?.lines ?? [];
-  controls.dismissProblem(); // the page knows it, and a reader has done nothing wrong
+  if (problem === before || problem?.kind !== 'action') return history?.lines ?? [];
+  controls.dismissProblem(); // the host page gets the error, not the reader
   throw new Error(refusalText(problem.error));
 }
 
@@ -35,8 +35,8 @@ function withRealNames(written: Action): Action {
 
 /** Parses one line of a transcript into an action for the current run. Throws if the line is invalid. */
 export function actionOf(line: string): Action {
-  const listed = useStore.getState().run?.config.servers.map(({ name }) => name);
-  const parsed = parseActionLine(line, listed);
+  const serverNames = useStore.getState().run?.config.servers.map(({ name }) => name);
+  const parsed = parseActionLine(line, serverNames);
   if (isMistake(parsed)) throw new Error(parsed.message);
   return withRealNames(parsed);
 }
@@ -53,8 +53,8 @@ export async function act(line: string): Promise<void> {
 export async function actForReader(action: Action): Promise<void> {
   const { problem } = useStore.getState();
   controls.perform(action);
-  const said = await controls.look(front, { kind: 'said', count: 2 });
-  const sent = said?.lines.findLast(({ type }) => type === 'sent');
+  const history = await controls.look(front, { kind: 'said', count: 2 });
+  const sent = history?.lines.findLast(({ type }) => type === 'sent');
   const isAwaited = action.type === 'command' && action.wait !== false;
   if (sent && isAwaited && useStore.getState().problem === problem) await replyTo(sent.n).catch(() => null);
 }
@@ -67,17 +67,20 @@ export async function command(line: string, to: string): Promise<CommandReply> {
   const argv = splitText(line.trim());
   if (!argv) throw new Error('the quotes do not match');
   if (argv.length === 0) throw new Error('expected a command such as GET foo');
-  const named = to || senderOf(useStore.getState(), useLive.getState().clients);
-  const { id } = withRealNames({ type: 'command', id: named, argv }) as Extract<Action, { type: 'command' }>;
+  const recipient = to || senderOf(useStore.getState(), useLive.getState().clients);
+  const { id } = withRealNames({ type: 'command', id: recipient, argv }) as Extract<
+    Action,
+    { type: 'command' }
+  >;
   const lines = await carryOut(() => controls.typeCommand(id, argv));
   const sent = lines.findLast(({ type }) => type === 'sent');
   if (!sent) throw new Error('the scene was closed');
   const { from, reply } = await replyTo(sent.n);
   // The texts of COMMAND DOCS and HELP are lazy loaded: they are 14 kB, and no figure needs them at its
   // start.
-  const whole = (await import('../../runs/commandDocs')).withDocuments(reply);
-  const text = formatReply(whole, argv).replace(/\n$/, '');
-  return { from, text: toText(text) ?? text, value: valueOf(whole), isError: reply.type === 'error' };
+  const fullReply = (await import('../../runs/commandDocs')).withDocuments(reply);
+  const text = formatReply(fullReply, argv).replace(/\n$/, '');
+  return { from, text: toText(text) ?? text, value: valueOf(fullReply), isError: reply.type === 'error' };
 }
 
 /**
@@ -87,20 +90,20 @@ export async function command(line: string, to: string): Promise<CommandReply> {
 function replyTo(command: number): Promise<{ readonly from: string; readonly reply: Reply }> {
   const { opened } = useStore.getState();
   return new Promise((resolve, reject) => {
-    let isFirst = true; // the frame from before the command
+    let isFirst = true; // the first frame is from before the command
     const stop = frames.subscribe(({ reset }) => {
-      const now = useStore.getState();
-      const end = now.notes.findLast(
+      const state = useStore.getState();
+      const endNote = state.notes.findLast(
         ({ type, causes }) => (type === 'reply' || type === 'gaveUp') && causes.some((n) => n === command),
       );
       const isGone =
-        now.opened !== opened || (reset && !isFirst && !now.notes.some(({ n }) => n === command));
+        state.opened !== opened || (reset && !isFirst && !state.notes.some(({ n }) => n === command));
       isFirst = false;
-      if (!end && !isGone) return;
+      if (!endNote && !isGone) return;
       queueMicrotask(() => stop());
       if (isGone) reject(new Error('the run has left this command behind'));
-      else if (end?.type === 'reply') resolve(end);
-      else if (end?.type === 'gaveUp') reject(new Error(`no reply: ${end.why}`));
+      else if (endNote?.type === 'reply') resolve(endNote);
+      else if (endNote?.type === 'gaveUp') reject(new Error(`no reply: ${endNote.why}`));
     });
   });
 }

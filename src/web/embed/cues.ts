@@ -24,11 +24,11 @@ function instantOf(moment: string): number {
 const arrival = (at: number): Promise<void> =>
   new Promise((resolve) => {
     const before = frames.current();
-    let hasLeft = false;
+    let hasStarted = false;
     const stop = frames.subscribe((latest) => {
-      hasLeft ||= latest !== before && latest.reset;
+      hasStarted ||= latest !== before && latest.reset;
       const isStill = !latest.playing && !useStore.getState().isJumping;
-      if (!hasLeft || controls.isSeeking() || (latest.at < at && !isStill)) return;
+      if (!hasStarted || controls.isSeeking() || (latest.at < at && !isStill)) return;
       stop();
       resolve();
     });
@@ -85,6 +85,6 @@ export const cues: Readonly<Record<Cue, (value: string) => Promise<void>>> = {
   go: (moment) => go(moment, true),
   step: (moment) => go(moment, false),
   act,
-  beat: async (way) => beats.getState()[way === 'back' ? 'back' : 'next']?.(),
+  beat: async (direction) => beats.getState()[direction === 'back' ? 'back' : 'next']?.(),
   point: async (name) => point(name),
 };

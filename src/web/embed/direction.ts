@@ -11,10 +11,10 @@ import { followMarks } from '../store/marks';
  * function.
  */
 export function followDirection({ only, headline, bare, mesh }: Query): () => void {
-  const given = headline === NO_HEADLINE ? null : headline;
-  useDirection.setState({ only, isBare: bare === true, hasMesh: mesh === true, headline: given });
+  const fixedHeadline = headline === NO_HEADLINE ? null : headline;
+  useDirection.setState({ only, isBare: bare === true, hasMesh: mesh === true, headline: fixedHeadline });
   document.documentElement.toggleAttribute('data-bare', bare === true);
-  return followMarks(given);
+  return followMarks(fixedHeadline);
 }
 
 /**
@@ -22,9 +22,9 @@ export function followDirection({ only, headline, bare, mesh }: Query): () => vo
  * bare figure.
  */
 export function takeColours(search: string): void {
-  const given = new URLSearchParams(search);
+  const parameters = new URLSearchParams(search);
   for (const [property, name] of Object.entries({ paper: 'paper', surface: 'paper', ink: 'ink' })) {
-    const colour = given.get(name) ?? '';
+    const colour = parameters.get(name) ?? '';
     document.documentElement.style.setProperty(
       `--hs-${property}`,
       CSS.supports('color', colour) ? colour : '',

@@ -25,14 +25,14 @@ interface Watch {
   /** The instant at which the event of `until` happened, or null while that is unknown. */
   found: number | null;
   /** The instant of the reader's last action, or -1. Only later notes can match `until`. */
-  after: number;
+  lastActionAt: number;
   /** Whether playback has already stopped at the end. Going back in time resets it. */
   isPassed: boolean;
   /** The instant at which the worker has been asked to pause. */
-  told: number | null;
+  pauseRequestedAt: number | null;
   /** The actions that the reader has added to the run. */
-  own: readonly TimedAction[];
-  kept: KeptEnd | null;
+  readerActions: readonly TimedAction[];
+  saved: KeptEnd | null;
 }
 
 /**
@@ -43,16 +43,16 @@ export interface KeptEnd extends Pick<Watch, 'found' | 'isPassed'> {
   readonly at: number;
 }
 
-const held: { watch: Watch | null; kept: KeptEnd | null } = { watch: null, kept: null };
+const held: { tracker: Watch | null; saved: KeptEnd | null } = { tracker: null, saved: null };
 
 export const keepEnd = (at: number): KeptEnd => ({
   at,
-  found: held.watch?.found ?? null,
-  isPassed: held.watch?.isPassed ?? false,
+  found: held.tracker?.found ?? null,
+  isPassed: held.tracker?.isPassed ?? false,
 });
 
 /** Remembers a saved end, which applies to the next run that opens. */
-export const restoreEnd = (kept: KeptEnd): void => void (held.kept = kept);
+export const restoreEnd = (saved: KeptEnd): void => void (held.saved = saved);
 
 /**
  * Whether the run comes from a transcript with actions. A transcript without any only describes a world for
@@ -83,8 +83,8 @@ function outcomeAt({ at }: Latest): number | undefined {
   const { strip, notes, coming } = useStore.getState();
   const mark = strip.marks.at(-1);
   if (!mark || coming) return undefined;
-  const news = notes.findLast(({ type }) => weightOf(type).hold > 0);
-  const end = Math.max(mark.at, news?.at ?? 0) + SETTLE_US;
+  const lastImportantNote = notes.findLast(({ type }) => weightOf(type).hold > 0);
+  const end = Math.max(mark.at, lastImportantNote?.at ?? 0) + SETTLE_US;
   return at >= end ? end : undefined;
 }
 
@@ -92,72 +92,74 @@ function outcomeAt({ at }: Latest): number | undefined {
  * Returns the instant at which the figure ends, or Infinity if none is known. It records in `tracker` when
  * the event of `until` happens.
  */
-function endOf(watch: Watch, latest: Latest): number {
-  const { until, after, own } = watch;
+function endOf(tracker: Watch, latest: Latest): number {
+  const { until, lastActionAt, readerActions } = tracker;
   if (typeof until === 'number') return until;
   if (latest.playing && until !== null)
-    watch.found ??=
+    tracker.found ??=
       (until === OUTCOME
         ? outcomeAt(latest)
-        : latest.fresh.find(({ type, at }) => type === until && at > after)?.at) ?? null;
-  const isAsWritten = isScripted() && own.every(({ action }) => keepsScheduled(action));
-  return Math.min(watch.found ?? Infinity, (isAsWritten && controls.opened()?.end) || Infinity);
+        : latest.fresh.find(({ type, at }) => type === until && at > lastActionAt)?.at) ?? null;
+  const isAsWritten = isScripted() && readerActions.every(({ action }) => keepsScheduled(action));
+  return Math.min(tracker.found ?? Infinity, (isAsWritten && controls.opened()?.end) || Infinity);
 }
 
 /**
  * Updates the tracker when the reader's actions have changed. An action before the end may move the end. An
  * action at the end resumes playback, unless it is a command, which gets its reply anyway.
  */
-function followActions(watch: Watch): void {
+function followActions(tracker: Watch): void {
   const { branches, strip } = useStore.getState();
-  const own = ownActions(branches, strip.actions);
-  const last = own.at(-1);
-  const before = watch.own.at(-1);
-  if (own.length === watch.own.length && last?.at === before?.at) return;
-  watch.own = own;
-  if (!last || last.at < (watch.found ?? Infinity)) [watch.found, watch.after] = [null, last?.at ?? -1];
+  const readerActions = ownActions(branches, strip.actions);
+  const last = readerActions.at(-1);
+  const before = tracker.readerActions.at(-1);
+  if (readerActions.length === tracker.readerActions.length && last?.at === before?.at) return;
+  tracker.readerActions = readerActions;
+  if (!last || last.at < (tracker.found ?? Infinity))
+    [tracker.found, tracker.lastActionAt] = [null, last?.at ?? -1];
   if (last && ending.getState().isEnd && isScripted() && !keepsScheduled(last.action)) controls.play();
 }
 
 /** Pauses the run if this frame has reached the end, and publishes whether the figure has ended. */
-function onFrame(watch: Watch, latest: Latest): void {
+function onFrame(tracker: Watch, latest: Latest): void {
   const { at, playing, reset } = latest;
-  followActions(watch);
+  followActions(tracker);
   followGlide(latest);
-  if (watch.kept && at >= watch.kept.at) {
-    [watch.found, watch.isPassed] = [watch.kept.found, watch.kept.isPassed];
-    watch.kept = null;
+  if (tracker.saved && at >= tracker.saved.at) {
+    [tracker.found, tracker.isPassed] = [tracker.saved.found, tracker.saved.isPassed];
+    tracker.saved = null;
   }
-  const end = endOf(watch, latest);
+  const end = endOf(tracker, latest);
   const glide = presentGlide();
-  const stop = glide?.until ?? end;
-  const isMoving = controls.isSeeking() || useStore.getState().isJumping;
-  if (at < end) watch.isPassed = false;
-  if (reset || at >= stop) watch.told = null;
-  if (at < stop && watch.told !== stop) controls.pauseAt((watch.told = stop));
+  const stopAt = glide?.until ?? end;
+  const isSeeking = controls.isSeeking() || useStore.getState().isJumping;
+  if (at < end) tracker.isPassed = false;
+  if (reset || at >= stopAt) tracker.pauseRequestedAt = null;
+  if (at < stopAt && tracker.pauseRequestedAt !== stopAt)
+    controls.pauseAt((tracker.pauseRequestedAt = stopAt));
   if (
     at >= end &&
     !glide &&
-    !watch.isPassed &&
-    !isMoving &&
-    (playing || at === end || watch.until === null)
+    !tracker.isPassed &&
+    !isSeeking &&
+    (playing || at === end || tracker.until === null)
   ) {
-    watch.isPassed = true;
+    tracker.isPassed = true;
     if (playing) {
       controls.pause();
       controls.seek(end);
     }
   }
-  const isEnd = at >= end && !playing && !isMoving;
-  const hasActed = watch.own.some((timed) => timed.at >= end);
+  const isEnd = at >= end && !playing && !isSeeking;
+  const hasActed = tracker.readerActions.some((timed) => timed.at >= end);
   const goesOn =
     hasActed ||
-    (isScripted() && watch.own.length > 0) ||
-    (watch.isPassed && playing && at > end && !controls.isSeeking());
-  const known = ending.getState();
+    (isScripted() && tracker.readerActions.length > 0) ||
+    (tracker.isPassed && playing && at > end && !controls.isSeeking());
+  const published = ending.getState();
   // A seek to the end does not use up the worker's pause there, which would swallow the next Play.
-  if (isEnd && !known.isEnd && !glide) controls.pauseAt(Infinity);
-  if (known.isEnd !== isEnd || known.goesOn !== goesOn) ending.setState({ isEnd, goesOn });
+  if (isEnd && !published.isEnd && !glide) controls.pauseAt(Infinity);
+  if (published.isEnd !== isEnd || published.goesOn !== goesOn) ending.setState({ isEnd, goesOn });
 }
 
 /**
@@ -166,23 +168,23 @@ function onFrame(watch: Watch, latest: Latest): void {
  */
 export function watchEnd(run: number, { until, loop }: Pick<Query, 'until' | 'loop'>): () => void {
   const wanted = until ?? (loop && !isScripted() ? OUTCOME : null);
-  const watch: Watch = {
+  const tracker: Watch = {
     until: wanted,
     found: null,
-    after: -1,
+    lastActionAt: -1,
     isPassed: false,
-    told: null,
-    own: [],
-    kept: held.kept,
+    pauseRequestedAt: null,
+    readerActions: [],
+    saved: held.saved,
   };
-  [held.watch, held.kept] = [watch, null];
+  [held.tracker, held.saved] = [tracker, null];
   let timer = 0;
   const stopLooping = ending.subscribe(({ isEnd, goesOn }) => {
     clearTimeout(timer);
-    const isCalm = isReduced(useStore.getState().settings.motion);
-    if (loop && isEnd && !goesOn && !isCalm) timer = window.setTimeout(replay, LOOP_AFTER_MS);
+    const prefersReducedMotion = isReduced(useStore.getState().settings.motion);
+    if (loop && isEnd && !goesOn && !prefersReducedMotion) timer = window.setTimeout(replay, LOOP_AFTER_MS);
   });
-  const stop = frames.subscribe((latest) => latest.run === run && onFrame(watch, latest));
+  const stop = frames.subscribe((latest) => latest.run === run && onFrame(tracker, latest));
   return () => {
     stop();
     stopLooping();

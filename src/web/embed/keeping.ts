@@ -23,15 +23,16 @@ interface Kept extends Pick<State, 'playing' | 'speed' | 'director' | 'selection
 export function keep(): string {
   const state = useStore.getState();
   const glide = presentGlide();
-  const shown = keptRunOf(state, frames);
-  if (!shown || (!glide && (state.isJumping || controls.isSeeking()))) throw new Error('the figure is busy');
-  const at = glide?.until ?? shown.at;
-  const run = printKept({ ...shown, at, hash: null });
+  const currentRun = keptRunOf(state, frames);
+  if (!currentRun || (!glide && (state.isJumping || controls.isSeeking())))
+    throw new Error('the figure is busy');
+  const at = glide?.until ?? currentRun.at;
+  const run = printKept({ ...currentRun, at, hash: null });
   if (!readKept(run)) throw new Error('the run is too large');
   const { speed, director } = glide?.pace ?? state;
   const playing = state.playing && !glide;
   const isWaiting = isWaitingToPlay();
-  const kept: Kept = {
+  const saved: Kept = {
     run,
     end: keepEnd(at),
     selection: state.selection,
@@ -40,16 +41,16 @@ export function keep(): string {
     director,
     isWaiting,
   };
-  return JSON.stringify(kept);
+  return JSON.stringify(saved);
 }
 
 /** Opens a saved run and starts the seek to its instant. Returns the process that was selected. */
 export function restore(text: string): string | null {
   const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as Kept;
-  const kept = readKept(run);
+  const saved = readKept(run);
   const opening = controls.opened();
-  if (!kept || !opening) throw new Error('the run was not kept');
-  const { current, given, branches: all, at } = kept;
+  if (!saved || !opening) throw new Error('the run was not kept');
+  const { current, given, branches: all, at } = saved;
   stopWaiting();
   restoreEnd(end);
   controls.openAt({ playing, speed, director }, { ...opening, branches: { current, given, all } });

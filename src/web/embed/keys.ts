@@ -25,34 +25,34 @@ function isUsed({ key, target, defaultPrevented }: KeyboardEvent): boolean {
  * Returns the function to call with a key that the host page did not use, so that the figure handles it.
  */
 export function forwardKeys(post: (message: ToPage) => void): (key: string) => void {
-  let isPageFirst = false;
+  let isHostFirst = false;
   /** The events that were offered to the host page, by key. */
   const offered = new Map<string, KeyboardEvent>();
-  const pass = ({ key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): void =>
+  const forward = ({ key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): void =>
     post({ type: 'key', key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey });
-  function onKeyFirst(event: KeyboardEvent): void {
+  function onKeyCapture(event: KeyboardEvent): void {
     const { key, target, isTrusted } = event;
-    if (key === 'Tab' || clicker.has(key)) isPageFirst = key !== 'Tab';
+    if (key === 'Tab' || clicker.has(key)) isHostFirst = key !== 'Tab';
     const isTyping = target instanceof Element && target.closest(typing) !== null;
-    const isOffered = isTrusted && isPageFirst && shared.has(key) && !isTyping;
+    const isOffered = isTrusted && isHostFirst && shared.has(key) && !isTyping;
     if (!isOffered && !clicker.has(key)) return void (isTrusted && offered.delete(key));
     event.stopImmediatePropagation();
     if (isOffered) {
       event.preventDefault();
       offered.set(key, event);
     }
-    pass(event);
+    forward(event);
   }
-  addEventListener('pointerdown', () => (isPageFirst = true), { capture: true });
-  addEventListener('keyup', ({ key }) => key === 'Tab' && (isPageFirst = false)); // it was pressed in the page
-  addEventListener('keydown', onKeyFirst, { capture: true });
-  addEventListener('keydown', (event) => !event.isTrusted || isUsed(event) || pass(event));
+  addEventListener('pointerdown', () => (isHostFirst = true), { capture: true });
+  addEventListener('keyup', ({ key }) => key === 'Tab' && (isHostFirst = false)); // Tab came from the host page
+  addEventListener('keydown', onKeyCapture, { capture: true });
+  addEventListener('keydown', (event) => !event.isTrusted || isUsed(event) || forward(event));
   return (key) => {
     const event = offered.get(key);
     const target = document.activeElement;
     if (!event || !target) return;
-    const isFree = target.dispatchEvent(new KeyboardEvent('keydown', event));
-    if (isFree && key === ' ' && target instanceof HTMLElement && target.matches('button, summary'))
+    const isUnhandled = target.dispatchEvent(new KeyboardEvent('keydown', event));
+    if (isUnhandled && key === ' ' && target instanceof HTMLElement && target.matches('button, summary'))
       target.click();
   };
 }

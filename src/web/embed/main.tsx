@@ -15,7 +15,7 @@ const place = document.getElementById('root');
 const root = place && createRoot(place);
 
 function mount(opened: Opened): Opened {
-  if (opened.refusal) controls.pause(); // the run before it
+  if (opened.refusal) controls.pause(); // stops the previous run
   root?.render(<EmbedPage {...opened} search={location.search} />);
   return opened;
 }

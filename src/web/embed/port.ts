@@ -48,26 +48,27 @@ export function answerOn(port: MessagePort, { first, show }: Scenes): void {
   post({ type: 'hello' });
   const onUnusedKey = forwardKeys(post);
   /** Resolves with whether the latest figure has opened. The host page's requests wait for it. */
-  let scene = opened(first, post);
+  let opening = opened(first, post);
   /**
    * The latest message. A slider sends `show` faster than runs open, so all but the last waiting one are
    * skipped.
    */
-  let last: ToFrame | null = null;
+  let lastMessage: ToFrame | null = null;
   port.onmessage = ({ data }) => {
     const message = readToFrame(data);
-    if (message) last = message;
+    if (message) lastMessage = message;
     if (message?.type === 'show') {
       const { query: search, run } = message;
-      const isOvertaken = () => last !== message && last?.type === 'show' && last.query.includes('setting=');
-      scene = scene.then((isOpen) => {
-        if (isOvertaken()) return isOpen;
+      const isSuperseded = () =>
+        lastMessage !== message && lastMessage?.type === 'show' && lastMessage.query.includes('setting=');
+      opening = opening.then((isOpen) => {
+        if (isSuperseded()) return isOpen;
         endGlide();
         return opened(show({ search, hash: run && `#${run}` }), post);
       });
-    } else if (message?.type === 'restore') scene = scene.then((isOpen) => isOpen && wake(message, post));
+    } else if (message?.type === 'restore') opening = opening.then((isOpen) => isOpen && wake(message, post));
     else if (message?.type === 'unusedKey') onUnusedKey(message.key);
-    else if (message) void scene.then((isOpen) => isOpen && obey(message, post));
+    else if (message) void opening.then((isOpen) => isOpen && obey(message, post));
   };
   postTime(post);
   postState(post);
@@ -79,8 +80,8 @@ export function answerOn(port: MessagePort, { first, show }: Scenes): void {
  * Resolves with true when the engine has the figure's run. If the run was refused, it reports that to the
  * host page and resolves with false.
  */
-async function opened(scene: Promise<Shown>, post: Post): Promise<boolean> {
-  const { refusal } = await scene;
+async function opened(result: Promise<Shown>, post: Post): Promise<boolean> {
+  const { refusal } = await result;
   if (refusal) post({ type: 'refused', reason: reasonOf(refusal), isExplained: hasTranscript() });
   else await until(({ run }) => run !== null);
   return !refusal;
@@ -114,11 +115,11 @@ const reasonOf = (refusal: ShareRefusal): string =>
     ? describeMistake({ ...refusal, message: refusal.expected })
     : `the run is refused: ${refusal.why}`;
 
-const until = (holds: (state: State) => boolean): Promise<void> =>
+const until = (predicate: (state: State) => boolean): Promise<void> =>
   new Promise((resolve) => {
-    if (holds(useStore.getState())) return resolve();
+    if (predicate(useStore.getState())) return resolve();
     const stop = useStore.subscribe((state) => {
-      if (!holds(state)) return;
+      if (!predicate(state)) return;
       stop();
       resolve();
     });
@@ -193,43 +194,43 @@ function moment(): ToPage {
 function postTime(post: Post): void {
   let timer = 0;
   let postedAt = -Infinity;
-  const say = (): void => {
+  const postNow = (): void => {
     timer = 0;
     if (!frames.current() || controls.isSeeking()) return;
     postedAt = performance.now();
     post(moment());
   };
-  const soon = (): void => {
-    timer ||= window.setTimeout(say, Math.max(0, postedAt + POST_EVERY_MS - performance.now()));
+  const schedule = (): void => {
+    timer ||= window.setTimeout(postNow, Math.max(0, postedAt + POST_EVERY_MS - performance.now()));
   };
-  useLive.subscribe(soon);
-  ending.subscribe(soon);
-  useStore.subscribe(({ playing }, before) => playing !== before.playing && soon());
-  soon();
+  useLive.subscribe(schedule);
+  ending.subscribe(schedule);
+  useStore.subscribe(({ playing }, before) => playing !== before.playing && schedule());
+  schedule();
 }
 
 /**
  * Returns, for each mark's name, whether the run is paused at that mark. `queriedAt` is the instant at which
  * the totals were queried, and must be the mark's too.
  */
-function standsAtMarks(asked: number | undefined): Record<string, boolean> {
+function standsAtMarks(queriedAt: number | undefined): Record<string, boolean> {
   const latest = frames.current();
-  const here = marksNow().filter(({ at }) => at === asked && at === latest?.at && !latest.playing);
+  const marksHere = marksNow().filter(({ at }) => at === queriedAt && at === latest?.at && !latest.playing);
   const all = controls.opened()?.marks ?? [];
-  return Object.fromEntries(all.map(({ name }) => [name, here.some((mark) => mark.name === name)]));
+  return Object.fromEntries(all.map(({ name }) => [name, marksHere.some((mark) => mark.name === name)]));
 }
 
 /** Queries the totals and sends the figure's state, unless a seek is in progress. */
 async function sayState(post: Post): Promise<void> {
-  const isStill = () => controls.hasArrived() && !controls.isSeeking() && !useStore.getState().isJumping;
-  const asked = frames.current()?.at;
-  const totals = asked !== undefined && isStill() ? await controls.totals() : null;
-  if (!totals || !isStill()) return;
+  const isSettled = () => controls.hasArrived() && !controls.isSeeking() && !useStore.getState().isJumping;
+  const queriedAt = frames.current()?.at;
+  const totals = queriedAt !== undefined && isSettled() ? await controls.totals() : null;
+  if (!totals || !isSettled()) return;
   const state = {
     totals: inSeconds(totals),
     numbers: printTotals(totals),
     headline: useDirection.getState().shown,
-    marks: standsAtMarks(asked),
+    marks: standsAtMarks(queriedAt),
     beats: { next: beats.getState().next !== null, back: beats.getState().back !== null },
   };
   post({ type: 'state', json: JSON.stringify(state) });
@@ -238,33 +239,33 @@ async function sayState(post: Post): Promise<void> {
 /** Sends the totals and the headline whenever they may have changed. The element ignores repeats. */
 function postState(post: Post): void {
   let timer = 0;
-  const soon = (): void => {
+  const schedule = (): void => {
     timer ||= window.setTimeout(() => {
       timer = 0;
       void sayState(post);
     });
   };
-  beats.subscribe(soon);
-  useLive.subscribe(soon);
-  useDirection.subscribe(soon);
-  soon();
+  beats.subscribe(schedule);
+  useLive.subscribe(schedule);
+  useDirection.subscribe(schedule);
+  schedule();
 }
 
 /**
  * Sends `ready` when a run has reached its first instant, and then each of its notes, except during a seek.
  */
 function postNotes(post: Post): void {
-  let ready = 0;
+  let readyRun = 0;
   /** Whether a seek is in progress. A seek begins and ends with a frame that has `reset`. */
   let isJumping = false;
   frames.subscribe(({ run, at, reset, fresh }) => {
-    if (run !== ready && at >= (controls.opened()?.from ?? Infinity)) {
-      ready = run;
+    if (run !== readyRun && at >= (controls.opened()?.from ?? Infinity)) {
+      readyRun = run;
       post(moment());
       post({ type: 'ready' });
     }
     if (reset) isJumping = controls.isSeeking();
-    if (run !== ready || reset || isJumping) return;
+    if (run !== readyRun || reset || isJumping) return;
     for (const note of fresh) {
       const about = 'about' in note && typeof note.about === 'string' ? note.about : '';
       post({ type: 'note', what: note.type, process: note.process, about, at: note.at / SECOND_US });
@@ -273,12 +274,12 @@ function postNotes(post: Post): void {
 }
 
 function postProblems(post: Post): void {
-  const say = ({ problem, run }: State): void => {
+  const postProblem = ({ problem, run }: State): void => {
     if (problem?.kind === 'missing' && !run)
       post({ type: 'error', reason: 'the engine could not be loaded' });
     if (problem?.kind === 'panic') post({ type: 'error', reason: problem.report });
     if (problem?.kind === 'engine') post({ type: 'error', reason: problem.text });
   };
-  useStore.subscribe((state, before) => state.problem !== before.problem && say(state));
-  say(useStore.getState());
+  useStore.subscribe((state, before) => state.problem !== before.problem && postProblem(state));
+  postProblem(useStore.getState());
 }

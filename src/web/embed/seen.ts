@@ -5,13 +5,13 @@ import { controls, useStore } from '../store';
 /** Autoplay starts when half of the iframe is visible, or this much of a tall one. */
 const ENOUGH_PX = 280;
 
-const seen = { any: true, enough: false, keptAwake: 0 };
+const seen = { isVisible: true, isMostlyVisible: false, keepAwakeCount: 0 };
 /** The opened run that waits for autoplay. */
 let waiting: object | null = null;
 
 function follow(): void {
-  controls.sleep(!seen.any && seen.keptAwake === 0);
-  if (!seen.enough || waiting === null) return;
+  controls.sleep(!seen.isVisible && seen.keepAwakeCount === 0);
+  if (!seen.isMostlyVisible || waiting === null) return;
   if (waiting === useStore.getState().opened) controls.play();
   waiting = null;
 }
@@ -22,8 +22,8 @@ export function watchSight(): void {
     (entries) => {
       const entry = entries.at(-1);
       if (!entry) return;
-      seen.any = entry.isIntersecting;
-      seen.enough = entry.intersectionRatio >= 0.5 || entry.intersectionRect.height >= ENOUGH_PX;
+      seen.isVisible = entry.isIntersecting;
+      seen.isMostlyVisible = entry.intersectionRatio >= 0.5 || entry.intersectionRect.height >= ENOUGH_PX;
       follow();
     },
     { threshold },
@@ -46,12 +46,12 @@ export const isWaitingToPlay = (): boolean => waiting !== null && waiting === us
 
 /** Keeps simulated time running until `work` settles, even outside the viewport. */
 export async function awake<T>(work: Promise<T>): Promise<T> {
-  seen.keptAwake += 1;
+  seen.keepAwakeCount += 1;
   follow();
   try {
     return await work;
   } finally {
-    seen.keptAwake -= 1;
+    seen.keepAwakeCount -= 1;
     follow();
   }
 }

@@ -53,7 +53,7 @@ const settingsIn = (search: string): readonly Setting[] =>
     return [name, value.join('=')];
   });
 
-let latest: { readonly text: string; readonly done: CarriedOut } | undefined;
+let latest: { readonly text: string; readonly result: CarriedOut } | undefined;
 
 /**
  * Returns how to open a transcript's run, or why it is refused. A transcript's commands wait for their
@@ -66,19 +66,20 @@ async function arriveAtTranscript(text: string, query: Query): Promise<Arrival |
   const settings = settingsIn(location.search);
   const script = parseFigureScript(text, query, settings);
   if (isMistake(script)) return refuse(script);
-  const before = latest?.text === text ? latest.done : undefined;
-  const carrying =
+  const before = latest?.text === text ? latest.result : undefined;
+  const pendingResult =
     settings.length === 0
       ? carryOutScript(script)
       : import('./rerun').then(({ rerun }) => rerun(script, before));
-  const done = await carrying.catch(() => null);
-  if (!done) return { why: 'unreadable' };
-  if ('mistake' in done) return refuse(done.mistake);
-  latest = { text, done };
-  for (const hint of [...script.hints, ...done.hints]) tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
-  if (settings.length === 0 && !isSameRun(done.hash, hashNamedIn(script) ?? done.hash)) tellOfOtherHash();
-  const { config, seed, timeline, end } = done.triple;
-  const authored = authoredOf(script, done.instants);
+  const result = await pendingResult.catch(() => null);
+  if (!result) return { why: 'unreadable' };
+  if ('mistake' in result) return refuse(result.mistake);
+  latest = { text, result };
+  for (const hint of [...script.hints, ...result.hints])
+    tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
+  if (settings.length === 0 && !isSameRun(result.hash, hashNamedIn(script) ?? result.hash)) tellOfOtherHash();
+  const { config, seed, timeline, end } = result.triple;
+  const authored = authoredOf(script, result.instants);
   const { t, until, speed, autoplay, present } = parseQuery(location.search, authored.marks);
   const opening = {
     config: onPage(config),
@@ -93,7 +94,7 @@ async function arriveAtTranscript(text: string, query: Query): Promise<Arrival |
     start: { opening, playing: false, speed: speed ?? 1, director: speed === null },
     follow() {
       if (settings.length === 0) return void ((autoplay ?? !present) && playWhenSeen());
-      controls.seek(typeof until === 'number' ? until : end); // a slider is answered with the outcome
+      controls.seek(typeof until === 'number' ? until : end); // after a slider moves, show the outcome
       void awake(controls.arrival());
     },
   };

@@ -42,8 +42,8 @@ export interface Scene {
  * Returns the query string and hash that describe an element's figure. `defaults` are parameters that come
  * from the host page, such as its theme. An attribute of the same name overrides one.
  */
-export function sceneOf(element: Element, given: string[][], transcript: string | null): Scene {
-  const query = new URLSearchParams(given);
+export function sceneOf(element: Element, defaults: string[][], transcript: string | null): Scene {
+  const query = new URLSearchParams(defaults);
   for (const name of parameters) {
     const value = element.getAttribute(name);
     if (value !== null) query.set(name, value);
@@ -67,10 +67,10 @@ export function maxWidthOf(width: string | null): string {
  * Returns the URL of embed.html on the site at `siteUrl`, which is the site's folder or a file in it. Returns
  * null if that is not an HTTP or HTTPS URL.
  */
-export function framePage(place: string | null, base: string): URL | null {
-  if (place === null) return null;
+export function framePage(siteUrl: string | null, base: string): URL | null {
+  if (siteUrl === null) return null;
   try {
-    const site = new URL(place, base);
+    const site = new URL(siteUrl, base);
     const page = site.pathname.endsWith('/embed.htm') ? 'embed.htm' : 'embed.html'; // a copy that no server redirects
     site.pathname = site.pathname.replace(/(\/[^/]*\.\w+)?\/?$/, '/');
     return site.protocol.startsWith('http') ? new URL(page, site) : null;

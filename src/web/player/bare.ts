@@ -40,11 +40,11 @@ function stageHeight(element: Element): number {
  */
 export function heightOf(element: Element): number {
   if (!isBare(element)) return heights.boxed;
-  const drawn = Number(element.querySelector('img')?.getAttribute('height'));
+  const pictureHeight = Number(element.querySelector('img')?.getAttribute('height'));
   const headline = element.getAttribute('headline') === 'none' ? 0 : heights.headline;
   const bar = (element.getAttribute('controls') ?? 'none') === 'none' ? 0 : heights.bar;
   const traffic = isOn(element, 'traffic') ? heights.traffic : 0;
-  return (drawn || stageHeight(element) + headline) + traffic + bar;
+  return (pictureHeight || stageHeight(element) + headline) + traffic + bar;
 }
 
 /**
@@ -52,12 +52,13 @@ export function heightOf(element: Element): number {
  * `theme`. It also sets `--hashslot-paper` on the figure's wrapper.
  */
 export function coloursOf(element: Element, probe: Element): string[][] {
-  const box = element.closest<HTMLElement>('.hashslot-steps') ?? element.closest<HTMLElement>('div.hashslot');
-  const isTaken = isBare(element) && !element.hasAttribute('theme');
-  if (!box && !isTaken) return [];
+  const wrapper =
+    element.closest<HTMLElement>('.hashslot-steps') ?? element.closest<HTMLElement>('div.hashslot');
+  const inheritsColours = isBare(element) && !element.hasAttribute('theme');
+  if (!wrapper && !inheritsColours) return [];
   const paper = paperAt(element, probe);
-  box?.style.setProperty('--hashslot-paper', paper);
-  return isTaken
+  wrapper?.style.setProperty('--hashslot-paper', paper);
+  return inheritsColours
     ? [
         ['paper', paper],
         ['ink', getComputedStyle(element).color],

@@ -14,13 +14,13 @@ export class Channel {
   #port: MessagePort | null = null;
   #isHeld = false;
   /** The messages that could not be sent yet: every request, and the latest message of each other type. */
-  readonly #early = new Map<string, ToFrame>();
+  readonly #queue = new Map<string, ToFrame>();
   readonly #pending = new Map<number, Pending>();
   /** The ids of the promises that resolve when playback starts. */
-  readonly #starting: number[] = [];
-  #count = 0;
+  readonly #playRequestIds: number[] = [];
+  #lastId = 0;
   /** How many messages have been sent or queued. */
-  said = 0;
+  sentCount = 0;
 
   /** Whether no request is waiting for its answer. */
   get isIdle(): boolean {
@@ -34,7 +34,7 @@ export class Channel {
     this.hold(this.#isHeld);
   }
 
-  isOn(port: MessagePort): boolean {
+  uses(port: MessagePort): boolean {
     return this.#port === port;
   }
 
@@ -44,29 +44,29 @@ export class Channel {
    */
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
-    const early = [...this.#early.values()];
-    this.#early.clear();
-    for (const message of early) this.say(message);
+    const queued = [...this.#queue.values()];
+    this.#queue.clear();
+    for (const message of queued) this.send(message);
   }
 
-  say(message: ToFrame): void {
-    this.said++;
+  send(message: ToFrame): void {
+    this.sentCount++;
     if (this.#port && (!this.#isHeld || message.type === 'show')) return this.#port.postMessage(message);
     const kind = 'id' in message ? `${message.id}` : message.type;
-    this.#early.delete(kind);
-    this.#early.set(kind, message);
+    this.#queue.delete(kind);
+    this.#queue.set(kind, message);
   }
 
-  ask(request: Request): Promise<string> {
-    const id = ++this.#count;
-    this.say({ ...request, id });
+  request(message: Request): Promise<string> {
+    const id = ++this.#lastId;
+    this.send({ ...message, id });
     return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
   }
 
   /**
    * Settles the promise of a request: rejects it with `refusal`, or resolves it with `text` if that is empty.
    */
-  answer(id: number, text: string, refusal = ''): void {
+  settle(id: number, text: string, refusal = ''): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
     if (refusal) pending?.reject(new Error(refusal));
@@ -75,20 +75,20 @@ export class Channel {
 
   /** Returns a promise that `resolvePlaying` resolves and `rejectAll` rejects. */
   untilPlaying(): Promise<string> {
-    const id = ++this.#count;
-    this.#starting.push(id);
+    const id = ++this.#lastId;
+    this.#playRequestIds.push(id);
     return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
   }
 
-  playing(): void {
-    for (const id of this.#starting.splice(0)) this.answer(id, '');
+  resolvePlaying(): void {
+    for (const id of this.#playRequestIds.splice(0)) this.settle(id, '');
   }
 
   /** Rejects all pending requests, and removes them from the queue so that they are not sent later. */
   rejectAll(reason: string): void {
     for (const id of this.#pending.keys()) {
-      this.#early.delete(`${id}`);
-      this.answer(id, '', reason);
+      this.#queue.delete(`${id}`);
+      this.settle(id, '', reason);
     }
   }
 }

@@ -22,24 +22,24 @@ function isInSight(figure: Element): boolean {
 
 function onKey(event: KeyboardEvent): void {
   const { key, target, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
-  const way = ways[key];
-  const keepers = `input, select, textarea, [contenteditable]${key === ' ' ? ', button, summary' : ''}`;
+  const direction = ways[key];
+  const keyConsumers = `input, select, textarea, [contenteditable]${key === ' ' ? ', button, summary' : ''}`;
   if (
-    !way ||
+    !direction ||
     ctrlKey ||
     metaKey ||
     altKey ||
     shiftKey ||
-    (target instanceof Element && target.closest(keepers))
+    (target instanceof Element && target.closest(keyConsumers))
   )
     return;
   const figures = [...document.querySelectorAll('hashslot-player[present]')]
     .filter(isInSight)
     .flatMap((each) => directed.get(each) ?? []);
-  for (const figure of figures.filter((each) => each.state()?.beats?.[way])) {
+  for (const figure of figures.filter((each) => each.state()?.beats?.[direction])) {
     event.preventDefault();
     event.stopImmediatePropagation();
-    if (!repeat) figure.cue('beat', way).catch(() => undefined); // the element shows the reason
+    if (!repeat) figure.cue('beat', direction).catch(() => undefined); // the element shows the reason
   }
 }
 

@@ -50,24 +50,26 @@ export class HashslotPlayer extends HTMLElement {
     this.#update();
   };
   readonly #poster = new Poster(this, this.#slot, () => void this.play().catch(() => undefined)); // the element shows the reason
-  readonly #observer = new IntersectionObserver((seen) => this.#near(seen), { rootMargin: '100%' });
+  readonly #observer = new IntersectionObserver((entries) => this.#onIntersection(entries), {
+    rootMargin: '100%',
+  });
   readonly #channel = new Channel();
-  readonly #transcript = watchTranscript(this, () => this.#update());
+  readonly #readTranscript = watchTranscript(this, () => this.#update());
   readonly #sleep = new Sleep(this.#channel, {
-    scene: () => (this.getAttribute('loading') === 'eager' || this.#failure !== null ? null : this.#scene),
+    source: () => (this.getAttribute('loading') === 'eager' || this.#failure !== null ? null : this.#source),
     close: () => {
-      this.#isWanted = false;
-      this.#close();
+      this.#shouldLoad = false;
+      this.#removeIframe();
     },
   });
   /** The `NAME=VALUE` settings that sliders in the text have chosen, by name. */
   readonly #settings = new Map<string, string>();
-  #frame: HTMLIFrameElement | null = null;
-  #scene: Scene | null = null;
+  #iframe: HTMLIFrameElement | null = null;
+  #source: Scene | null = null;
   #state: FigureState | null = null;
-  #isWanted = false;
+  #shouldLoad = false;
   /** The source or failure that was applied last, as JSON, to detect a change. */
-  #shown = '';
+  #appliedJson = '';
   /** The reason why there is no run. It is cleared when the attributes change or a run becomes ready. */
   #failure: string | null = null;
   #at = 0;
@@ -95,7 +97,7 @@ export class HashslotPlayer extends HTMLElement {
       state: () => this.#state,
       set: (name, value) => {
         this.#settings.set(name, `${name}=${value}`);
-        this.#isWanted = true;
+        this.#shouldLoad = true;
         this.#state = null; // it was that of another run
         this.#update();
       },
@@ -106,7 +108,7 @@ export class HashslotPlayer extends HTMLElement {
     stylePicture(this);
     const loading = this.getAttribute('loading');
     if (loading === 'click') this.#poster.show();
-    this.#isWanted = loading === 'eager';
+    this.#shouldLoad = loading === 'eager';
     this.#update();
     this.#observer.observe(this);
     for (const type of PRINT_EVENTS) addEventListener(type, this.#onPrint);
@@ -119,8 +121,8 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   attributeChangedCallback(name: string): void {
-    if (this.#frame) this.#frame.title = this.title;
-    if (name === 'src' && this.#isWanted) this.#unload();
+    if (this.#iframe) this.#iframe.title = this.title;
+    if (name === 'src' && this.#shouldLoad) this.#unload();
     queueMicrotask(() => this.#update()); // several attributes are one change
   }
 
@@ -139,7 +141,7 @@ export class HashslotPlayer extends HTMLElement {
   }
   set currentTime(seconds: number) {
     this.#at = Math.min(3600, Math.max(0, seconds || 0));
-    this.#say({ type: 'seek', at: this.#at });
+    this.#send({ type: 'seek', at: this.#at });
   }
 
   /** The speed, in simulated seconds per real second. The figure chooses it until the page sets it. */
@@ -148,7 +150,7 @@ export class HashslotPlayer extends HTMLElement {
   }
   set playbackRate(speed: number) {
     this.#speed = Math.min(100, Math.max(0.001, speed || 1));
-    this.#say({ type: 'speed', speed: this.#speed });
+    this.#send({ type: 'speed', speed: this.#speed });
   }
 
   /** The run's counters, such as lost writes, or null until the figure has loaded. */
@@ -178,62 +180,62 @@ export class HashslotPlayer extends HTMLElement {
 
   pause(): void {
     this.#paused = true;
-    this.#say({ type: 'pause' });
+    this.#send({ type: 'pause' });
   }
 
   /** Carries out a line of a transcript, such as `kill n1`. Rejects with the reason when it is refused. */
   async act(line: string): Promise<void> {
-    this.#need(line);
-    await this.#channel.ask({ type: 'act', line });
+    this.#prepareRequest(line);
+    await this.#channel.request({ type: 'act', line });
   }
 
   /** Sends a command as in redis-cli, such as `GET foo`, through a client that follows redirects, or `to` one server. */
   async command(line: string, to = ''): Promise<CommandReply> {
-    this.#need(line);
+    this.#prepareRequest(line);
     if (typeof to !== 'string' || to.length > 100) throw new TypeError('expected a name such as n1');
-    return JSON.parse(await this.#channel.ask({ type: 'command', line, to })) as CommandReply;
+    return JSON.parse(await this.#channel.request({ type: 'command', line, to })) as CommandReply;
   }
 
   /** Returns a URL that opens the current run in the playground. */
   async link(): Promise<string> {
-    this.#need();
-    return this.#channel.ask({ type: 'link' });
+    this.#prepareRequest();
+    return this.#channel.request({ type: 'link' });
   }
 
   async #start(type: 'play' | 'replay'): Promise<void> {
-    this.#need();
+    this.#prepareRequest();
     this.#paused = false;
-    this.#channel.say({ type });
+    this.#channel.send({ type });
     if (this.#reported.paused) await this.#channel.untilPlaying();
   }
 
   async #cue(cue: Cue, value: string): Promise<void> {
     if (this.#poster.isWaiting && (cue === 'step' || cue === 'point')) return; // only a click loads it
-    this.#need(value);
-    await this.#channel.ask({ type: 'cue', cue, value });
+    this.#prepareRequest(value);
+    await this.#channel.request({ type: 'cue', cue, value });
   }
 
   /** Starts loading the figure for a request. Throws if `line` is invalid or the figure has failed. */
-  #need(line = ''): void {
+  #prepareRequest(line = ''): void {
     if (typeof line !== 'string' || line.length > LONGEST_TEXT)
       throw new TypeError('expected a line of text');
-    this.#isWanted = true;
+    this.#shouldLoad = true;
     this.#update();
     if (this.#failure !== null) throw new Error(this.#failure);
   }
 
   /** Sends a message to the iframe, after applying any attributes that were set just before. */
-  #say(message: ToFrame): void {
-    this.#isWanted ||= this.#sleep.isAsleep;
-    if (this.#frame || this.#sleep.isAsleep) this.#update();
-    this.#channel.say(message);
+  #send(message: ToFrame): void {
+    this.#shouldLoad ||= this.#sleep.isAsleep;
+    if (this.#iframe || this.#sleep.isAsleep) this.#update();
+    this.#channel.send(message);
   }
 
-  #near(seen: readonly IntersectionObserverEntry[]): void {
-    this.#sleep.isFar = !seen.at(-1)?.isIntersecting;
-    this.#sleep.postpone();
+  #onIntersection(entries: readonly IntersectionObserverEntry[]): void {
+    this.#sleep.isFar = !entries.at(-1)?.isIntersecting;
+    this.#sleep.restartTimer();
     if (this.#sleep.isFar || this.#poster.isWaiting) return;
-    this.#isWanted = true;
+    this.#shouldLoad = true;
     this.#update();
   }
 
@@ -253,82 +255,82 @@ export class HashslotPlayer extends HTMLElement {
     this.#slot.style.maxWidth = maxWidth;
     this.#slot.classList.toggle('limited', maxWidth !== '');
     const colours = coloursOf(this, this.#probe);
-    if (!this.#isWanted) return;
+    if (!this.#shouldLoad) return;
     if (this.#sleep.isAsleep) void this.#sleep.wake((kept) => this.#show(kept)).then(() => this.#reveal());
-    const source = this.#transcript(this.#texts);
-    if (!source) {
+    const transcript = this.#readTranscript(this.#texts);
+    if (!transcript) {
       // Another file is downloading, so the failure of the last one no longer applies.
-      if (this.#failure !== null) [this.#failure, this.#shown] = [null, ''];
+      if (this.#failure !== null) [this.#failure, this.#appliedJson] = [null, ''];
       return this.#channel.hold(true);
     }
-    const given = [
+    const defaults = [
       ['theme', scheme],
       ...colours,
       ...[...this.#settings.values()].map((one) => ['setting', one]),
     ];
-    const scene = 'packed' in source ? sceneOf(this, given, source.packed) : source;
-    const before = this.#shown;
-    this.#shown = JSON.stringify(scene);
-    if (this.#shown !== before) {
-      if ('failure' in scene) {
-        this.#unload(scene.failure);
-        this.#shown = JSON.stringify(scene);
-        this.#refuse(scene.failure, scene.failure);
-      } else this.#show(scene);
+    const source = 'packed' in transcript ? sceneOf(this, defaults, transcript.packed) : transcript;
+    const before = this.#appliedJson;
+    this.#appliedJson = JSON.stringify(source);
+    if (this.#appliedJson !== before) {
+      if ('failure' in source) {
+        this.#unload(source.failure);
+        this.#appliedJson = JSON.stringify(source);
+        this.#fail(source.failure, source.failure);
+      } else this.#show(source);
     }
-    if (this.#frame) this.#frame.style.colorScheme = isBare(this) ? scheme : ''; // with another one, it is not transparent
-    if (this.#frame) this.#frame.style.maxWidth = maxWidth;
+    if (this.#iframe) this.#iframe.style.colorScheme = isBare(this) ? scheme : ''; // another scheme makes it opaque
+    if (this.#iframe) this.#iframe.style.maxWidth = maxWidth;
     this.#channel.hold(false);
   }
 
-  #show(scene: Scene): void {
-    this.#scene = scene;
-    const isSilent = this.#frame !== null && this.#alert.textContent !== '';
-    if (!isSilent) this.#recover();
-    if (this.#frame) return this.#channel.say({ type: 'show', ...scene });
+  #show(source: Scene): void {
+    this.#source = source;
+    const isUnanswered = this.#iframe !== null && this.#alert.textContent !== '';
+    if (!isUnanswered) this.#clearFailure();
+    if (this.#iframe) return this.#channel.send({ type: 'show', ...source });
     const src = this.getAttribute('src') ?? home.script;
     const page = framePage(src, document.baseURI);
-    if (!page) return this.#refuse('src is not the address of the site', this.#texts.noSite(src ?? '""'));
-    this.#frame = createFrame(page, scene, this.#channel, {
-      onMessage: (message) => this.#hear(message),
-      onSilence: () => this.#refuse(NO_ANSWER, this.#texts.noSite(page.href)),
+    if (!page) return this.#fail('src is not the address of the site', this.#texts.noSite(src ?? '""'));
+    this.#iframe = createFrame(page, source, this.#channel, {
+      onMessage: (message) => this.#onMessage(message),
+      onTimeout: () => this.#fail(NO_ANSWER, this.#texts.noSite(page.href)),
     });
-    this.#frame.title = this.title;
-    this.#poster.wait();
-    this.shadowRoot?.append(this.#frame);
+    this.#iframe.title = this.title;
+    this.#poster.showLoading();
+    this.shadowRoot?.append(this.#iframe);
   }
 
   #reveal(): void {
-    this.#slot.classList.toggle('live', this.#frame !== null);
-    if (!this.#frame) return;
-    if (this.#poster.hasFocus) this.#frame.focus();
+    this.#slot.classList.toggle('live', this.#iframe !== null);
+    if (!this.#iframe) return;
+    if (this.#poster.hasFocus) this.#iframe.focus();
     this.#poster.remove();
   }
 
-  #close(): void {
-    this.#frame?.remove();
-    this.#frame = this.#scene = null;
+  #removeIframe(): void {
+    this.#iframe?.remove();
+    this.#iframe = this.#source = null;
     this.#channel.connect(null);
     this.#reveal();
   }
 
   #unload(reason = 'the scene was closed'): void {
-    this.#close();
+    this.#removeIframe();
     this.#sleep.forget();
     this.#channel.rejectAll(reason);
-    this.#shown = '';
+    this.#appliedJson = '';
     this.#paused = true;
     this.#reported = nowhere;
   }
 
-  #hear(message: ToPage): void {
-    this.#sleep.postpone();
+  #onMessage(message: ToPage): void {
+    this.#sleep.restartTimer();
     if (this.#sleep.isWaking && ['ready', 'time', 'state', 'note'].includes(message.type)) return;
     switch (message.type) {
       case 'hello':
-        return this.#recover();
+        return this.#clearFailure();
       case 'ready':
-        this.#recover();
+        this.#clearFailure();
         this.#reveal();
         return this.#dispatch('ready');
       case 'state':
@@ -336,42 +338,42 @@ export class HashslotPlayer extends HTMLElement {
         this.#state = JSON.parse(message.json) as FigureState;
         return this.#dispatch('statechange');
       case 'time':
-        return this.#follow(message);
+        return this.#onTime(message);
       case 'note': {
         const { what, process, about, at } = message;
         return this.#dispatch('note', { type: what, process, about, at } satisfies Happening);
       }
       case 'answer':
-        return this.#channel.answer(message.id, message.text, message.refusal);
+        return this.#channel.settle(message.id, message.text, message.refusal);
       case 'key': {
-        if (this.shadowRoot?.activeElement !== this.#frame) return; // only what a person presses in the frame
+        if (this.shadowRoot?.activeElement !== this.#iframe) return; // only real key presses in the iframe
         const init = { ...message, bubbles: true, composed: true, cancelable: true };
         const isUnused = this.dispatchEvent(new KeyboardEvent('keydown', init));
-        return isUnused ? this.#channel.say({ type: 'unusedKey', key: message.key }) : undefined;
+        return isUnused ? this.#channel.send({ type: 'unusedKey', key: message.key }) : undefined;
       }
       case 'refused':
         if (message.isExplained || isBare(this)) this.#reveal();
-        return this.#refuse(message.reason);
+        return this.#fail(message.reason);
       case 'error':
         this.#channel.rejectAll(message.reason);
         return this.#dispatch('error', message.reason);
     }
   }
 
-  #follow(moment: Moment): void {
+  #onTime(moment: Moment): void {
     const { at, paused, ended } = this.#reported;
     this.#reported = moment;
     this.#at = moment.at;
     this.#speed = moment.speed;
     this.#paused = moment.paused;
     if (moment.paused !== paused) this.#dispatch(paused ? 'play' : 'pause');
-    if (!moment.paused) this.#channel.playing();
+    if (!moment.paused) this.#channel.resolvePlaying();
     if (moment.at !== at) this.#dispatch('timeupdate');
     if (moment.ended && !ended) this.#dispatch('ended');
   }
 
   /** Reports that there is no run. The element shows `sentence` if the iframe cannot explain it. */
-  #refuse(reason: string, sentence = ''): void {
+  #fail(reason: string, sentence = ''): void {
     this.#failure = reason;
     if (!this.#poster.isWaiting) this.#poster.remove();
     this.#paused = true;
@@ -381,7 +383,7 @@ export class HashslotPlayer extends HTMLElement {
     this.#dispatch('error', reason);
   }
 
-  #recover(): void {
+  #clearFailure(): void {
     this.#failure = null;
     this.#alert.textContent = '';
   }

@@ -13,29 +13,34 @@ const ANSWER_WITHIN_MS = 5000;
 
 interface Hearing {
   onMessage(message: ToPage): void;
-  onSilence(): void;
+  onTimeout(): void;
 }
 
 /**
  * Creates an iframe that shows `source` in the page at `embedUrl`, and connects `channel` to it once it has
  * loaded.
  */
-export function createFrame(page: URL, scene: Scene, channel: Channel, hearing: Hearing): HTMLIFrameElement {
-  const frame = document.createElement('iframe');
-  frame.allow = 'fullscreen';
-  frame.src = `${page.href}${scene.query}${scene.run && `#${scene.run}`}`;
+export function createFrame(
+  embedUrl: URL,
+  source: Scene,
+  channel: Channel,
+  listener: Hearing,
+): HTMLIFrameElement {
+  const iframe = document.createElement('iframe');
+  iframe.allow = 'fullscreen';
+  iframe.src = `${embedUrl.href}${source.query}${source.run && `#${source.run}`}`;
   // Each document in the iframe gets its own port. There is a second document when a reader reloads the
   // iframe.
-  frame.onload = () => {
+  iframe.onload = () => {
     const { port1, port2 } = new MessageChannel();
-    const timer = setTimeout(() => channel.isOn(port1) && hearing.onSilence(), ANSWER_WITHIN_MS);
+    const timer = setTimeout(() => channel.uses(port1) && listener.onTimeout(), ANSWER_WITHIN_MS);
     port1.onmessage = ({ data }) => {
       clearTimeout(timer);
       const message = readToPage(data);
-      if (message) hearing.onMessage(message);
+      if (message) listener.onMessage(message);
     };
-    frame.contentWindow?.postMessage(GREETING, page.origin, [port2]);
+    iframe.contentWindow?.postMessage(GREETING, embedUrl.origin, [port2]);
     channel.connect(port1);
   };
-  return frame;
+  return iframe;
 }

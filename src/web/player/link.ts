@@ -18,20 +18,22 @@ interface Parts {
   readonly slot: HTMLSlotElement;
   readonly signal: AbortSignal;
   /** Shows an author's mistake beside the link. An empty message removes it. */
-  complain(message: string): void;
+  showMistake(message: string): void;
 }
 
 /** Returns the figure that a link controls, and shows a mistake if there is none. */
-function figureFor({ link, complain }: Parts) {
+function figureFor({ link, showMistake }: Parts) {
   const figure = figureOf(link);
-  complain(figure ? '' : `there is no figure with id=${link.getAttribute('figure')}`);
+  showMistake(figure ? '' : `there is no figure with id=${link.getAttribute('figure')}`);
   return figure;
 }
 
-function cue(parts: Parts, name: Cue, value = parts.value): void {
-  const figure = figureFor(parts);
+function cue(context: Parts, name: Cue, value = context.value): void {
+  const figure = figureFor(context);
   figure?.cue(name, value).catch(({ message }: Error) => {
-    parts.complain(message === NO_ANSWER ? inLanguage(startTexts, figure.element.lang).noAnswer : message);
+    context.showMistake(
+      message === NO_ANSWER ? inLanguage(startTexts, figure.element.lang).noAnswer : message,
+    );
   });
 }
 
@@ -54,24 +56,24 @@ function button({ slot }: Parts, press: () => void): HTMLElement {
  * Returns a button that brings the figure into the viewport and sends it a cue. Outside the viewport, a
  * figure's time stops.
  */
-const showing = (parts: Parts, name: Cue): HTMLElement =>
-  button(parts, () => {
-    const figure = figureOf(parts.link);
-    if (figure) showFigure(figure.element, parts.link);
-    if (parts.link.hasAttribute('step')) markStep(parts.link);
-    cue(parts, name);
+const showing = (context: Parts, name: Cue): HTMLElement =>
+  button(context, () => {
+    const figure = figureOf(context.link);
+    if (figure) showFigure(figure.element, context.link);
+    if (context.link.hasAttribute('step')) markStep(context.link);
+    cue(context, name);
   });
 
-function step(parts: Parts): Node[] {
-  addStep(parts.link, () => cue(parts, 'step'), parts.signal);
-  return [showing(parts, 'go')];
+function step(context: Parts): Node[] {
+  addStep(context.link, () => cue(context, 'step'), context.signal);
+  return [showing(context, 'go')];
 }
 
-function point(parts: Parts): Node[] {
-  const on = () => cue(parts, 'point');
-  const off = () => cue(parts, 'point', '');
+function point(context: Parts): Node[] {
+  const on = () => cue(context, 'point');
+  const off = () => cue(context, 'point', '');
   return [
-    Object.assign(button(parts, on), { onpointerenter: on, onfocus: on, onpointerleave: off, onblur: off }),
+    Object.assign(button(context, on), { onpointerenter: on, onfocus: on, onpointerleave: off, onblur: off }),
   ];
 }
 
@@ -79,36 +81,36 @@ function point(parts: Parts): Node[] {
  * Returns the nodes that show a live total, such as `writesLost`. With `NAME at MARK`, the number updates
  * only while the figure is paused at that mark.
  */
-function total({ link, value, slot, signal, complain }: Parts): Node[] {
+function total({ link, value, slot, signal, showMistake }: Parts): Node[] {
   const [name = '', mark] = value.trim().split(/\s+at\s+/);
   const number = document.createElement('b');
-  const follow = (): void => {
+  const update = (): void => {
     const { numbers, marks } = figureOf(link)?.state() ?? {};
     if (!numbers || !marks) return;
     const text = Object.hasOwn(numbers, name) ? (numbers[name] ?? '') : '';
-    if (text === '') complain(`expected ${Object.keys(numbers).join(', ')}, not ${name}`);
-    if (mark !== undefined && !Object.hasOwn(marks, mark)) return complain(`there is no mark ${mark}`);
+    if (text === '') showMistake(`expected ${Object.keys(numbers).join(', ')}, not ${name}`);
+    if (mark !== undefined && !Object.hasOwn(marks, mark)) return showMistake(`there is no mark ${mark}`);
     if (mark !== undefined && !marks[mark]) return;
     link.removeAttribute('aria-busy');
     if (number.textContent !== text) number.textContent = text;
   };
-  link.getRootNode().addEventListener('statechange', follow, { capture: true, signal });
-  follow();
+  link.getRootNode().addEventListener('statechange', update, { capture: true, signal });
+  update();
   return [number, slot];
 }
 
 /** Returns a slider for `set="NAME VALUE VALUE …"`, which reruns the figure with the chosen value. */
-function slider(parts: Parts): Node[] {
-  const { link, slot } = parts;
-  const [name = '', ...values] = parts.value.trim().split(/\s+/);
+function slider(context: Parts): Node[] {
+  const { link, slot } = context;
+  const [name = '', ...values] = context.value.trim().split(/\s+/);
   const input = document.createElement('input');
-  const shown = document.createElement('b');
+  const valueLabel = document.createElement('b');
   Object.assign(input, { type: 'range', min: 0, max: values.length - 1 });
   input.setAttribute('aria-label', name);
-  shown.setAttribute('aria-hidden', 'true');
-  shown.style.minWidth = `${Math.max(...values.map(({ length }) => length))}ch`; // the line must not break anew during a drag
+  valueLabel.setAttribute('aria-hidden', 'true');
+  valueLabel.style.minWidth = `${Math.max(...values.map(({ length }) => length))}ch`; // avoids a reflow during a drag
   const show = (): string => {
-    const value = (shown.textContent = values[input.valueAsNumber] ?? '');
+    const value = (valueLabel.textContent = values[input.valueAsNumber] ?? '');
     input.setAttribute('aria-valuetext', value);
     return value;
   };
@@ -120,18 +122,18 @@ function slider(parts: Parts): Node[] {
   slot.onslotchange = start; // the parser may not have read the text yet
   input.oninput = () => {
     const value = show();
-    const figure = figureFor(parts);
+    const figure = figureFor(context);
     figure?.set(name, value);
     for (const number of (link.getRootNode() as ParentNode).querySelectorAll('hashslot-link[total]'))
       if (figure && figureOf(number) === figure) number.setAttribute('aria-busy', 'true');
   };
-  return [input, shown, slot];
+  return [input, valueLabel, slot];
 }
 
 /** The render function for each attribute that chooses a kind of link. */
-const kinds: Readonly<Record<string, (parts: Parts) => Node[]>> = {
-  go: (parts) => [showing(parts, 'go')],
-  act: (parts) => [showing(parts, 'act')],
+const kinds: Readonly<Record<string, (context: Parts) => Node[]>> = {
+  go: (context) => [showing(context, 'go')],
+  act: (context) => [showing(context, 'act')],
   step,
   point,
   total,
@@ -141,28 +143,28 @@ const kinds: Readonly<Record<string, (parts: Parts) => Node[]>> = {
 export class HashslotLink extends HTMLElement {
   static readonly observedAttributes = ['figure', ...Object.keys(kinds)];
 
-  #listening: AbortController | null = null;
+  #abortController: AbortController | null = null;
 
   connectedCallback(): void {
-    this.#listening?.abort();
-    const { signal } = (this.#listening = new AbortController());
+    this.#abortController?.abort();
+    const { signal } = (this.#abortController = new AbortController());
     const root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
     styleLink(root);
     const slot = document.createElement('slot');
     const mistake = document.createElement('small');
-    const complain = (message: string): void => void (mistake.textContent = message && ` (${message})`);
-    const [name, make] = Object.entries(kinds).find(([kind]) => this.hasAttribute(kind)) ?? [''];
-    if (!make) complain(`expected one of the attributes ${Object.keys(kinds).join(', ')}`);
-    const parts = { link: this, value: this.getAttribute(name) ?? '', slot, signal, complain };
-    root.replaceChildren(...(make?.(parts) ?? [slot]), mistake);
+    const showMistake = (message: string): void => void (mistake.textContent = message && ` (${message})`);
+    const [name, render] = Object.entries(kinds).find(([kind]) => this.hasAttribute(kind)) ?? [''];
+    if (!render) showMistake(`expected one of the attributes ${Object.keys(kinds).join(', ')}`);
+    const context = { link: this, value: this.getAttribute(name) ?? '', slot, signal, showMistake };
+    root.replaceChildren(...(render?.(context) ?? [slot]), mistake);
   }
 
   disconnectedCallback(): void {
-    this.#listening?.abort();
-    this.#listening = null;
+    this.#abortController?.abort();
+    this.#abortController = null;
   }
 
   attributeChangedCallback(): void {
-    if (this.#listening) this.connectedCallback();
+    if (this.#abortController) this.connectedCallback();
   }
 }

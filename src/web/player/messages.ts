@@ -18,9 +18,9 @@ const text: Read<string> = (value) =>
 const word: Read<string> = (value) => (typeof value === 'string' && value.length <= 100 ? value : undefined);
 const flag: Read<boolean> = (value) => (typeof value === 'boolean' ? value : undefined);
 const within =
-  (least: number, most: number): Read<number> =>
+  (min: number, max: number): Read<number> =>
   (value) =>
-    typeof value === 'number' && value >= least && value <= most ? value : undefined;
+    typeof value === 'number' && value >= min && value <= max ? value : undefined;
 const whole: Read<number> = (value) => (Number.isSafeInteger(value) ? (value as number) : undefined);
 /** Validates a time in simulated seconds. A run that keeps playing may get far beyond the limit of a seek. */
 const instant = within(0, 1e9);
@@ -95,14 +95,14 @@ export type ToFrame = MessageOf<typeof toFrame>;
 export type ToPage = MessageOf<typeof toPage>;
 
 const reader =
-  <T extends Table>(table: T) =>
+  <T extends Table>(schema: T) =>
   (data: unknown): MessageOf<T> | null => {
     if (typeof data !== 'object' || data === null) return null;
     const input = data as Readonly<Record<string, unknown>>;
     const { type } = input;
-    if (typeof type !== 'string' || !Object.hasOwn(table, type)) return null;
+    if (typeof type !== 'string' || !Object.hasOwn(schema, type)) return null;
     const message: Record<string, unknown> = { type };
-    for (const [field, read] of Object.entries(table[type] ?? {})) {
+    for (const [field, read] of Object.entries(schema[type] ?? {})) {
       message[field] = read(input[field]);
       if (message[field] === undefined) return null;
     }

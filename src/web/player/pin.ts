@@ -13,29 +13,30 @@ let release = (): void => undefined;
  */
 export function showFigure(figure: Element, link: Element): void {
   release();
-  const box = figure.closest('div.hashslot:not(.hashslot-steps > *)');
-  const place = figure.getBoundingClientRect();
-  const words = link.getBoundingClientRect();
-  const isFar = words.bottom - place.top > innerHeight;
-  if (box && isFar && place.height + GAP + words.height < innerHeight && pin(box, link)) return;
+  const wrapper = figure.closest('div.hashslot:not(.hashslot-steps > *)');
+  const figureBounds = figure.getBoundingClientRect();
+  const linkBounds = link.getBoundingClientRect();
+  const isFar = linkBounds.bottom - figureBounds.top > innerHeight;
+  if (wrapper && isFar && figureBounds.height + GAP + linkBounds.height < innerHeight && pin(wrapper, link))
+    return;
   const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
   figure.scrollIntoView({ block: 'nearest', behavior });
 }
 
 /** Makes a figure's wrapper sticky above the link. Returns false if the page's layout prevents that. */
-function pin(box: Element, link: Element): boolean {
-  const gap = (): number => link.getBoundingClientRect().top - box.getBoundingClientRect().bottom;
-  const follow = (): void => {
+function pin(wrapper: Element, link: Element): boolean {
+  const gap = (): number => link.getBoundingClientRect().top - wrapper.getBoundingClientRect().bottom;
+  const onScroll = (): void => {
     if (gap() < -GAP || link.getBoundingClientRect().top > innerHeight) release();
   };
   release = () => {
-    box.classList.remove(PINNED);
-    removeEventListener('scroll', follow, true);
+    wrapper.classList.remove(PINNED);
+    removeEventListener('scroll', onScroll, true);
   };
-  box.classList.add(PINNED);
+  wrapper.classList.add(PINNED);
   scrollBy({ top: Math.min(0, gap() - GAP), behavior: 'instant' });
-  addEventListener('scroll', follow, { capture: true, passive: true });
-  const sticks = box.getBoundingClientRect().top > -1 && gap() >= 0;
+  addEventListener('scroll', onScroll, { capture: true, passive: true });
+  const sticks = wrapper.getBoundingClientRect().top > -1 && gap() >= 0;
   if (!sticks) release();
   return sticks;
 }

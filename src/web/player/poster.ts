@@ -22,14 +22,14 @@ function allowsActions(element: Element): boolean {
 export class Poster {
   readonly #figure: HTMLElement;
   readonly #slot: HTMLSlotElement;
-  readonly #start = document.createElement('button');
+  readonly #playButton = document.createElement('button');
   readonly #label = document.createElement('span');
-  readonly #motion = document.createElement('button');
+  readonly #motionButton = document.createElement('button');
   #phase: 'absent' | 'waiting' | 'loading' = 'absent';
   #isStopped = false;
-  #isInSight = true;
-  readonly #sight = new IntersectionObserver((seen) => {
-    this.#isInSight = seen.at(-1)?.isIntersecting === true;
+  #isVisible = true;
+  readonly #observer = new IntersectionObserver((entries) => {
+    this.#isVisible = entries.at(-1)?.isIntersecting === true;
     this.#chooseSource();
   });
   #texts: (Pick<StartTexts, 'poster' | 'loading'> & { readonly language: string }) | null = null;
@@ -37,13 +37,13 @@ export class Poster {
   constructor(figure: HTMLElement, slot: HTMLSlotElement, load: () => void) {
     this.#figure = figure;
     this.#slot = slot;
-    const sign = document.createElement('span');
-    sign.textContent = '▶';
-    this.#start.append(sign, this.#label);
-    this.#start.part = 'play'; // a page can give it another place
-    this.#start.onclick = load;
-    this.#motion.className = 'motion';
-    this.#motion.onclick = () => this.#toggle();
+    const icon = document.createElement('span');
+    icon.textContent = '▶';
+    this.#playButton.append(icon, this.#label);
+    this.#playButton.part = 'play'; // a page can move it with ::part(play)
+    this.#playButton.onclick = load;
+    this.#motionButton.className = 'motion';
+    this.#motionButton.onclick = () => this.#toggle();
     figure.addEventListener('click', ({ target }) => {
       const isPicture = target instanceof HTMLImageElement && !target.closest('a');
       if (isPicture && this.isWaiting && figure.querySelector(MOVING)) load();
@@ -56,24 +56,24 @@ export class Poster {
   }
 
   get hasFocus(): boolean {
-    return this.#figure.shadowRoot?.activeElement === this.#start;
+    return this.#figure.shadowRoot?.activeElement === this.#playButton;
   }
 
   show(): void {
-    this.#slot.after(this.#start, this.#motion);
+    this.#slot.after(this.#playButton, this.#motionButton);
     this.#phase = 'waiting';
-    this.#sight.observe(this.#figure);
+    this.#observer.observe(this.#figure);
   }
 
   /** Shows that the iframe is loading. */
-  wait(): void {
+  showLoading(): void {
     if (this.isWaiting) this.#phase = 'loading';
     this.update();
   }
 
   remove(): void {
-    this.#start.remove();
-    this.#motion.remove();
+    this.#playButton.remove();
+    this.#motionButton.remove();
     this.#phase = 'absent';
     this.update();
   }
@@ -86,14 +86,14 @@ export class Poster {
     const { title } = this.#figure;
     const offer = allowsActions(this.#figure) ? poster.start : poster.watch;
     const label = (this.#label.textContent = isLoading ? loading : offer);
-    this.#start.setAttribute('aria-label', title ? `${label}: ${title}` : label);
-    this.#start.setAttribute('aria-busy', `${isLoading}`);
-    this.#start.lang = this.#motion.lang = language;
-    this.#motion.title = this.#isStopped ? poster.resume : poster.stop;
-    this.#motion.setAttribute('aria-label', this.#motion.title);
-    this.#motion.textContent = this.#isStopped ? '↻' : '■';
-    this.#motion.hidden = !this.#figure.querySelector(MOVING);
-    this.#slot.classList.toggle('moving', !this.#motion.hidden && this.#phase !== 'absent');
+    this.#playButton.setAttribute('aria-label', title ? `${label}: ${title}` : label);
+    this.#playButton.setAttribute('aria-busy', `${isLoading}`);
+    this.#playButton.lang = this.#motionButton.lang = language;
+    this.#motionButton.title = this.#isStopped ? poster.resume : poster.stop;
+    this.#motionButton.setAttribute('aria-label', this.#motionButton.title);
+    this.#motionButton.textContent = this.#isStopped ? '↻' : '■';
+    this.#motionButton.hidden = !this.#figure.querySelector(MOVING);
+    this.#slot.classList.toggle('moving', !this.#motionButton.hidden && this.#phase !== 'absent');
   }
 
   #toggle(): void {
@@ -107,7 +107,7 @@ export class Poster {
    * shows the still. Enabling it again restarts the animation.
    */
   #chooseSource(): void {
-    const isStill = this.#isStopped || !this.#isInSight;
+    const isStill = this.#isStopped || !this.#isVisible;
     for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(MOVING))
       if (source.media.endsWith(NEVER) !== isStill)
         source.media = isStill ? source.media + NEVER : source.media.replace(NEVER, '');

@@ -17,8 +17,8 @@ export const probeStyle = `i {
 
 export function schemeAt(probe: Element): Scheme {
   const { colorScheme, backgroundColor } = getComputedStyle(probe);
-  const said = colorScheme.replace('only', '').trim();
-  if (said === 'light' || said === 'dark') return said;
+  const declared = colorScheme.replace('only', '').trim();
+  if (declared === 'light' || declared === 'dark') return declared;
   const [red = 0, green = 0, blue = 0] = (backgroundColor.match(/[\d.]+(?:e-\d+)?/g) ?? []).map(Number);
   const white = backgroundColor.startsWith('rgb') ? 255 : 1; // Firefox 115 says rgb(…), newer browsers color(srgb …)
   return 0.3 * red + 0.6 * green + 0.1 * blue > white / 2 ? 'dark' : 'light';

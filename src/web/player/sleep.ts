@@ -12,14 +12,14 @@ const SLEEP_AFTER_MS = 1000;
 
 interface Sleeper {
   /** Returns what the iframe shows, or null if the figure must stay loaded. */
-  scene(): Scene | null;
+  source(): Scene | null;
   close(): void;
 }
 
 export class Sleep {
   readonly #channel: Channel;
   readonly #figure: Sleeper;
-  #kept: { readonly scene: Scene; readonly kept: string } | null = null;
+  #saved: { readonly source: Scene; readonly kept: string } | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   isFar = false;
   /**
@@ -33,40 +33,40 @@ export class Sleep {
   }
 
   get isAsleep(): boolean {
-    return this.#kept !== null;
+    return this.#saved !== null;
   }
 
   /** Restarts the idle timer. It runs only while the figure is far from the viewport. */
-  postpone(): void {
+  restartTimer(): void {
     clearTimeout(this.#timer);
-    if (this.isFar) this.#timer = setTimeout(() => void this.#fall(), SLEEP_AFTER_MS);
+    if (this.isFar) this.#timer = setTimeout(() => void this.#fallAsleep(), SLEEP_AFTER_MS);
   }
 
   forget(): void {
-    this.#kept = null;
+    this.#saved = null;
   }
 
   /**
    * Restores an unloaded figure, for which `load` must create the iframe. Resolves when that shows the saved
    * instant.
    */
-  async wake(load: (scene: Scene) => void): Promise<void> {
-    if (!this.#kept) return;
-    const { scene, kept } = this.#kept;
-    [this.#kept, this.isWaking] = [null, true];
-    load(scene);
-    await this.#channel.ask({ type: 'restore', kept }).catch(() => undefined); // then it starts anew
+  async wake(load: (source: Scene) => void): Promise<void> {
+    if (!this.#saved) return;
+    const { source, kept } = this.#saved;
+    [this.#saved, this.isWaking] = [null, true];
+    load(source);
+    await this.#channel.request({ type: 'restore', kept }).catch(() => undefined); // on failure, the figure starts again
     this.isWaking = false;
   }
 
-  async #fall(): Promise<void> {
-    const scene = this.#figure.scene();
-    if (!scene || !this.#channel.isIdle) return;
-    const answer = this.#channel.ask({ type: 'keep' }).catch(() => null);
-    const { said } = this.#channel;
+  async #fallAsleep(): Promise<void> {
+    const source = this.#figure.source();
+    if (!source || !this.#channel.isIdle) return;
+    const answer = this.#channel.request({ type: 'keep' }).catch(() => null);
+    const { sentCount } = this.#channel;
     const kept = await answer;
-    if (kept === null || !this.isFar || this.#channel.said !== said) return;
-    this.#kept = { scene, kept };
+    if (kept === null || !this.isFar || this.#channel.sentCount !== sentCount) return;
+    this.#saved = { source, kept };
     this.#figure.close();
   }
 }

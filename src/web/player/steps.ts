@@ -15,14 +15,16 @@ let request = 0;
 const paragraphOf = (link: Element): Element => link.closest('.hashslot-steps > *') ?? link;
 
 function stepAtEye(figure: Element, links: readonly Element[]): Element | undefined {
-  const box = figure.getBoundingClientRect();
-  if (box.bottom <= 0 || box.top >= innerHeight) return undefined;
-  const places = links.map((link) => ({ link, place: link.getBoundingClientRect() }));
-  const isBeside = places.every(({ place }) => place.right <= box.left || place.left >= box.right);
-  const free = isBeside ? 0 : Math.min(box.bottom, innerHeight);
-  const eye = free + (innerHeight - free) * EYE;
-  places.sort((a, b) => a.place.top - b.place.top);
-  return (places.findLast(({ place }) => place.top <= eye) ?? places[0])?.link;
+  const figureBounds = figure.getBoundingClientRect();
+  if (figureBounds.bottom <= 0 || figureBounds.top >= innerHeight) return undefined;
+  const positions = links.map((link) => ({ link, place: link.getBoundingClientRect() }));
+  const isBeside = positions.every(
+    ({ place: bounds }) => bounds.right <= figureBounds.left || bounds.left >= figureBounds.right,
+  );
+  const freeTop = isBeside ? 0 : Math.min(figureBounds.bottom, innerHeight);
+  const readingLine = freeTop + (innerHeight - freeTop) * EYE;
+  positions.sort((a, b) => a.place.top - b.place.top);
+  return (positions.findLast(({ place: bounds }) => bounds.top <= readingLine) ?? positions[0])?.link;
 }
 
 function follow(): void {

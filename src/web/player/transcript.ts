@@ -17,8 +17,8 @@ type Texts = Pick<StartTexts, 'noFile' | 'tooLong'>;
 export function dedent(text: string): string {
   const [first = '', ...rest] = text.replace(/^\ufeff/, '').split(/\r\n?|\n/);
   const indents = rest.filter((line) => line.trim() !== '').map((line) => line.search(/\S/));
-  const least = indents.reduce((a, b) => Math.min(a, b), Infinity);
-  const lines = rest.map((line) => line.slice(least));
+  const minIndent = indents.reduce((a, b) => Math.min(a, b), Infinity);
+  const lines = rest.map((line) => line.slice(minIndent));
   return (first.trim() === '' ? lines : [first.trimStart(), ...lines]).join('\n');
 }
 
@@ -58,9 +58,9 @@ export function watchTranscript(element: Element, onChange: () => void): (texts:
 
   function fromFile(file: string, texts: Texts): Source | null {
     if (last?.file === file) return last.source;
-    const asked: typeof last = (last = { file, source: null });
+    const request: typeof last = (last = { file, source: null });
     void download(file, texts).then((source) => {
-      asked.source = source;
+      request.source = source;
       return onChange();
     });
     return null;
@@ -68,11 +68,11 @@ export function watchTranscript(element: Element, onChange: () => void): (texts:
 
   return (texts) => {
     const script = element.querySelector(':scope > script[type="text/plain" i]');
-    const written = element.getAttribute('transcript');
+    const attribute = element.getAttribute('transcript');
     const file = element.getAttribute('file');
-    if (written === null && file !== null) return fromFile(file, texts);
-    if (written === null && !isParsed(element)) return null;
-    const text = written ?? script?.textContent ?? null;
+    if (attribute === null && file !== null) return fromFile(file, texts);
+    if (attribute === null && !isParsed(element)) return null;
+    const text = attribute ?? script?.textContent ?? null;
     return text === null ? { packed: null } : pack(new TextEncoder().encode(dedent(text)), texts);
   };
 }

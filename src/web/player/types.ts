@@ -36,7 +36,7 @@ export interface Totals {
   readonly writesReplaced: number;
   /** The number of error replies, by their first word. */
   readonly errors: Readonly<Record<string, number>>;
-  /** The longest and the current pause in service, in simulated seconds. */
+  /** The longest time in which some slot took no writes, and the current one, in simulated seconds. */
   readonly longestPause: number;
   readonly currentPause: number;
   /**
