@@ -1,4 +1,4 @@
-// The editor's page: its head, its notices, and the draft that is open.
+// The root component of the figure editor: its header, its notices, and the workspace of the open draft.
 import { useEffect, useState } from 'react';
 import type { Catalogue } from '../../i18n';
 import { languageCodes, languages } from '../../runs/share/languages';

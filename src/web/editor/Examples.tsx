@@ -1,4 +1,5 @@
-// The gallery to start from, and the drafts that this browser has kept.
+// The editor's dialog for opening a draft: a blank one, a file, one saved in this browser, or an example from
+// the gallery.
 import { useRef, useState } from 'react';
 import { exampleNames, exampleOf } from '../gallery/examples';
 import { DialogFrame } from '../ui/DialogFrame';
@@ -11,7 +12,10 @@ import { drafts, useEditorTexts } from './page';
 
 const BLANK = { text: 'cluster masters=3 replicas=1\n', options: { bare: 'yes' } };
 
-/** Characters. The text tells drafts of the same name apart. */
+/**
+ * The length limit of a draft's tooltip. The tooltip shows the text, which tells drafts of the same name
+ * apart.
+ */
 const LONGEST_TIP = 600;
 
 interface Props {

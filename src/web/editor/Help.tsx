@@ -1,4 +1,5 @@
-// Below the text: its mistake or its warnings, and what the cursor's line means.
+// The panel below the editor's text field: lists the mistake or the warnings, and explains the line at the
+// cursor.
 import type { Cursor, Problem } from './codeMirror';
 import { helpOn } from './completion';
 import { useEditorTexts } from './page';
@@ -10,7 +11,7 @@ interface Props {
   readonly onProblem: (problem: Problem) => void;
 }
 
-/** The others are underlined all the same. */
+/** The most problems that are listed. The rest are still underlined in the text. */
 const MOST_LISTED = 20;
 
 export function Help({ cursor, hasMarks, problems, onProblem }: Props) {

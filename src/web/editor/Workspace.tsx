@@ -1,4 +1,5 @@
-// One draft: its text on the left, and on the right the figure at the cursor's line.
+// The editor's main area for one draft: the text field on the left, and on the right a preview of the figure
+// at the cursor's line.
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Mark, Mistake } from '../../runs/transcript';
 import { FigureMaker } from '../panels/figure/FigureMaker';
@@ -22,10 +23,11 @@ interface Props {
   readonly draft: KeptDraft;
   readonly onDraft: ChangeDraft;
   readonly onTidied: () => void;
-  /** Returns true if it opens the text as another draft. */
+  /** Offers pasted text to the page. Returns true if the page opens it as another draft. */
   readonly onPaste: (text: string) => boolean;
 }
 
+/** Returns what to underline and list: the text's mistake, or else the warnings of its last good run. */
 function useProblems(good: Compiled | null, mistake: Mistake | null): readonly Problem[] {
   const texts = useEditorTexts();
   const { hint: describe } = useWords().share.transcript;
@@ -41,13 +43,16 @@ function useProblems(good: Compiled | null, mistake: Mistake | null): readonly P
   }, [mistake, good, describe, texts]);
 }
 
-/** The instant of the cursor's line, or one that was chosen since the cursor moved. */
+/**
+ * Tracks the cursor and the instant that the preview shows. That is the instant of the cursor's line, unless
+ * the user has chosen another since the cursor last moved.
+ */
 function useInstant(good: Compiled | null, text: string) {
   const [{ cursor, sought }, setPlace] = useState<{ cursor: Cursor | null; sought: number | null }>({
     cursor: null,
     sought: null,
   });
-  // The lines of a text that has not run have no instants, so the figure stays where it was.
+  // A text that has not run yet has no instants for its lines, so the preview stays where it was.
   const [last, setLast] = useState<number | null>(null);
   const at = sought ?? (cursor && good?.transcript === text ? instantOfLine(good, cursor.line) : last);
   if (at !== last) setLast(at);
@@ -59,7 +64,10 @@ function useInstant(good: Compiled | null, text: string) {
   };
 }
 
-/** `isUnrelated`: no run of the old text tells which names have changed. */
+/**
+ * Returns an update that sets a draft's text. `isUnrelated` means that the text was replaced before it had
+ * run. Renames cannot be followed then, so vanished names are removed from the options.
+ */
 const withText =
   (text: string, isUnrelated: boolean) =>
   (old: Draft): Partial<Draft> =>
@@ -79,7 +87,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const handlers = { onText, onPaste, onTidied, onCursor };
   const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
 
-  // The cursor begins where the figure ends.
+  // After the first run, the cursor moves to the line where the figure ends.
   const begin = useEffectEvent(() => {
     const { until } = draft.options;
     const line = good && !cursor && (until === undefined ? Infinity : lineOfMark(good, until));

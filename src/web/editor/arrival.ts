@@ -1,4 +1,5 @@
-// The draft with which the editor opens: that of the address, of the tab, or of the last visit; else the first example.
+// Chooses the draft with which the editor opens: from the URL, else from this tab, else from the last visit,
+// else the first example.
 import type { Language } from '../../i18n';
 import { languageCodes } from '../../runs/share/languages';
 import { isRefusal } from '../../runs/share/refusal';
@@ -11,14 +12,17 @@ import type { Drafts, KeptDraft } from './drafts';
 
 export interface Arrival {
   readonly draft: KeptDraft;
-  /** Why the link in the address was not opened. */
+  /** Why the link in the URL could not be opened, or null. */
   readonly refusal: ShareRefusal | null;
 }
 
 export const openExample = (name: ExampleName, language: Language): KeptDraft =>
   opened(exampleDraft(name, language), name);
 
-/** An example follows the language. An earlier release called it an example even with changed options. */
+/**
+ * Returns a tab's saved draft for reopening, and switches an unchanged example to the current language. An
+ * earlier release marked a draft as an example even with changed options, so that mark is removed.
+ */
 function resumed(kept: KeptDraft, language: Language): KeptDraft {
   const { example, text } = kept;
   if (!example) return kept;
@@ -26,7 +30,10 @@ function resumed(kept: KeptDraft, language: Language): KeptDraft {
   return isUnchanged ? { ...kept, ...exampleDraft(example, language) } : { ...kept, example: undefined };
 }
 
-/** The list of drafts changes only if the address displaces a draft that is not in it. */
+/**
+ * Chooses the draft to open, and makes it the tab's draft. The list of saved drafts changes only if the URL
+ * displaces a draft that is not in it.
+ */
 export async function arrive(
   drafts: Drafts,
   { search, hash }: Pick<Location, 'search' | 'hash'>,
@@ -41,7 +48,10 @@ export async function arrive(
   return { draft: drafts.show(draft), refusal: linked && isRefusal(linked) ? linked : null };
 }
 
-/** Afterwards the address has only the language, so that a reload keeps what was typed since. */
+/**
+ * Returns the URL's query string and hash, and clears all but the language from the address bar, so that a
+ * reload keeps later edits.
+ */
 export function takeAddress(language: Language): Pick<Location, 'search' | 'hash'> {
   const { search, hash, pathname } = location;
   history.replaceState(

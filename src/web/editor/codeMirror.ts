@@ -1,5 +1,6 @@
-// The text field: CodeMirror in a shadow root. There its styles are constructed sheets, which the Content-Security-Policy allows.
-// Boundary: completion.ts says what may be written; this shows it.
+// The editor's text field: CodeMirror with syntax highlighting, autocompletion and diagnostics. It lives in a
+// shadow root, where its styles are constructed style sheets, which the Content Security Policy allows.
+// Boundary: completion.ts computes the suggestions. This file only shows them.
 import { acceptCompletion, autocompletion, startCompletion } from '@codemirror/autocomplete';
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
@@ -29,17 +30,18 @@ import { linkedNames } from './linkedNames';
 import { theme } from './theme';
 
 export interface Cursor {
-  /** From 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
-  /** From 0. */
+  /** The column, counted from 0. */
   readonly column: number;
   readonly text: string;
+  /** Whether no statement comes before this line. */
   readonly isFirst: boolean;
 }
 
 export interface Problem {
   readonly severity: 'error' | 'warning';
-  /** From 1. */
+  /** The line number. Both it and the column count from 1. */
   readonly line: number;
   readonly column: number;
   readonly message: string;
@@ -52,13 +54,15 @@ export interface FieldOptions {
   readonly onText: (text: string, edit: Edit) => void;
   readonly onTidied: () => void;
   readonly onCursor: (cursor: Cursor) => void;
-  /** Returns true if it has taken the text, which then is not inserted. */
+  /**
+   * Offers pasted text to the caller. Returns true if the caller has handled it, so that it is not inserted.
+   */
   readonly onPaste: (text: string) => boolean;
 }
 
 export interface TextField {
   underline(problems: readonly Problem[]): void;
-  /** Without a column: to the end of the line. */
+  /** Moves the cursor to a line and a column, both counted from 1. The default is the end of the line. */
   goTo(line: number, column?: number): void;
   focus(): void;
   destroy(): void;
@@ -71,7 +75,7 @@ function cursorIn(doc: Text, position: number): Cursor {
   return { line: number, column: position - from, text, isFirst: first === number };
 }
 
-/** A comment, a text in quotes, or the first word. */
+/** Matches the tokens that are highlighted: a comment, a quoted string, and the first word of a line. */
 const words = new MatchDecorator({
   regexp: /(^\s*#.*)|("(?:\\.|[^"\\])*")|^\s*[\w$>-]+/g,
   decoration: ([, comment, quoted]) =>
@@ -110,14 +114,14 @@ function complete(
   const { text, column, isFirst } = cursorIn(state.doc, pos);
   const place = { isFirst, ...options.world() };
   const { typed, suggestions } = suggest(text.slice(0, column), place, options.texts.syntax);
-  // Enter must begin a new line where this one may be complete.
+  // The list stays closed if the line may be complete, so that Enter begins a new line.
   const isComplete = typed === '' || suggestions.some(({ label }) => label === typed);
   if (!explicit && (isComplete || /^\S/.test(text.slice(column)))) return null;
   const update: CompletionResult['update'] = (_, __, ___, next) => complete(next, options); // at once, for a quick Enter
   return { from: pos - typed.length, options: suggestions.map(completionOf), filter: false, update };
 }
 
-/** A mistake has the word at its column, and a warning its whole line. */
+/** Returns the range to underline: the word at an error's column, or else the whole line. */
 function rangeOf(doc: Text, { severity, line, column }: Problem): { from: number; to: number } {
   const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
   const length = /^\S+/.exec(text.slice(column - 1))?.[0].length;
@@ -126,14 +130,20 @@ function rangeOf(doc: Text, { severity, line, column }: Problem): { from: number
     : { from, to };
 }
 
-/** Chrome would keep the look of a replaced selection in an inline style, which the policy refuses. So this replaces it. */
+/**
+ * Replaces a non-empty selection with typed text, and returns whether there was one. Chrome's own replacement
+ * would add an inline style, which the Content Security Policy refuses.
+ */
 function replaceSelection(view: EditorView, text: string): boolean {
   if (view.state.selection.main.empty) return false;
   view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
   return true;
 }
 
-/** Returns false for a text that CodeMirror may insert as it is. */
+/**
+ * Handles a paste: passes the text to `onPaste`, or inserts it tidied. Returns false if CodeMirror should
+ * insert it unchanged.
+ */
 function paste(view: EditorView, text: string, { onPaste, onTidied }: FieldOptions): boolean {
   if (onPaste(text)) return true;
   const tidied = tidyPasted(text, view.state);
@@ -188,7 +198,7 @@ export function createTextField(host: HTMLElement, options: FieldOptions): TextF
     goTo(line, column = Infinity) {
       const { from, to } = view.state.doc.line(Math.min(line, view.state.doc.lines));
       view.dispatch({ selection: { anchor: Math.min(to, from + column - 1) } });
-      // CodeMirror's own way would scroll the page, too.
+      // This scrolls by hand, because CodeMirror's scrollIntoView would scroll the page too.
       const { top, bottom } = view.lineBlockAt(from);
       const { scrollDOM } = view;
       const lowest = bottom + 2 * view.documentPadding.top - scrollDOM.clientHeight;

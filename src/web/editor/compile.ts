@@ -1,4 +1,5 @@
-// From the editor's text to its run, under the limits of a figure's transcript. Boundary: the engine runs where the caller says.
+// Parses and runs the editor's text, within the limits of a figure's transcript.
+// Boundary: the caller decides where the engine runs.
 import { parseFigureScript } from '../../runs/share/figureScript';
 import type { Query } from '../../runs/share/query';
 import { limits } from '../../runs/share/refusal';
@@ -12,10 +13,11 @@ import type { CarriedOut } from '../../worker/protocol';
 import type { Remote } from '../../worker/page/remote';
 import type { Source } from '../panels/figure/options';
 
+/** A transcript that has been parsed and run without a mistake. */
 export interface Compiled extends Source {
   readonly transcript: string;
   readonly script: Script;
-  /** When each line of the script had been carried out, µs. */
+  /** The instant at which each line of the script had finished, in µs. */
   readonly instants: readonly number[];
   readonly hints: readonly LineHint[];
 }
@@ -29,6 +31,7 @@ export const runScript = (engine: Remote, script: Script): Promise<CarriedOut> =
     engine.send({ type: 'script', run: 0, script });
   });
 
+/** Parses a transcript and runs it with `execute`. Returns the result, or the first mistake. */
 export async function compile(
   transcript: string,
   query: Partial<Query>,
@@ -47,7 +50,10 @@ export async function compile(
   return { run, transcript, script, instants, hints: [...script.hints, ...done.hints] };
 }
 
-/** The instant after a line (from 1), µs. An `at` line names its own. */
+/**
+ * Returns the instant just after a line, in µs. `number` counts from 1. An `at` line gives the time that it
+ * names.
+ */
 export function instantOfLine({ script, instants, run }: Compiled, number: number): number {
   const index = script.lines.findLastIndex((line) => line.number <= number);
   const statement = script.lines[index]?.statement;

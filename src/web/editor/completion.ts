@@ -1,5 +1,6 @@
-// What may be written at a place in a line, and what a word means. Source: the engine's tables of actions and settings.
-// Boundary: pure, and it knows nothing of CodeMirror.
+// Autocompletion and help texts for the lines of a transcript.
+// Source: the engine's tables of actions and settings.
+// Boundary: pure, and independent of CodeMirror.
 import { actionTable, written } from '../../engine/actions/fields';
 import type { ActionRow, Field } from '../../engine/actions/fields';
 import { allowed, configFields, fieldsIn } from '../../engine/config';
@@ -9,21 +10,25 @@ import { isField, printDefault } from '../../runs/transcript/world';
 
 export interface Suggestion {
   readonly label: string;
-  /** An example, or the allowed values. */
+  /** An example or the allowed values, shown beside the label. */
   readonly detail?: string;
   readonly meaning?: string;
-  /** Something must follow it, after a blank. */
+  /** Whether an argument must follow, so that a space is inserted after the label. */
   readonly goesOn?: boolean;
 }
 
+/** What the suggestions depend on, besides the text of the line. */
 export interface Place {
-  /** No statement comes before this line, so it is that of the world. */
+  /** Whether this is the first statement, which describes the world. */
   readonly isFirst: boolean;
   readonly servers: readonly string[];
   readonly deployment?: (typeof worlds)[number];
 }
 
-/** In the order in which a figure needs them. Each has an example that the parser reads. */
+/**
+ * The words that can begin a line, in the order in which a figure needs them. Each has an example that
+ * parses.
+ */
 export const verbs: Readonly<Record<Verb, { readonly example: string; readonly row?: ActionRow }>> = {
   client: { example: 'client c1 SET name Ada' },
   mark: { example: 'mark dead "n1 is dead"' },
@@ -54,7 +59,7 @@ const worlds = ['cluster', 'replication', 'sentinel', 'standalone'] as const;
 const words = (labels: string, goesOn = false): Suggestion[] =>
   labels.split(' ').map((label) => ({ label, goesOn }));
 
-/** The usual ones. The parser knows them all. */
+/** The common note types for `run until=`, by deployment. The parser accepts all types. */
 const notes = {
   cluster: words('promoted fail pfail voted becameMaster'),
   sentinel: words('becameMaster +sdown +odown +switch-master'),
@@ -81,6 +86,9 @@ function settingsOf(deployment: string, texts: SyntaxTexts): Suggestion[] {
   return [...settings, { label: 'seed=', detail: '1', meaning: texts.seed }];
 }
 
+/**
+ * Suggests the next word of the first statement: a deployment, a setting, or the value of the setting `name`.
+ */
 function inWorld([world]: readonly string[], name: string | null, texts: SyntaxTexts): Suggestion[] {
   if (world === undefined) return worlds.map((label) => ({ label, meaning: texts.worlds[label] }));
   if (name !== null) return isField(name) ? valuesOf(configFields[name]) : [];
@@ -91,7 +99,10 @@ function inWorld([world]: readonly string[], name: string | null, texts: SyntaxT
   ];
 }
 
-/** `given` are the words after the verb. */
+/**
+ * Suggests the next argument of an action from its row in the engine's table. `args` are the words after the
+ * verb. `name` is set if the cursor is in the value of `name=`.
+ */
 function inRow(
   { takes }: ActionRow,
   given: readonly string[],
@@ -106,6 +117,7 @@ function inRow(
   return named.map(([key, field]) => ({ label: `${key}=`, detail: allowed(field) }));
 }
 
+/** Suggests the next word of a later line. `before` are the complete words before the cursor. */
 function inAction(
   before: readonly string[],
   name: string | null,
@@ -150,7 +162,10 @@ function inAction(
   }
 }
 
-/** `start` is the line up to the cursor. `typed` is the end of it that a suggestion replaces. */
+/**
+ * Returns the suggestions for a line, of which `start` is the text before the cursor. `typed` is the end of
+ * that text, which a suggestion replaces.
+ */
 export function suggest(
   start: string,
   place: Place,
@@ -166,7 +181,10 @@ export function suggest(
   return { typed, suggestions: all.filter((each) => fits(each) && !isGiven(each)) };
 }
 
-/** About the setting at the cursor, or else about the line. `column` counts from 0. */
+/**
+ * Returns an example and an explanation for the setting at the cursor, or else for the whole line. `column`
+ * counts from 0.
+ */
 export function helpOn(
   line: string,
   column: number,

@@ -1,5 +1,6 @@
-// What the editor edits: a transcript with the options of its figure. Makes one of all that people bring.
-// Boundary: export/reader knows the forms of a figure.
+// A draft is what the editor edits: a transcript and the options of its figure. This file imports one from a
+// paste, a file, a link or an example.
+// Boundary: export/reader parses the forms of a figure.
 import { formsIn, readBlock, readFigure } from '../../export/reader';
 import type { Form, Options } from '../../export/reader';
 import type { Language } from '../../i18n';
@@ -19,14 +20,17 @@ export interface Draft {
   readonly options: Options;
 }
 
-/** A draft, and what its writer should know of how it was read. */
+/** A draft from a paste or a file, with what the user should know about how it was read. */
 export interface Brought extends Draft {
   readonly isTidied?: true;
-  /** It is the first of so many figures. */
+  /** The number of figures in the input, if it had several. The draft is the first of them. */
   readonly firstOf?: number;
 }
 
-/** Its last headline, or else its first line. */
+/**
+ * Returns a name for a draft: its `title` or `headline` option, else the last headline of a mark, else its
+ * first line.
+ */
 export const nameOf = ({ text, options }: Draft): string =>
   options['title'] ??
   (options['headline'] === 'none' ? undefined : options['headline']) ??
@@ -53,7 +57,7 @@ export async function draftOfForm(form: Form): Promise<Draft | ShareRefusal> {
   return read.wrongOption ?? { text: read.text, options: read.options };
 }
 
-/** Whether a pasted text is a whole figure, rather than lines for the present one. */
+/** Whether a pasted text is a whole figure, rather than lines to insert into the open draft. */
 export const isWhole = (text: string): boolean =>
   /^\s*\{\s*"format"/.test(text) || formsIn(text).length > 0 || unfenced(text) !== text;
 
@@ -64,7 +68,10 @@ const plainDraft = (text: string): Draft | ShareRefusal =>
     ? ofRun(readFile(text))
     : { text: linesOf(unfenced(text)).join('\n').trimStart(), options: {} };
 
-/** A transcript, a run file, or any form of a figure. A link has a checksum, so its text needs no tidying. */
+/**
+ * Imports a transcript, a run file or any form of a figure as a draft. A link's text is not tidied, since its
+ * checksum shows that it is intact.
+ */
 export async function draftOf(whole: string, tidy = tidyIfWrong): Promise<Brought | ShareRefusal> {
   const forms = formsIn(whole);
   const [form] = forms;

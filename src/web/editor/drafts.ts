@@ -1,6 +1,7 @@
-// Keeps what was written: the tab's draft for a reload, and the drafts of all tabs for a later visit.
-// An edit replaces only the very version that it began with, so a tab never overwrites what another has written.
-// Boundary: storage may throw, and may hold anything; both count as "nothing kept".
+// Autosave for the editor: sessionStorage has the tab's draft for a reload, and localStorage the drafts of
+// all tabs for a later visit. An edit replaces only the exact version that it started from, so a tab never
+// overwrites another tab's work.
+// Boundary: storage may throw or hold invalid data. Both count as empty.
 import { UNNUMBERED_DRAFT_RULES } from '../../runs/share/blockRules';
 import { asWrittenUnder } from '../../runs/share/oldLines';
 import { RULES } from '../../runs/share/rules';
@@ -9,30 +10,32 @@ import type { ExampleName } from '../gallery/examples';
 import type { Draft } from './draft';
 
 export interface KeptDraft extends Draft {
-  /** Of this version. */
+  /** A random id of this version. Every edit gets a new one. */
   readonly id: string;
-  /** The example that it is, until it is changed. */
+  /** The gallery example that this draft is. An edit clears it. */
   readonly example?: ExampleName;
-  /** It was opened or pasted, and not changed since. */
+  /** Whether the draft was opened or pasted, and not edited since. */
   readonly isUnchanged?: boolean;
 }
 
 /**
- * How a draft changes. `replaced`: most of the text is gone at once. `pasted`: all of it is from the clipboard.
- * Both begin another draft. `followed`: the editor has adapted the options to the text.
+ * The kind of a change to a draft. `edited`: ordinary typing. `replaced`: most of the text went at once.
+ * `pasted`: the whole text is from the clipboard. Both of these begin another draft. `followed`: the editor
+ * has adapted the options to the text.
  */
 export type Edit = 'edited' | 'replaced' | 'pasted' | 'followed';
 
-/** A draft in storage names the rules that it was written under. */
+/** A draft as it is stored, with the version of the rules that it was written under. */
 type StoredDraft = KeptDraft & { readonly rules?: unknown };
 
 type Store = () => Pick<Storage, 'getItem' | 'setItem'>;
 
 const OF_TAB = 'hashslot.figure';
 const OF_BROWSER = 'hashslot.figures';
-/** Written drafts and unchanged ones are counted apart. */
+/** The most drafts that are saved. Edited and unchanged drafts each have this limit. */
 export const MOST_DRAFTS = 50;
 
+/** Returns a draft with a new id, marked as unchanged. */
 export const opened = ({ text, options }: Draft, example?: ExampleName): KeptDraft => ({
   text,
   options,
@@ -88,14 +91,14 @@ function latest(drafts: readonly KeptDraft[], mostUnchanged: number): readonly K
   return drafts.filter(({ isUnchanged }) => room[isUnchanged ? 'unchanged' : 'written']-- > 0);
 }
 
-/** The drafts, as one tab sees them. */
+/** One tab's access to its own draft and to the list that all tabs share. */
 export class Drafts {
   private readonly tab: Store;
   private readonly browser: Store;
-  /** What the browser has refused stays here while the page is open. */
+  /** The drafts that localStorage has refused. They stay in memory while the page is open. */
   private refused: readonly KeptDraft[] = [];
   private isInTab = true;
-  /** The draft that is open; at first, the one before the reload. */
+  /** The open draft. It starts as the one from before the reload, if any. */
   current: KeptDraft | null;
 
   constructor({ tab, browser }: { readonly tab: Store; readonly browser: Store }) {
@@ -109,19 +112,19 @@ export class Drafts {
     return this.isInTab && this.refused.length === 0;
   }
 
-  /** The latest first, and equal ones once. */
+  /** Returns the saved drafts, newest first and without duplicates. */
   list(): readonly KeptDraft[] {
     const all = [...this.refused, ...this.stored()];
     return all.filter((draft, i) => all.findIndex((other) => isSame(draft, other)) === i);
   }
 
-  /** Makes it the tab's draft. Other tabs see nothing of that. */
+  /** Makes a draft the tab's open one, without changing the shared list. */
   show(draft: KeptDraft): KeptDraft {
     this.isInTab = write(this.tab, OF_TAB, toStored(draft));
     return (this.current = draft);
   }
 
-  /** Adds the tab's draft to the list, unless it is there. */
+  /** Adds the open draft to the shared list, unless it is there already, empty or an example. */
   keep(): void {
     const draft = this.current;
     if (!draft || !isWorthKeeping(draft)) return;
@@ -129,6 +132,7 @@ export class Drafts {
     if (!this.stored().some(isTwin)) this.replace(draft, draft);
   }
 
+  /** Opens a draft. Both it and the previous one are added to the shared list. */
   open(draft: KeptDraft): KeptDraft {
     this.keep();
     this.show(draft);
@@ -136,6 +140,7 @@ export class Drafts {
     return draft;
   }
 
+  /** Applies an edit to the open draft, saves it, and returns the new version. */
   change(changed: Partial<Draft>, edit: Edit): KeptDraft {
     const before = this.current ?? opened({ text: '', options: {} });
     const isUnchanged = edit === 'followed' ? before.isUnchanged : edit === 'pasted';
@@ -151,7 +156,10 @@ export class Drafts {
     return Array.isArray(kept) ? kept.filter(isDraft).map(fromStored) : [];
   }
 
-  /** In a full storage, unchanged drafts make room for a written one. */
+  /**
+   * Replaces one version of a draft in the shared list. If storage is full, unchanged drafts are dropped to
+   * make room for an edited one.
+   */
   private replace(before: KeptDraft, after: KeptDraft): void {
     const isOther = (draft: KeptDraft): boolean => draft.id !== before.id || !isSame(draft, before);
     const own = isWorthKeeping(after) ? [after] : [];

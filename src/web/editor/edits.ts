@@ -1,10 +1,13 @@
-// What a change of the text field means for the draft, and how pasted lines enter it. Pure.
+// Classifies a change in the text field as an edit or a replacement, and tidies pasted lines. Pure.
 import type { EditorState, Transaction } from '@codemirror/state';
 import { beginsWithWorld } from '../../runs/transcript';
 import { tidyText } from '../../runs/transcript/tidyText';
 import type { Edit } from './drafts';
 
-/** Characters. Deleting a word of a text that has just been begun makes no second draft. */
+/**
+ * The fewest removed characters that count as a replacement, so that deleting a word of a very short text
+ * begins no second draft.
+ */
 const LEAST_REPLACED = 12;
 
 export function editOf(transaction: Transaction): Edit {
@@ -21,7 +24,10 @@ export function editOf(transaction: Transaction): Edit {
   return isMost || (isPaste && removed.includes('\n') && beginsWithWorld(inserted)) ? 'replaced' : 'edited';
 }
 
-/** The beginning of the cursor's line decides whether the first words are a verb, a value or a comment. */
+/**
+ * Returns pasted text, tidied for insertion at the cursor. The start of the cursor's line decides whether its
+ * first words are a verb, a value or a comment.
+ */
 export function tidyPasted(text: string, state: EditorState): string {
   const { from } = state.selection.main;
   const start = state.sliceDoc(state.doc.lineAt(from).from, from);

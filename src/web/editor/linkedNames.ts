@@ -1,5 +1,7 @@
-// Typing in the name of a `server` line renames that server in the whole text.
-// Boundary: the other places are found when the typing begins, so a name that passes through another word on its way takes nothing of that.
+// A CodeMirror extension for linked editing: typing in the name of a `server` line renames that server in the
+// whole text.
+// Boundary: the occurrences are found when typing begins. So if the name briefly equals another word, that
+// word is not renamed.
 import { ChangeSet, EditorState, StateEffect, StateField } from '@codemirror/state';
 import type { ChangeDesc, Extension, Text, Transaction } from '@codemirror/state';
 
@@ -11,20 +13,26 @@ interface Range {
 interface Linked {
   readonly name: Range;
   readonly others: readonly Range[];
-  /** The name when the typing began. The other places have it while what is typed is no name. */
+  /** The name when typing began. The other occurrences show it while the typed text is not a valid name. */
   readonly original: string;
 }
 
 const NAME = /^[\w.-]+$/;
 const DECLARATION = /^(\s*server\s+)([\w.-]+)/;
 
-/** Neither the first word of a line, nor a part of a key, nor the name of a mark or of a setting. */
+/**
+ * Returns a pattern for the uses of a server's name. Its first group captures what must be skipped: the first
+ * word of a line, and a mark's name. A part of a key and the name of a setting do not match.
+ */
 const usesOf = (name: string): RegExp =>
   new RegExp(
     `(^\\s*mark\\s+\\S+|^\\s*[^\\s]+)|(?<=[\\s="“<|])${name.replaceAll('.', '\\.')}(?![\\w:={}-]|\\.\\w)`,
     'g',
   );
 
+/**
+ * Finds the server that the line at `position` declares, with all its uses. Returns null if there is none.
+ */
 function linkedAt(doc: Text, position: number): Linked | null {
   const line = doc.lineAt(position);
   const [, before, word] = DECLARATION.exec(line.text) ?? [];
@@ -49,13 +57,14 @@ const mapped = ({ from, to }: Range, changes: ChangeDesc): Range => ({
 
 const setLinked = StateEffect.define<Linked>();
 
-/** It lasts until a change that is not part of the renaming. */
+/** The editor state of the rename in progress. Any other change of the text clears it. */
 const linked = StateField.define<Linked | null>({
   create: () => null,
   update: (value, { effects, docChanged }) =>
     effects.find((effect) => effect.is(setLinked))?.value ?? (docChanged ? null : value),
 });
 
+/** Extends a transaction that edits a server's name, so that it edits all uses of the name too. */
 function mirror(transaction: Transaction) {
   const { changes, startState, newDoc } = transaction;
   const changed: Range[] = [];

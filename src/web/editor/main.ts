@@ -1,5 +1,5 @@
-// The editor's entry. What an entry imports statically counts as the beginning of a page (vite.config.ts), and would weigh on
-// the first visit of the playground. So this imports everything later.
+// The editor's entry point, which lazy loads everything. An entry's static imports count as start-up code
+// (vite.config.ts), and would add to the playground's first download.
 import './styles.css';
 
 const root = document.getElementById('root');

@@ -1,9 +1,13 @@
-// The parser's message for a writer: short where it would list every word, and the usual ones in her language. Pure.
+// Explains a transcript's mistakes in the editor. The parser's list of all verbs becomes a short suggestion,
+// and the common messages are translated. Pure.
 import type { EditorTexts } from '../../i18n/editor';
 import type { SharedRun } from '../../runs/share/run';
 import { verbs } from './completion';
 
-/** How many letters one word has that the other lacks. */
+/**
+ * Returns a rough distance between two words: the letters that only one of them has, plus the difference in
+ * length.
+ */
 const difference = (a: string, b: string): number =>
   Array.from(a).filter((letter) => !b.includes(letter)).length +
   Array.from(b).filter((letter) => !a.includes(letter)).length +
@@ -24,7 +28,10 @@ export function explain(message: string, { mistakes }: EditorTexts): string {
 
 const SLOTS = 16_384;
 
-/** Of a cluster that lists its servers. The picture of that is pale, and a mark's headline hides the reason. */
+/**
+ * Returns how many slots have no master in a cluster that lists its servers, or 0 for other worlds. This
+ * needs a warning, since such a picture is pale and a mark's headline hides the reason.
+ */
 export function slotsWithoutMaster({ config: { deployment, servers } }: SharedRun): number {
   const ranges = deployment === 'cluster' ? servers.flatMap(({ slots }) => slots) : [];
   return ranges.length === 0 ? 0 : ranges.reduce((left, [first, last]) => left - (last - first + 1), SLOTS);

@@ -1,4 +1,4 @@
-// What all parts of the editor share: its texts, and where the rest of the site is.
+// What the editor's components share: its texts, the site's URL, and the draft storage.
 import type { EditorTexts } from '../../i18n/editor';
 import { editor as en } from '../../i18n/en/editor';
 import { editor as ko } from '../../i18n/ko/editor';
@@ -9,7 +9,7 @@ export const editorTexts = { en, ko } as const;
 
 export const useEditorTexts = (): EditorTexts => editorTexts[useWords().language];
 
-/** The address of the playground. */
+/** The URL of the site's root, which is the playground. */
 export const SITE = new URL('..', location.href).href;
 
 export const drafts = new Drafts({ tab: () => sessionStorage, browser: () => localStorage });

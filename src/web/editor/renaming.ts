@@ -1,11 +1,15 @@
-// Keeps the options with the text: a key, a server or a mark that is renamed or deleted in the text is so in the options, too. Pure.
+// Keeps a draft's options in sync with its text. When a key, a server or a mark is renamed or deleted in the
+// text, the options follow. Pure.
 import { keysOf } from '../../engine';
 import type { SharedRun } from '../../runs/share/run';
 import { toText } from '../../runs/transcript/bytes';
 import { serversOf, withChange } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
 
-/** Each time that a command names one. A key with a blank cannot be one of several. */
+/**
+ * Returns the keys that a run's commands name, in order and with repeats. Keys with spaces are left out,
+ * since options separate keys by spaces.
+ */
 const keysIn = ({ timeline }: SharedRun): readonly string[] =>
   timeline
     .flatMap(({ action }) => (action.type === 'command' ? keysOf(action.argv) : []))
@@ -13,7 +17,10 @@ const keysIn = ({ timeline }: SharedRun): readonly string[] =>
 
 const marksIn = ({ marks = [] }: SharedRun): readonly string[] => marks.map(({ name }) => name);
 
-/** What a name has become. Names keep their places while one is typed, and lose them when a line is added or moved. */
+/**
+ * Returns the names that replace `name` when a list of names has changed. Names are matched by position if
+ * the length is the same, as it is during typing. Otherwise the name stays if it is still there.
+ */
 function successorsOf(name: string, before: readonly string[], after: readonly string[]): readonly string[] {
   if (!before.includes(name)) return [name];
   const isNew = (other: string | undefined): other is string =>
@@ -22,16 +29,17 @@ function successorsOf(name: string, before: readonly string[], after: readonly s
   return after.includes(name) ? [name, ...inItsPlaces.filter(isNew)] : inItsPlaces;
 }
 
-/** So many keys have room in a picture. */
+/** The most keys that fit in a picture. */
 const MOST_KEYS = 4;
 
+/** Returns the options with the keys, servers and marks of the run `before` replaced by those of `after`. */
 export function followRenames(options: Options, before: SharedRun, after: SharedRun): Options {
   function renamed(option: string, namesIn: (run: SharedRun) => readonly string[]): string | null {
     const names = options[option]?.match(/\S+/g);
     if (!names) return options[option] ?? null;
     const old = namesIn(before);
     const now = namesIn(after);
-    // Who follows all keys wants a new one, too.
+    // If the option follows all keys, it also follows a new one.
     const isAll = namesIn === keysIn && old.length > 0 && old.every((key) => names.includes(key));
     const added = isAll && new Set(now).size <= MOST_KEYS ? now : [];
     const next = [...new Set([...names.flatMap((name) => successorsOf(name, old, now)), ...added])].join(' ');
@@ -44,7 +52,10 @@ export function followRenames(options: Options, before: SharedRun, after: Shared
   return changes.length > 0 ? withChange(options, Object.fromEntries(changes)) : options;
 }
 
-/** For a text that is replaced before it has run: the keys and marks that have gone with it leave the options. */
+/**
+ * Returns the options without the keys and marks that are in the text `before`, but not in `after`. This is
+ * for a text that is replaced before it has run.
+ */
 export function withoutVanished(options: Options, before: string, after: string): Options {
   const isGone = (name: string): boolean => before.includes(name) && !after.includes(name);
   const changes = ['follow', 't', 'from', 'until'].flatMap((option) => {

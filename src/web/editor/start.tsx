@@ -1,4 +1,5 @@
-// Composition root of the editor: a transcript, and its figure.
+// Starts the editor: chooses the theme, the language and the first draft, renders the page, and enables
+// offline use.
 import { createRoot } from 'react-dom/client';
 import { english, languageFor, loadCatalogue } from '../../i18n';
 import { parseQuery } from '../../runs/share/query';

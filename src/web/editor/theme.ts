@@ -1,4 +1,5 @@
-// The look of the text field. The page's style sheets do not reach into its shadow root, but their custom properties do.
+// The CodeMirror theme of the text field. The page's style sheets do not reach into its shadow root, but
+// their custom properties do.
 import { EditorView } from '@codemirror/view';
 
 const wavy = (colour: string) => ({

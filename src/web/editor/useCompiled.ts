@@ -1,4 +1,4 @@
-// Runs the text a moment after it has changed. The last good run stays while the text has a mistake.
+// A hook that compiles the editor's text, debounced. The last good run stays while the text has a mistake.
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { parseQuery } from '../../runs/share/query';
 import { isMistake } from '../../runs/transcript';
@@ -9,17 +9,22 @@ import { compile, runScript } from './compile';
 import type { Compiled } from './compile';
 import type { Draft } from './draft';
 
-/** Shorter than the time between two words, longer than that between two letters of a held key. */
+/**
+ * The debounce delay: shorter than the pause between two words, and longer than a held key's repeat interval.
+ */
 const PAUSE_MS = 60;
 
 interface Outcome {
-  /** The text that was last run. */
+  /** The text that was compiled last, or null before the first result. */
   readonly text: string | null;
   readonly good: Compiled | null;
   readonly mistake: Mistake | null;
 }
 
-/** `onNext` hears of a good run that follows another. */
+/**
+ * Compiles a draft whenever its text or seed changes. Returns the last good run and the current mistake.
+ * `onNext` is called with the previous and the new good run.
+ */
 export function useCompiled(
   { text, options: { seed } }: Draft,
   attempt: Attempts['attempt'],

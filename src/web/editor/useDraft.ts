@@ -1,4 +1,5 @@
-// The draft that is open, and all ways to open another: a paste, a dropped file and a new address.
+// A hook for the editor's open draft, and for all ways to open another: a paste, a dropped file and a new
+// URL.
 import { useEffect, useEffectEvent, useState } from 'react';
 import { isRefusal } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
@@ -14,7 +15,7 @@ import type { Edit, KeptDraft } from './drafts';
 import { drafts, useEditorTexts } from './page';
 
 interface Shown extends Arrival {
-  /** Each opening gets a text field of its own. */
+  /** Counts the opened drafts. It is the React key that gives each a new text field. */
   readonly opening: number;
   /** The name of the file that was refused. */
   readonly file?: string;

@@ -1,4 +1,5 @@
-// The text field as a part of a component. It keeps its own text, so another draft needs another component.
+// A hook that mounts the CodeMirror text field in an element. The field is uncontrolled, so another draft
+// needs a new component.
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { RefObject } from 'react';
 import { createTextField } from './codeMirror';

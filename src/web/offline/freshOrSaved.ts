@@ -1,6 +1,7 @@
-// Chooses between a page from the host and its saved copy.
+// The network-first strategy for pages: fetches a page, and falls back to its cached copy on a failure or a
+// timeout.
 
-/** A network that is up but leads nowhere gets this long. */
+/** How long to wait for a network that is connected but does not answer. */
 const PATIENCE_MS = 3000;
 
 export function freshOrSaved(request: Request, saved: Response): Promise<Response> {

@@ -1,15 +1,22 @@
-// Downloads one version of the site into its cache. The page and its assets arrive whole, or the version does not count.
-// Boundary: runs in the service worker; scripts/vite/offline.ts writes the list.
+// Precaches one version of the site. A version counts as saved only when the page and all its assets have
+// arrived.
+// Boundary: runs in the service worker. scripts/vite/offline.ts writes the list of files.
 import { ASSET_MARK } from '../../runs/share/siteFiles';
 import { cacheName, cacheNames, isSaved } from './versions';
 
-/** A file without a hash in its name. Hosts add scripts to pages, so a page is known by a piece of its text. */
+/**
+ * A file without a hash in its name, and how to verify its content. Hosts inject scripts into pages, so a
+ * page is recognized by a piece of its text.
+ */
 export type Unhashed = { readonly path: string } & ({ readonly text: string } | { readonly sha256: string });
 
 export interface Build {
   readonly version: string;
   readonly assets: readonly string[];
-  /** The articles, the figure and the manifest. One that the host lacks, or has replaced with its own, is left out. */
+  /**
+   * The optional files: the articles, the figure and the manifest. A file that the host lacks or has replaced
+   * is skipped.
+   */
   readonly optional: readonly Unhashed[];
 }
 
@@ -18,7 +25,10 @@ const AT_ONCE = 4; // leaves two of a browser's six connections to the page
 const asset = new RegExp(`^assets/[^/]+\\.${ASSET_MARK}\\.\\w+$`);
 export const isAsset = (path: string): boolean => asset.test(path);
 
-/** An asset has its hash in its name, so any version's copy will do. */
+/**
+ * Returns an asset from the cache of any version, if there is one. Its name has its hash, so all copies are
+ * equal.
+ */
 export async function savedAsset(scope: string, path: string): Promise<Response | undefined> {
   for (const name of await cacheNames(scope)) {
     const response = await caches.match(scope + path, { cacheName: name });
@@ -27,12 +37,15 @@ export async function savedAsset(scope: string, path: string): Promise<Response 
   return undefined;
 }
 
-/** Rejects if the version is not whole. The next call goes on where this one stopped. */
+/**
+ * Downloads a version's files into its cache. Rejects if a required file is missing. The next call resumes
+ * where this one stopped.
+ */
 export async function precache(scope: string, { version, assets, optional }: Build): Promise<void> {
   if (await isSaved(scope, version)) return;
   const page = await download(scope, { path: 'index.html', text: version });
   if (!page) throw new Error('index.html is of another version');
-  // Not earlier: a worker that is being removed would leave an empty cache behind.
+  // The cache is opened only now, since a worker that is being removed would leave an empty one behind.
   const cache = await caches.open(cacheName(scope, version));
   await inTurns(assets, async (path) => {
     const response = (await savedAsset(scope, path)) ?? (await fetch(scope + path));
@@ -47,6 +60,7 @@ export async function precache(scope: string, { version, assets, optional }: Bui
   await cache.put(`${scope}index.html`, page);
 }
 
+/** Calls `work` for each item, with a limit on how many calls run at once. */
 async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const queue = items.values();
   const takeTurns = async (): Promise<void> => {
@@ -55,7 +69,10 @@ async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>)
   await Promise.all(Array.from({ length: AT_ONCE }, takeTurns));
 }
 
-/** Null if the host has no such file, or another one under its name. */
+/**
+ * Fetches and verifies a file. Returns null if the host has no such file, or another one under its name.
+ * Throws on a server error.
+ */
 async function download(scope: string, file: Unhashed): Promise<Response | null> {
   const response = await fetch(scope + file.path, { cache: 'no-cache' });
   if (response.status >= 500 || response.status === 429) throw new Error(`${file.path}: ${response.status}`);
@@ -70,7 +87,10 @@ async function download(scope: string, file: Unhashed): Promise<Response | null>
 const sha256 = async (body: ArrayBuffer): Promise<string> =>
   btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', body))));
 
-/** Without a trace of how it was sent. A browser refuses to show a saved page that came by a redirect. */
+/**
+ * Returns a copy of a response without its transfer headers and its redirect flag. A browser refuses to show
+ * a cached page that came through a redirect.
+ */
 function plain(response: Response, body: ArrayBuffer): Response {
   const headers = new Headers(response.headers);
   for (const name of ['content-encoding', 'content-length', 'vary']) headers.delete(name);

@@ -1,29 +1,34 @@
-// The page's side of offline use: registers the service worker, looks for updates, and tells how it stands.
-// Boundary: only the playground and the editor of a whole site do this, as a tab of its own; it never reloads the page.
+// The page's side of offline use: registers the service worker, checks for updates, and reports the status.
+// Boundary: only the playground and the editor of a whole site do this, and never in an iframe. It never
+// reloads the page.
 import { SERVICE_WORKER, VERSION_META } from '../../runs/share/siteFiles';
 import { hold, isHosted, isSaved, uninstall } from './versions';
 
 export interface Offline {
-  /** Of this tab's version. Null where there is no offline use. */
+  /** How far this tab's version is saved, or null if offline use is unavailable. */
   readonly status: 'saving' | 'ready' | 'failed' | null;
-  /** A later version has been saved. */
+  /** Whether a newer version has been saved. */
   readonly hasUpdate: boolean;
 }
 
+/** The installation of the site that this tab belongs to. */
 interface Copy {
   readonly scope: string;
   readonly version: string;
   readonly tell: (change: Partial<Offline>) => void;
 }
 
-/** After the first frame, what the page loads by itself goes first. */
+/** The delay between the first frame and the first check, so that the page's own downloads go first. */
 const DELAY_MS = 1500;
 const CHECK_EVERY_MS = 3_600_000;
 
 export const metaContent = (name: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
 
-/** Downloads nothing before `started` has resolved. `site` is the way from this page to the site's folder. */
+/**
+ * Enables offline use, and calls `report` with each change of its status. Nothing is downloaded before
+ * `started` resolves. `site` is the relative path from this page to the site's folder.
+ */
 export async function keepOffline(started: Promise<void>, tell: Copy['tell'], site = '.'): Promise<void> {
   const version = metaContent(VERSION_META);
   if (!version || self !== top || !('serviceWorker' in navigator && 'locks' in navigator)) return;
@@ -45,6 +50,7 @@ export async function keepOffline(started: Promise<void>, tell: Copy['tell'], si
 const isOurs = (worker: ServiceWorker | null, { scope }: Copy): worker is ServiceWorker =>
   worker?.scriptURL === scope + SERVICE_WORKER;
 
+/** Registers, updates or removes the service worker to match the host, and reports the status. */
 async function check(copy: Copy): Promise<void> {
   const { scope, version, tell } = copy;
   const nearest = await navigator.serviceWorker.getRegistration(scope);
@@ -64,7 +70,7 @@ async function check(copy: Copy): Promise<void> {
   tell({ status: (await isSaved(scope, version)) ? 'ready' : 'failed' });
 }
 
-/** Resolves when the worker has taken over, or has failed. */
+/** Resolves when a service worker has become active, or has failed. */
 const settled = (worker: ServiceWorker | null): Promise<void> =>
   new Promise((resolve) => {
     const look = (): void => {
@@ -74,7 +80,10 @@ const settled = (worker: ServiceWorker | null): Promise<void> =>
     look();
   });
 
-/** Resolves with the worker's version, or with null if another worker takes its place first. */
+/**
+ * Sends the tab's version to a service worker. Resolves with the worker's version, or with null if another
+ * worker replaces it first.
+ */
 const greet = (worker: ServiceWorker, version: string): Promise<unknown> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -83,7 +92,10 @@ const greet = (worker: ServiceWorker, version: string): Promise<unknown> =>
     worker.postMessage(version, [port2]);
   });
 
-/** Only a worker that takes over can be later than the tab. The one before may be earlier, since pages come from the network. */
+/**
+ * Reports whether the service worker that has just taken over has another version than the tab. Only a new
+ * worker can be newer: the previous one may be older, since pages come from the network.
+ */
 async function offerUpdate(copy: Copy): Promise<void> {
   const { controller } = navigator.serviceWorker;
   const latest = isOurs(controller, copy) ? await greet(controller, copy.version) : null;

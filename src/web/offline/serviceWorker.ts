@@ -1,12 +1,14 @@
-// The service worker, built as hashslot-sw.js. Assets come from the cache. Pages come from the network, and from the cache if that
-// fails. A new version takes over at once, since the caches of older tabs stay. Boundary: it answers only for Hashslot's files.
-// It is not Workbox's precaching, which deletes the old version under open tabs, and saves whatever a host has at a listed address.
+// The service worker, built as hashslot-sw.js. Assets are served cache first, and pages network first. A new
+// version takes over at once, since the caches of older tabs stay.
+// Boundary: it answers only for Hashslot's files. Workbox's precaching is not used: it deletes the old
+// version under open tabs, and saves whatever a host has at a listed URL.
 import { freshOrSaved } from './freshOrSaved';
 import { isAsset, precache, savedAsset } from './precache';
 import type { Build } from './precache';
 import { cacheName, deleteUnused, isHosted, uninstall } from './versions';
 
-// TypeScript cannot have the types of a page and of a service worker in one program.
+// These types are declared by hand, since TypeScript cannot have those of a page and a service worker in one
+// program.
 interface Extendable {
   waitUntil(work: Promise<unknown>): void;
 }
@@ -35,12 +37,13 @@ self.addEventListener('install', (event) =>
 
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 
-// A tab tells its version, and is told this worker's.
+// A tab sends its version, and gets this worker's version in reply.
 self.addEventListener('message', (event) => {
   const reply = (): void => event.ports[0]?.postMessage(build.version);
   event.waitUntil(tend(event.data === build.version).finally(reply));
 });
 
+/** Repairs this version's cache if the tab uses it, and deletes the caches that no tab needs. */
 async function tend(isSameVersion: boolean): Promise<void> {
   if (isSameVersion) {
     await precache(scope, build); // another script of the origin may have deleted the cache
@@ -56,7 +59,7 @@ self.addEventListener('fetch', (event) => {
   const file = path.replace(/(^|\/)$/, '$1index.html');
   if (isAsset(path)) event.respondWith(savedAsset(scope, path).then((saved) => saved ?? fetch(request)));
   else if (unhashed.has(file)) event.respondWith(networkFirst(request, file));
-  // If another site has taken Hashslot's place, there is no page left that could remove the worker.
+  // If another site has replaced Hashslot, no page is left to unregister the worker, so it does that itself.
   if (file === 'index.html' && navigator.onLine) event.waitUntil(leaveIfGone());
 });
 

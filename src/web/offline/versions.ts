@@ -1,22 +1,27 @@
-// The saved versions of one copy of the site: a cache for each, and a Web Lock of the same name that its tabs hold.
-// Boundary: used by the page and by the service worker. A copy is known by its scope, and touches no cache of another name.
+// Manages the saved versions of one copy of the site. Each has a cache, and a Web Lock of the same name that
+// its open tabs hold.
+// Boundary: used by the page and by the service worker. A copy is identified by its scope, and touches no
+// other caches.
 import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles';
 
-/** A URL has no space, so the prefix of a copy never begins that of a copy in a subfolder. */
+/**
+ * Returns the name of a version's cache. A URL has no spaces, so one copy's prefix never matches that of a
+ * copy in a subfolder.
+ */
 export const cacheName = (scope: string, version: string): string => `hashslot ${scope} ${version}`;
 
 export const cacheNames = async (scope: string): Promise<readonly string[]> =>
   (await caches.keys()).filter((name) => name.startsWith(cacheName(scope, '')));
 
-/** index.html is saved last. */
+/** Whether a version is completely cached. That is so if index.html is there, since it is saved last. */
 export const isSaved = async (scope: string, version: string): Promise<boolean> =>
   (await caches.match(`${scope}index.html`, { cacheName: cacheName(scope, version) })) !== undefined;
 
-/** Keeps a version from being deleted until the tab is gone. */
+/** Takes the lock that keeps a version's cache from being deleted until this tab closes. */
 export const hold = (scope: string, version: string): Promise<never> =>
   navigator.locks.request(cacheName(scope, version), { mode: 'shared' }, () => new Promise<never>(() => {}));
 
-/** Deletes each other version that no tab holds. */
+/** Deletes the caches of all versions but this one, except those that an open tab has locked. */
 export async function deleteUnused(scope: string, version: string): Promise<void> {
   for (const name of await cacheNames(scope))
     if (name !== cacheName(scope, version))
@@ -28,7 +33,10 @@ export async function uninstall(registration: ServiceWorkerRegistration): Promis
   for (const name of await cacheNames(registration.scope)) await caches.delete(name);
 }
 
-/** Whether the host has the service worker's script. Null if it does not say: no network, an error, or a login. */
+/**
+ * Whether the host still serves the service worker's script. Returns null if that is unknown: no network, an
+ * error, or a login page.
+ */
 export async function isHosted(scope: string): Promise<boolean | null> {
   const asking = fetch(scope + SERVICE_WORKER, { method: 'HEAD', cache: 'no-store', redirect: 'manual' });
   const response = await asking.catch(() => null);

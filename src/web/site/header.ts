@@ -1,5 +1,7 @@
-// The header and the search dialog of every written page: lessons, articles, gallery, glossary and manual. Pure.
-// Boundary: browser/ makes the search work. The ids here have a capital letter, which no heading's anchor has.
+// Renders the HTML of the header and the search dialog for all static pages: lessons, articles, gallery,
+// glossary and manual. Pure.
+// Boundary: browser/ makes the search work. The ids here have a capital letter, so they never clash with a
+// heading's anchor.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { languageCodes, languages } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
@@ -27,18 +29,21 @@ const icon = (name: keyof typeof icons): string =>
 export const iconButton = (name: keyof typeof icons, label: string): string =>
   `<button type="button" class="icon ${name}" aria-label="${label}" title="${label}">${icon(name)}</button>`;
 
-/** For the head of the page at `here`. The script is small, and runs first, so that no button appears late. */
+/**
+ * Returns the tags that load the site's style sheet and script in the page at `here`. The script is small and
+ * blocking, so that no button appears late.
+ */
 export const siteFiles = (here: string): string =>
   `<link rel="stylesheet" href="${pathTo(here, SITE_STYLES)}" />\n    <script src="${pathTo(here, SITE_SCRIPT)}"></script>`;
 
 export interface Header {
-  /** The page's address, from the root of the site. */
+  /** The page's path from the root of the site. */
   readonly here: string;
   readonly language: Language;
   readonly section: Section;
-  /** The same page in another language; by default, the first page of its section. */
+  /** Returns the path of the same page in another language. The default is the first page of its section. */
   readonly translation?: (language: Language) => string | undefined;
-  /** Controls of the page's own, at both ends. */
+  /** The HTML of the page's own controls, before the logo and after the search button. */
   readonly before?: string;
   readonly after?: string;
 }

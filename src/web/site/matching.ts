@@ -1,4 +1,5 @@
-// Which passages have the words of a query, and how well: MiniSearch, asked for each word alone. Pure.
+// Finds and scores the passages that contain a query's words. It uses MiniSearch, with a separate search for
+// each word. Pure.
 import MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
 import { isKorean, pairsOf, partsOf, singular, variantsOf, wordsIn } from './words';
@@ -8,7 +9,7 @@ export interface Match {
   readonly id: number;
   readonly terms: string[];
   score: number;
-  /** The share of the query that it has, from 0 to 1. Rare words count more. */
+  /** The share of the query's words that the passage has, from 0 to 1. Rare words count more. */
   coverage: number;
 }
 
@@ -27,7 +28,10 @@ export function createIndex(passages: readonly object[]): MiniSearch {
 
 const lettersOf = (term: string): string => Array.from(term).toSorted().join('');
 
-/** One wrong letter but not the first, or two in each other's place. A long word may have two wrong ones. */
+/**
+ * Whether `typed` is a plausible typo of `term`: one wrong letter, or two swapped ones. A long word may have
+ * two wrong letters. The first letter must be right.
+ */
 const isTypo = (typed: string, term: string, distance: number): boolean =>
   typed[0] === term[0] && (distance < 2 || typed.length > 7 || lettersOf(typed) === lettersOf(term));
 
@@ -41,7 +45,10 @@ function resultsFor(index: MiniSearch, word: string): SearchResult[] {
   return [1, 2].map(withTypos).find(({ length }) => length > 0) ?? [];
 }
 
-/** A Korean compound that is written with a space on the site, or a word with an unusual ending. */
+/**
+ * Splits a Korean word into pieces that the index knows. This handles a compound that the site writes with a
+ * space, and an unusual ending. Other words stay whole.
+ */
 function piecesOf(index: MiniSearch, word: string): string[] {
   if (!isKorean(word)) return [word];
   const isKnown = (piece: string): boolean => piece.length > 1 && index.search(piece).length > 0;
@@ -50,7 +57,10 @@ function piecesOf(index: MiniSearch, word: string): string[] {
   return [word];
 }
 
-/** A word in a title counts double. MiniSearch's own score orders the rest. */
+/**
+ * Returns the score of one word's result. A match in a title counts double, and MiniSearch's own score breaks
+ * ties.
+ */
 function strengthOf({ match, score, isVariant }: SearchResult): number {
   const isInTitle = Object.values(match)
     .flat()
@@ -58,7 +68,10 @@ function strengthOf({ match, score, isVariant }: SearchResult): number {
   return ((isInTitle ? 2 : 1) + score / (score + 10)) * (isVariant ? 0.85 : 1);
 }
 
-/** `isKnown`: most of the words are somewhere on the site. */
+/**
+ * Returns the passages that contain any of the keywords, with scores. `hasMostWords` says whether more than
+ * half of the words occur anywhere on the site.
+ */
 export function matchesOf(
   index: MiniSearch,
   keywords: readonly string[],

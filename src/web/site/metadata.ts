@@ -1,5 +1,6 @@
-// The tags that tell browsers, search engines and link previews what a page is. Pure.
-// Boundary: absolute addresses exist only if the build knows the site's address.
+// Renders a page's metadata for search engines and link previews: Open Graph, canonical and hreflang tags.
+// Pure.
+// Boundary: absolute URLs exist only if the build knows the site's URL.
 import { escapeHtml } from '../../runs/share/escapeHtml.ts';
 import { languageCodes, languages } from '../../runs/share/languages.ts';
 import type { Language } from '../../runs/share/languages.ts';
@@ -10,16 +11,16 @@ export interface PageMetadata {
   readonly language: Language;
   readonly title: string;
   readonly description: string;
-  /** Its address, from the root of the site. */
+  /** The page's path from the root of the site. */
   readonly here: string;
   readonly type: 'website' | 'article';
-  /** The address of the same page in a language, if there is one. */
+  /** Returns the path of the same page in a language, if there is one. */
   readonly translation: (language: Language) => string | undefined;
-  /** Its topic in the catalogue, which chooses its preview. */
+  /** The page's topic in the catalogue, which chooses its preview image. */
   readonly topic?: TopicName | undefined;
 }
 
-/** Figures of the gallery. */
+/** The gallery figure that is the link preview of each topic. */
 export const previews: Readonly<Record<TopicName, string>> = {
   failover: 'failover',
   loss: 'lost-write',
@@ -35,7 +36,10 @@ export const previews: Readonly<Record<TopicName, string>> = {
   operations: 'failover',
 };
 
-/** Previews take no SVG, so these files are in public/. */
+/**
+ * Returns the path of a figure's preview image. Link previews cannot be SVG, so these are PNG files in
+ * public/.
+ */
 export const previewPath = (figure: string): string =>
   figure === 'failover' ? 'failover.png' : `previews/${figure}.png`;
 

@@ -4,26 +4,29 @@ import { createIndex, matchesOf } from './matching';
 import type { SiteTexts } from './texts';
 import { keywordsIn, pairsOf, singular, wordsIn } from './words';
 
-/** The text under a heading, or a row of a table. */
+/** One searchable unit of the site: the text under a heading, or a row of a table. */
 export interface Passage {
-  /** From the root of the site. */
+  /** The passage's URL, relative to the root of the site. */
   readonly href: string;
   readonly kind: keyof SiteTexts['kinds'];
   readonly language: Language;
   readonly page: string;
-  /** Empty at the top of a page. */
+  /** The heading above the passage, or '' at the top of a page. */
   readonly heading: string;
-  /** What it is about: its heading, or the first cell of its row. */
+  /** The passage's title: its heading, or the first cell of its row. */
   readonly name: string;
   readonly text: string;
-  /** They count as its name does. */
+  /** Other names, which count like a match in `name`. */
   readonly synonyms?: readonly string[];
-  /** Of a term: codes and parts of the error messages that it explains, and the address of what shows it. */
+  /**
+   * The error codes and message fragments that a glossary term explains. `shownBy` is the URL of what shows
+   * the term.
+   */
   readonly errors?: readonly string[];
   readonly shownBy?: string;
 }
 
-/** Pieces of a text. Every second one is a match. */
+/** A text split for highlighting. The pieces at odd indexes are matches. */
 export type Marked = readonly string[];
 
 export interface Result {
@@ -37,14 +40,17 @@ const MOST_RESULTS = 20;
 const BEFORE_MATCH = 40;
 const EXCERPT = 160;
 
-/** What explains a subject comes before what only shows or lists it. */
+/**
+ * The kinds of passages in ranking order. What explains a subject comes before what only shows or lists it.
+ */
 const kinds: readonly Passage['kind'][] = ['lesson', 'glossary', 'article', 'figure', 'scenario', 'manual'];
 
 const isListing = ({ href }: Passage): boolean => /#row:|\/reference\//.test(href);
 
+/** Normalizes a text to lower-case singular words, with a space at both ends to match whole words. */
 const phraseOf = (text: string): string => ` ${wordsIn(text).map(singular).join(' ')} `;
 
-/** Hyphens make no difference, nor do spaces in Korean. */
+/** Removes a phrase's spaces and inner hyphens, so that comparisons ignore them. Spacing varies in Korean. */
 const lettersOf = (phrase: string): string => phrase.replaceAll(/(?<=\w)-| /g, '');
 
 const EXACT = 0;
@@ -53,11 +59,12 @@ const IN_TITLE = 2;
 const IN_TEXT = 3;
 const SCATTERED = 4;
 
+/** Returns how closely a passage matches a phrase, from EXACT (best) to SCATTERED. */
 function closenessOf(passage: Passage, phrase: string): number {
   const { name, text, synonyms = [] } = passage;
   const isTechnical = /\S[-_.]\S|^ --/.test(phrase);
   const isSame = (part: string): boolean => lettersOf(phraseOf(part)) === lettersOf(phrase);
-  // Korean joins a particle to the word.
+  // Korean attaches particles to a word, so its end needs no word boundary.
   const has = (within: string): boolean =>
     phraseOf(within).includes(/[가-힣] $/.test(phrase) ? phrase.trimEnd() : phrase);
   if (isListing(passage)) {
@@ -73,7 +80,10 @@ function closenessOf(passage: Passage, phrase: string): number {
   return has(`${name} ${text}`) ? IN_TEXT : SCATTERED;
 }
 
-/** A short code counts only in capitals: ASK is not "ask". */
+/**
+ * Whether a query contains one of the errors that a passage explains. A short code counts only in capitals:
+ * ASK is not "ask".
+ */
 const explains = ({ errors = [] }: Passage, query: string): boolean =>
   errors.some((error) =>
     /^[A-Z]{1,6}$/.test(error)
@@ -81,11 +91,12 @@ const explains = ({ errors = [] }: Passage, query: string): boolean =>
       : phraseOf(query).includes(phraseOf(error).trim()),
   );
 
-/** A hit has at least this share of the query. */
+/** The smallest share of the query that a result must contain. */
 const LEAST_COVERAGE = 0.4;
-/** Of a pasted log, only the beginning is searched word by word. */
+/** Longer queries, such as pasted logs, are cut to this many words. */
 const MOST_WORDS = 24;
 
+/** Returns the passages that match a query, best first: by closeness and kind, and then by score. */
 function ranked(
   index: ReturnType<typeof createIndex>,
   passages: readonly Passage[],
@@ -128,6 +139,7 @@ function ranked(
   return [...ofErrors, ...hits].toSorted((a, b) => a.rank - b.rank || b.score - a.score);
 }
 
+/** Indexes the passages, and returns the search function. That gives at most one result for each section. */
 export function createSearch(passages: readonly Passage[], language: Language): (query: string) => Result[] {
   const index = createIndex(passages);
   return (query) => {

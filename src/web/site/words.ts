@@ -1,6 +1,6 @@
-// Splits texts and queries into terms, in English and Korean, and knows everyday words for the same thing. Pure.
+// The search's tokenizer for English and Korean, with stop words, stemming and synonyms. Pure.
 
-/** A word may be an option or a setting, such as `--seed` or `cluster-node-timeout`. */
+/** Matches one word, which may be a flag or a setting, such as `--seed` or `cluster-node-timeout`. */
 const WORD = /[가-힣]+|(?:--)?[a-z\d]+(?:[-_.][a-z\d]+)*/g;
 
 export const wordsIn = (text: string): string[] =>
@@ -12,7 +12,10 @@ export const wordsIn = (text: string): string[] =>
 
 export const isKorean = (word: string): boolean => /^[가-힣]/.test(word);
 
-/** Korean joins particles and nouns without a space, so its terms are pairs of syllables. */
+/**
+ * Splits a Korean word into overlapping pairs of syllables, since Korean joins nouns and particles without a
+ * space. Other words stay whole.
+ */
 export const pairsOf = (word: string): string[] =>
   isKorean(word) && word.length > 2
     ? Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2))
@@ -20,10 +23,10 @@ export const pairsOf = (word: string): string[] =>
 
 export const partsOf = (term: string): string[] => term.split(/[-_.]/).filter(Boolean);
 
-/** Without the s of a plural. An option keeps it. */
+/** Removes the plural s from a term. A flag such as `--seeds` keeps it. */
 export const singular = (term: string): string => term.replace(/(?<=^\w.*\w[^s])s$/, '');
 
-/** What makes a question of a few keywords. */
+/** The words that are dropped from a query, since they only turn its keywords into a question. */
 const filler = new Set(
   `a an the i me my we our you your it its is are was be been do does did dont doesnt isnt cant wont can could will would should
   how what whats why where when which who happen happens there this that to of in on at for from by with into or and if so but not
@@ -35,21 +38,25 @@ const filler = new Set(
 );
 const KOREAN_FILLER = /^(?:뭐|뭔|무엇|무슨|되|돼|됨|하[나는면려]|해[야요]|있|인가|어떤|알려)/;
 
-/** The usual particles and endings of a Korean word. */
+/** Matches the usual particles and endings of a Korean word. */
 const ENDING =
   /(?<=[가-힣]{2}|^[키값존])(?:[하한할해되된될돼됨][가-힣]*|인가요|에서|으로|이란|이랑|[이가은는을를의에와과로란랑도])$/;
 const PARTICLE = /^(?:이란|이랑|에서|[이가은는을를의에와과로란랑])$/;
 
-/** Addresses and names of exceptions in a pasted error. */
+/** Matches the addresses and exception names in a pasted error, which the search ignores. */
 const PASTED = /\S+:\d{2,5}\b|\b[\w.]+(?:Exception|Error):/g;
 
+/**
+ * Returns a query's distinct words without stop words and Korean endings, or all its words if none would be
+ * left.
+ */
 export function keywordsIn(query: string): string[] {
   const words = wordsIn(query.replaceAll(PASTED, ' ')).map((word) => word.replace(ENDING, ''));
   const kept = words.filter((word) => !filler.has(word) && !KOREAN_FILLER.test(word) && !PARTICLE.test(word));
   return kept.length > 0 ? [...new Set(kept)] : wordsIn(query);
 }
 
-/** The names of Redis's own things have their synonyms in the glossary. */
+/** Groups of everyday words with the same meaning. Redis's own terms have their synonyms in the glossary. */
 const alike: readonly (readonly string[])[] = [
   'die died dead down crash crashe crashed kill killed',
   'master primary',
@@ -76,7 +83,7 @@ const alike: readonly (readonly string[])[] = [
   '레디스 redis',
 ].map((row) => row.split(' '));
 
-/** Other words for it, and its stem. */
+/** Returns a word's stem and its synonyms, without the word itself. */
 export function variantsOf(word: string): string[] {
   const row = alike.find((words) =>
     words.some((each) => (isKorean(each) ? word.startsWith(each) : each === singular(word))),

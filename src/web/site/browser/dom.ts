@@ -1,10 +1,10 @@
-// What the scripts of the written pages share: the page's language, and its elements and dialogs.
+// DOM helpers for the scripts of the static pages, such as lessons and the manual.
 import { isLanguage } from '../../../runs/share/languages';
 
 const { lang } = document.documentElement;
 export const language = isLanguage(lang) ? lang : 'en';
 
-/** An element that every page has. */
+/** Returns the element that matches a selector. It is not checked for null, so every page must have it. */
 export const one = <T extends HTMLElement>(selector: string): T => document.querySelector(selector) as T;
 
 export function create<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children: (Node | string)[]) {
@@ -13,7 +13,7 @@ export function create<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...chi
   return element;
 }
 
-/** It closes at a click on its backdrop, its close button or a link. */
+/** Finds a dialog, and makes it close on a click on its backdrop, its close button or a link. */
 export function dialogAt(selector: string): HTMLDialogElement {
   const dialog = one<HTMLDialogElement>(selector);
   dialog.onclick = ({ target }) => {

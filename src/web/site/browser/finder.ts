@@ -1,4 +1,5 @@
-// The search dialog: a combobox with a list of results. It loads the passages when it is first opened.
+// The search dialog of the static pages: a combobox with a list of results. The search index is lazy loaded
+// when it first opens.
 import { loadSettings } from '../../store/settings';
 import { MANUAL_LINK } from '../../../runs/share/siteFiles';
 import { MANUAL_INDEX, searchIndex } from '../../../runs/share/sitePaths';
@@ -13,7 +14,10 @@ const fromRoot = (path: string): string => (one('header.site').dataset['root'] ?
 const passagesAt = async (path: string): Promise<Passage[]> =>
   (await fetch(fromRoot(path))).json() as Promise<Passage[]>;
 
-/** The manual is not saved for offline use, so the search goes on without it. */
+/**
+ * Downloads the passages, and returns the search function. The manual is not saved for offline use, so the
+ * search also works without it.
+ */
 async function loadAll(): Promise<ReturnType<typeof createSearch>> {
   const manual = document.querySelector(`[${MANUAL_LINK}]`) ? passagesAt(MANUAL_INDEX).catch(() => []) : [];
   return createSearch([...(await passagesAt(searchIndex(language))), ...(await manual)], language);
@@ -21,7 +25,10 @@ async function loadAll(): Promise<ReturnType<typeof createSearch>> {
 
 let loading: ReturnType<typeof loadAll> | null = null;
 
-/** Null if it fails. The next call tries again. */
+/**
+ * Returns the search function, which is loaded once. Resolves with null if that fails, and the next call
+ * tries again.
+ */
 const load = () => (loading ??= loadAll()).catch(() => (loading = null));
 
 const marked = (pieces: Marked) => pieces.map((piece, index) => (index % 2 ? create('mark', piece) : piece));

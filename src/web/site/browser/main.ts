@@ -1,4 +1,4 @@
-// The script of every written page, built as site/site.js. It runs in the head.
+// The script of every static page, built as site/site.js. It runs in <head>.
 import { startFinder } from './finder';
 import './header.css';
 import './finder.css';
