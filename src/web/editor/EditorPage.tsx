@@ -79,10 +79,10 @@ function Editor({ first }: { readonly first: Arrival }) {
   const { share } = useWords();
   const copying = useCopying();
   const { draft, refusal, file, opening, isKept, open, openFile, paste, change } = useDraft(first, copying);
-  const [isChoosing, setChoosing] = useState(false);
+  const [showsExamples, setShowsExamples] = useState(false);
   return (
     <div className="editor">
-      <Head draft={draft} copying={copying} onExamples={() => setChoosing(true)} />
+      <Head draft={draft} copying={copying} onExamples={() => setShowsExamples(true)} />
       <div className="editor-notices">
         <Outcome copying={copying} />
         {refusal && <p role="alert">{`${texts.refused(file)} ${share.why(refusal)}`}</p>}
@@ -97,7 +97,7 @@ function Editor({ first }: { readonly first: Arrival }) {
           onTidied={() => copying.say(texts.tidied)}
         />
       </ErrorBoundary>
-      {isChoosing && <Examples onOpen={open} onFile={openFile} onClose={() => setChoosing(false)} />}
+      {showsExamples && <Examples onOpen={open} onFile={openFile} onClose={() => setShowsExamples(false)} />}
     </div>
   );
 }

@@ -49,15 +49,15 @@ function FileButton({ onFile }: Pick<Props, 'onFile'>) {
 export function Examples({ onOpen, onFile, onClose }: Props) {
   const texts = useEditorTexts();
   const { language } = useWords();
-  const [all] = useState(() => drafts.list());
-  const unchanged = all.filter(({ isUnchanged }) => isUnchanged);
+  const [savedDrafts] = useState(() => drafts.list());
+  const unchanged = savedDrafts.filter(({ isUnchanged }) => isUnchanged);
   const choose = (button: HTMLElement, draft: KeptDraft): void => {
     button.closest('dialog')?.close();
     onOpen(draft);
   };
-  const buttonFor = (draft: KeptDraft, place: number) => (
+  const buttonFor = (draft: KeptDraft, index: number) => (
     <button
-      key={place}
+      key={index}
       type="button"
       title={draft.text.slice(0, LONGEST_TIP)}
       onClick={({ currentTarget }) => choose(currentTarget, draft)}
@@ -79,7 +79,7 @@ export function Examples({ onOpen, onFile, onClose }: Props) {
           {texts.blank}
         </button>
         <FileButton onFile={onFile} />
-        {all.filter(({ isUnchanged }) => !isUnchanged).map(buttonFor)}
+        {savedDrafts.filter(({ isUnchanged }) => !isUnchanged).map(buttonFor)}
         {unchanged.length > 0 && <h3>{texts.opened}</h3>}
         {unchanged.map(buttonFor)}
       </section>

@@ -28,39 +28,40 @@ interface Props {
 }
 
 /** Returns what to underline and list: the text's mistake, or else the warnings of its last good run. */
-function useProblems(good: Compiled | null, mistake: Mistake | null): readonly Problem[] {
+function useProblems(lastGood: Compiled | null, mistake: Mistake | null): readonly Problem[] {
   const texts = useEditorTexts();
   const { hint: describe } = useWords().share.transcript;
   return useMemo(() => {
     if (mistake) return [{ ...mistake, severity: 'error', message: explain(mistake.message, texts) }];
-    if (!good) return [];
-    const gap = slotsWithoutMaster(good.run);
-    const line = good.script.lines.find(({ statement }) => statement)?.number ?? 1;
+    if (!lastGood) return [];
+    const unownedSlots = slotsWithoutMaster(lastGood.run);
+    const line = lastGood.script.lines.find(({ statement }) => statement)?.number ?? 1;
     return [
-      ...(gap > 0 ? [{ line, column: 1, message: texts.mistakes.gap(gap) }] : []),
-      ...good.hints.map((hint) => ({ ...hint, message: describe(hint) })),
+      ...(unownedSlots > 0 ? [{ line, column: 1, message: texts.mistakes.gap(unownedSlots) }] : []),
+      ...lastGood.hints.map((hint) => ({ ...hint, message: describe(hint) })),
     ].map((warning) => ({ ...warning, severity: 'warning' }));
-  }, [mistake, good, describe, texts]);
+  }, [mistake, lastGood, describe, texts]);
 }
 
 /**
  * Tracks the cursor and the instant that the preview shows. That is the instant of the cursor's line, unless
  * the user has chosen another since the cursor last moved.
  */
-function useInstant(good: Compiled | null, text: string) {
-  const [{ cursor, sought }, setPlace] = useState<{ cursor: Cursor | null; sought: number | null }>({
+function useInstant(lastGood: Compiled | null, text: string) {
+  const [{ cursor, chosenAt }, setPosition] = useState<{ cursor: Cursor | null; chosenAt: number | null }>({
     cursor: null,
-    sought: null,
+    chosenAt: null,
   });
   // A text that has not run yet has no instants for its lines, so the preview stays where it was.
   const [last, setLast] = useState<number | null>(null);
-  const at = sought ?? (cursor && good?.transcript === text ? instantOfLine(good, cursor.line) : last);
+  const at =
+    chosenAt ?? (cursor && lastGood?.transcript === text ? instantOfLine(lastGood, cursor.line) : last);
   if (at !== last) setLast(at);
   return {
     at,
     cursor,
-    onCursor: (moved: Cursor) => setPlace({ cursor: moved, sought: null }),
-    setInstant: (instant: number) => setPlace({ cursor, sought: instant }),
+    onCursor: (moved: Cursor) => setPosition({ cursor: moved, chosenAt: null }),
+    setInstant: (instant: number) => setPosition({ cursor, chosenAt: instant }),
   };
 }
 
@@ -76,28 +77,32 @@ const withText =
 export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
   const { attempt, failure } = useAttempts();
-  const { text, good, mistake } = useCompiled(draft, attempt, (before, after) =>
+  const { text, lastGood, mistake } = useCompiled(draft, attempt, (before, after) =>
     onDraft((old) => ({ options: followRenames(old.options, before.run, after.run) }), 'followed'),
   );
-  const { at, cursor, onCursor, setInstant } = useInstant(good, draft.text);
-  const problems = useProblems(good, mistake);
+  const { at, cursor, onCursor, setInstant } = useInstant(lastGood, draft.text);
+  const problems = useProblems(lastGood, mistake);
   const host = useRef<HTMLDivElement>(null);
-  const world = () => ({ servers: good ? serversOf(good.run) : [], deployment: good?.run.config.deployment });
-  const onText = (typed: string, edit: Edit) => onDraft(withText(typed, !good && edit !== 'edited'), edit);
+  const world = () => ({
+    servers: lastGood ? serversOf(lastGood.run) : [],
+    deployment: lastGood?.run.config.deployment,
+  });
+  const onText = (typed: string, edit: Edit) =>
+    onDraft(withText(typed, !lastGood && edit !== 'edited'), edit);
   const handlers = { onText, onPaste, onTidied, onCursor };
   const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
 
   // After the first run, the cursor moves to the line where the figure ends.
-  const begin = useEffectEvent(() => {
+  const placeCursor = useEffectEvent(() => {
     const { until } = draft.options;
-    const line = good && !cursor && (until === undefined ? Infinity : lineOfMark(good, until));
+    const line = lastGood && !cursor && (until === undefined ? Infinity : lineOfMark(lastGood, until));
     if (line) field.current?.goTo(line);
   });
-  const hasRun = good !== null;
-  useEffect(() => void (hasRun && begin()), [hasRun]);
+  const hasRun = lastGood !== null;
+  useEffect(() => void (hasRun && placeCursor()), [hasRun]);
 
   function seek(instant: number, mark?: Mark): void {
-    const line = good && !mistake && lineOfMark(good, mark?.name);
+    const line = lastGood && !mistake && lineOfMark(lastGood, mark?.name);
     if (line) field.current?.goTo(line);
     else setInstant(instant);
   }
@@ -118,10 +123,10 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
           onProblem={showProblem}
         />
       </div>
-      {!good && <p className="no-figure muted">{mistake ? texts.noFigure : texts.starting}</p>}
-      {good && (
+      {!lastGood && <p className="no-figure muted">{mistake ? texts.noFigure : texts.starting}</p>}
+      {lastGood && (
         <FigureMaker
-          source={good}
+          source={lastGood}
           options={draft.options}
           at={at}
           isPending={text !== draft.text}

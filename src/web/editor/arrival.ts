@@ -23,11 +23,11 @@ export const openExample = (name: ExampleName, language: Language): KeptDraft =>
  * Returns a tab's saved draft for reopening, and switches an unchanged example to the current language. An
  * earlier release marked a draft as an example even with changed options, so that mark is removed.
  */
-function resumed(kept: KeptDraft, language: Language): KeptDraft {
-  const { example, text } = kept;
-  if (!example) return kept;
-  const isUnchanged = languageCodes.some((code) => isSame(kept, { ...exampleDraft(example, code), text }));
-  return isUnchanged ? { ...kept, ...exampleDraft(example, language) } : { ...kept, example: undefined };
+function resumed(saved: KeptDraft, language: Language): KeptDraft {
+  const { example, text } = saved;
+  if (!example) return saved;
+  const isUnchanged = languageCodes.some((code) => isSame(saved, { ...exampleDraft(example, code), text }));
+  return isUnchanged ? { ...saved, ...exampleDraft(example, language) } : { ...saved, example: undefined };
 }
 
 /**
@@ -41,10 +41,10 @@ export async function arrive(
 ): Promise<Arrival> {
   const example = exampleNames.find((name) => name === new URLSearchParams(search).get('example'));
   const linked = hash.length > 1 ? await draftOfForm({ form: 'link', search, hash: hash.slice(1) }) : null;
-  const own = drafts.current && drafts.show(resumed(drafts.current, language));
-  const named = linked ? !isRefusal(linked) && opened(linked) : example && openExample(example, language);
-  if (named) drafts.keep();
-  const draft = named || (own ?? drafts.list()[0] ?? openExample('hash-tags', language));
+  const tabDraft = drafts.current && drafts.show(resumed(drafts.current, language));
+  const urlDraft = linked ? !isRefusal(linked) && opened(linked) : example && openExample(example, language);
+  if (urlDraft) drafts.keep();
+  const draft = urlDraft || (tabDraft ?? drafts.list()[0] ?? openExample('hash-tags', language));
   return { draft: drafts.show(draft), refusal: linked && isRefusal(linked) ? linked : null };
 }
 

@@ -92,18 +92,18 @@ const colours = ViewPlugin.define(
   { decorations: ({ marks }) => marks },
 );
 
-const completionOf = ({ label, detail, meaning, goesOn }: Suggestion): Completion => ({
+const completionOf = ({ label, detail, meaning, needsArgument }: Suggestion): Completion => ({
   label,
   detail,
   info: meaning,
   apply(view, _, from, to) {
-    const insert = goesOn ? `${label} ` : label;
+    const insert = needsArgument ? `${label} ` : label;
     view.dispatch({
       changes: { from, to, insert },
       selection: { anchor: from + insert.length },
       userEvent: 'input.complete',
     });
-    if (goesOn || label.endsWith('=')) startCompletion(view);
+    if (needsArgument || label.endsWith('=')) startCompletion(view);
   },
 });
 
@@ -112,12 +112,12 @@ function complete(
   options: FieldOptions,
 ): CompletionResult | null {
   const { text, column, isFirst } = cursorIn(state.doc, pos);
-  const place = { isFirst, ...options.world() };
-  const { typed, suggestions } = suggest(text.slice(0, column), place, options.texts.syntax);
+  const lineContext = { isFirst, ...options.world() };
+  const { typed, suggestions } = suggest(text.slice(0, column), lineContext, options.texts.syntax);
   // The list stays closed if the line may be complete, so that Enter begins a new line.
   const isComplete = typed === '' || suggestions.some(({ label }) => label === typed);
   if (!explicit && (isComplete || /^\S/.test(text.slice(column)))) return null;
-  const update: CompletionResult['update'] = (_, __, ___, next) => complete(next, options); // at once, for a quick Enter
+  const update: CompletionResult['update'] = (_, __, ___, next) => complete(next, options); // synchronous, so that a quick Enter sees it
   return { from: pos - typed.length, options: suggestions.map(completionOf), filter: false, update };
 }
 

@@ -35,19 +35,19 @@ export const runScript = (engine: Remote, script: Script): Promise<CarriedOut> =
 export async function compile(
   transcript: string,
   query: Partial<Query>,
-  carryOut: (script: Script) => Promise<CarriedOut>,
+  execute: (script: Script) => Promise<CarriedOut>,
 ): Promise<Compiled | Mistake> {
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
   const script = parseFigureScript(transcript, query);
   if (isMistake(script))
     return isMistake(parseTranscript(transcript)) ? withSuggestion(transcript, script) : script;
-  const done = await carryOut(script);
-  if ('mistake' in done) return done.mistake;
-  const { triple, hash, instants } = done;
+  const result = await execute(script);
+  if ('mistake' in result) return result.mistake;
+  const { triple, hash, instants } = result;
   const { end: at, ...world } = triple;
   const run = { ...world, at, hash, rules: RULES, view: readView(null), marks: marksOf(script, instants) };
-  return { run, transcript, script, instants, hints: [...script.hints, ...done.hints] };
+  return { run, transcript, script, instants, hints: [...script.hints, ...result.hints] };
 }
 
 /**

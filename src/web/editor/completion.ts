@@ -14,7 +14,7 @@ export interface Suggestion {
   readonly detail?: string;
   readonly meaning?: string;
   /** Whether an argument must follow, so that a space is inserted after the label. */
-  readonly goesOn?: boolean;
+  readonly needsArgument?: boolean;
 }
 
 /** What the suggestions depend on, besides the text of the line. */
@@ -56,8 +56,8 @@ export const verbs: Readonly<Record<Verb, { readonly example: string; readonly r
 
 const isVerb = (word: string): word is Verb => Object.hasOwn(verbs, word);
 const worlds = ['cluster', 'replication', 'sentinel', 'standalone'] as const;
-const words = (labels: string, goesOn = false): Suggestion[] =>
-  labels.split(' ').map((label) => ({ label, goesOn }));
+const words = (labels: string, needsArgument = false): Suggestion[] =>
+  labels.split(' ').map((label) => ({ label, needsArgument }));
 
 /** The common note types for `run until=`, by deployment. The parser accepts all types. */
 const notes = {
@@ -105,59 +105,61 @@ function inWorld([world]: readonly string[], name: string | null, texts: SyntaxT
  */
 function inRow(
   { takes }: ActionRow,
-  given: readonly string[],
+  args: readonly string[],
   name: string | null,
   names: Suggestion[],
 ): Suggestion[] {
   const fields = Object.entries(takes);
-  const named = fields.flatMap(([key, field]) => (isNamed(field) ? [[written(key), field] as const] : []));
-  if (name !== null) return valuesOf(named.find(([key]) => key === name)?.[1]);
+  const namedFields = fields.flatMap(([key, field]) =>
+    isNamed(field) ? [[written(key), field] as const] : [],
+  );
+  if (name !== null) return valuesOf(namedFields.find(([key]) => key === name)?.[1]);
   const needed = fields.filter(([, { kind }]) => kind === 'process').length;
-  if (given.length < needed || fields.some(([, { kind }]) => kind === 'side')) return names;
-  return named.map(([key, field]) => ({ label: `${key}=`, detail: allowed(field) }));
+  if (args.length < needed || fields.some(([, { kind }]) => kind === 'side')) return names;
+  return namedFields.map(([key, field]) => ({ label: `${key}=`, detail: allowed(field) }));
 }
 
 /** Suggests the next word of a later line. `before` are the complete words before the cursor. */
 function inAction(
   before: readonly string[],
   name: string | null,
-  place: Place,
+  context: Place,
   texts: SyntaxTexts,
 ): Suggestion[] {
-  const [verb, ...given] = before;
+  const [verb, ...args] = before;
   if (verb === undefined)
     return Object.entries(verbs).map(([label, { example }]) => ({
       label,
       detail: example.slice(label.length + 1),
       meaning: texts.verbs[label as Verb],
-      goesOn: example !== label,
+      needsArgument: example !== label,
     }));
-  const servers = place.servers.map((label) => ({ label, goesOn: verb === 'node' }));
+  const servers = context.servers.map((label) => ({ label, needsArgument: verb === 'node' }));
   switch (verb) {
     case 'at':
-      return given.length > 0 ? inAction(given.slice(1), name, place, texts) : [];
+      return args.length > 0 ? inAction(args.slice(1), name, context, texts) : [];
     case 'run':
       return name === 'until'
-        ? notes[place.deployment ?? 'cluster']
-        : name === null && given.length === 0
+        ? notes[context.deployment ?? 'cluster']
+        : name === null && args.length === 0
           ? words('for= until=')
           : [];
     case 'client':
     case 'node':
       return name === null
-        ? ([verb === 'node' ? servers : words('c1 c2', true), commands][given.length] ?? [])
+        ? ([verb === 'node' ? servers : words('c1 c2', true), commands][args.length] ?? [])
         : [];
     case 'operator':
-      return given.length === 0 ? programs : [];
+      return args.length === 0 ? programs : [];
     case 'server':
       return name === 'master'
         ? servers
-        : name === null && given.length > 0
+        : name === null && args.length > 0
           ? words('slots= master= zone=')
           : [];
     default: {
       const row = isVerb(verb) ? verbs[verb].row : undefined;
-      return row ? inRow(row, given, name, servers) : [];
+      return row ? inRow(row, args, name, servers) : [];
     }
   }
 }
@@ -168,17 +170,17 @@ function inAction(
  */
 export function suggest(
   start: string,
-  place: Place,
+  context: Place,
   texts: SyntaxTexts,
 ): { typed: string; suggestions: Suggestion[] } {
   const before = start.trimStart().split(/\s+/);
   const [, name = null, typed = ''] = /^(?:([\w-]+)=)?(.*)$/.exec(before.pop() ?? '') ?? [];
   if (start.trimStart().startsWith('#')) return { typed, suggestions: [] };
-  const all = place.isFirst ? inWorld(before, name, texts) : inAction(before, name, place, texts);
-  const isGiven = ({ label }: Suggestion): boolean =>
+  const all = context.isFirst ? inWorld(before, name, texts) : inAction(before, name, context, texts);
+  const isAlreadySet = ({ label }: Suggestion): boolean =>
     label.endsWith('=') && before.some((word) => word.startsWith(label));
   const fits = ({ label }: Suggestion): boolean => label.toLowerCase().startsWith(typed.toLowerCase());
-  return { typed, suggestions: all.filter((each) => fits(each) && !isGiven(each)) };
+  return { typed, suggestions: all.filter((each) => fits(each) && !isAlreadySet(each)) };
 }
 
 /**
@@ -188,11 +190,12 @@ export function suggest(
 export function helpOn(
   line: string,
   column: number,
-  place: Pick<Place, 'isFirst'>,
+  context: Pick<Place, 'isFirst'>,
   texts: SyntaxTexts,
 ): { code: string; meaning: string } | null {
   const [verb = ''] = line.trim().split(/\s+/);
-  if (!place.isFirst) return isVerb(verb) ? { code: verbs[verb].example, meaning: texts.verbs[verb] } : null;
+  if (!context.isFirst)
+    return isVerb(verb) ? { code: verbs[verb].example, meaning: texts.verbs[verb] } : null;
   const start = line.slice(0, column).search(/\S*$/);
   const word = line.slice(start);
   const setting = settingsOf(verb, texts).find(({ label }) => word.startsWith(label));

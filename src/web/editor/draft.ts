@@ -72,10 +72,10 @@ const plainDraft = (text: string): Draft | ShareRefusal =>
  * Imports a transcript, a run file or any form of a figure as a draft. A link's text is not tidied, since its
  * checksum shows that it is intact.
  */
-export async function draftOf(whole: string, tidy = tidyIfWrong): Promise<Brought | ShareRefusal> {
-  const forms = formsIn(whole);
+export async function draftOf(input: string, tidy = tidyIfWrong): Promise<Brought | ShareRefusal> {
+  const forms = formsIn(input);
   const [form] = forms;
-  const draft = form ? await draftOfForm(form) : plainDraft(whole);
+  const draft = form ? await draftOfForm(form) : plainDraft(input);
   if (isRefusal(draft)) return draft;
   if (toBytes(draft.text).length > limits.bytes) return TOO_LARGE;
   const text = form && 'hash' in form ? draft.text : tidy(draft.text);

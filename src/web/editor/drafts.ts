@@ -86,9 +86,9 @@ function write(store: Store, key: string, value: unknown): boolean {
 
 const isWorthKeeping = ({ example, text }: KeptDraft): boolean => !example && text.trim() !== '';
 
-function latest(drafts: readonly KeptDraft[], mostUnchanged: number): readonly KeptDraft[] {
-  const room = { written: MOST_DRAFTS, unchanged: mostUnchanged };
-  return drafts.filter(({ isUnchanged }) => room[isUnchanged ? 'unchanged' : 'written']-- > 0);
+function latest(drafts: readonly KeptDraft[], maxUnchanged: number): readonly KeptDraft[] {
+  const remaining = { written: MOST_DRAFTS, unchanged: maxUnchanged };
+  return drafts.filter(({ isUnchanged }) => remaining[isUnchanged ? 'unchanged' : 'written']-- > 0);
 }
 
 /** One tab's access to its own draft and to the list that all tabs share. */
@@ -96,8 +96,8 @@ export class Drafts {
   private readonly tab: Store;
   private readonly browser: Store;
   /** The drafts that localStorage has refused. They stay in memory while the page is open. */
-  private refused: readonly KeptDraft[] = [];
-  private isInTab = true;
+  private unsaved: readonly KeptDraft[] = [];
+  private isTabSaved = true;
   /** The open draft. It starts as the one from before the reload, if any. */
   current: KeptDraft | null;
 
@@ -109,18 +109,18 @@ export class Drafts {
   }
 
   get isAllKept(): boolean {
-    return this.isInTab && this.refused.length === 0;
+    return this.isTabSaved && this.unsaved.length === 0;
   }
 
   /** Returns the saved drafts, newest first and without duplicates. */
   list(): readonly KeptDraft[] {
-    const all = [...this.refused, ...this.stored()];
+    const all = [...this.unsaved, ...this.stored()];
     return all.filter((draft, i) => all.findIndex((other) => isSame(draft, other)) === i);
   }
 
   /** Makes a draft the tab's open one, without changing the shared list. */
   show(draft: KeptDraft): KeptDraft {
-    this.isInTab = write(this.tab, OF_TAB, toStored(draft));
+    this.isTabSaved = write(this.tab, OF_TAB, toStored(draft));
     return (this.current = draft);
   }
 
@@ -128,8 +128,9 @@ export class Drafts {
   keep(): void {
     const draft = this.current;
     if (!draft || !isWorthKeeping(draft)) return;
-    const isTwin = (other: KeptDraft) => isSame(draft, other) && (draft.isUnchanged || !other.isUnchanged);
-    if (!this.stored().some(isTwin)) this.replace(draft, draft);
+    const isDuplicate = (other: KeptDraft) =>
+      isSame(draft, other) && (draft.isUnchanged || !other.isUnchanged);
+    if (!this.stored().some(isDuplicate)) this.replace(draft, draft);
   }
 
   /** Opens a draft. Both it and the previous one are added to the shared list. */
@@ -162,11 +163,11 @@ export class Drafts {
    */
   private replace(before: KeptDraft, after: KeptDraft): void {
     const isOther = (draft: KeptDraft): boolean => draft.id !== before.id || !isSame(draft, before);
-    const own = isWorthKeeping(after) ? [after] : [];
-    const all = [...own, ...this.stored().filter(isOther)];
-    const store = (mostUnchanged: number) =>
-      write(this.browser, OF_BROWSER, latest(all, mostUnchanged).map(toStored));
-    const isStored = store(MOST_DRAFTS) || (!after.isUnchanged && store(0));
-    this.refused = [...(isStored ? [] : own), ...this.refused.filter(isOther)];
+    const added = isWorthKeeping(after) ? [after] : [];
+    const all = [...added, ...this.stored().filter(isOther)];
+    const trySave = (maxUnchanged: number) =>
+      write(this.browser, OF_BROWSER, latest(all, maxUnchanged).map(toStored));
+    const isStored = trySave(MOST_DRAFTS) || (!after.isUnchanged && trySave(0));
+    this.unsaved = [...(isStored ? [] : added), ...this.unsaved.filter(isOther)];
   }
 }

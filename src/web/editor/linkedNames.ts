@@ -72,9 +72,9 @@ function mirror(transaction: Transaction) {
   const [edit] = changed;
   if (!edit || changed.length > 1 || !['input', 'delete'].some((event) => transaction.isUserEvent(event)))
     return transaction;
-  const holds = (link: Linked | null): link is Linked =>
+  const containsEdit = (link: Linked | null): link is Linked =>
     link !== null && edit.from >= link.name.from && edit.to <= link.name.to;
-  const link = [startState.field(linked), linkedAt(startState.doc, edit.from)].find(holds);
+  const link = [startState.field(linked), linkedAt(startState.doc, edit.from)].find(containsEdit);
   if (!link) return transaction;
   const name = mapped(link.name, changes);
   const typed = newDoc.sliceString(name.from, name.to);

@@ -17,7 +17,7 @@ const PAUSE_MS = 60;
 interface Outcome {
   /** The text that was compiled last, or null before the first result. */
   readonly text: string | null;
-  readonly good: Compiled | null;
+  readonly lastGood: Compiled | null;
   readonly mistake: Mistake | null;
 }
 
@@ -31,12 +31,12 @@ export function useCompiled(
   onNext: (before: Compiled, after: Compiled) => void,
 ): Outcome {
   const engine = useEngine();
-  const [outcome, setOutcome] = useState<Outcome>({ text: null, good: null, mistake: null });
+  const [outcome, setOutcome] = useState<Outcome>({ text: null, lastGood: null, mistake: null });
   const last = useRef<Compiled | null>(null);
-  const take = useEffectEvent((result: Compiled | Mistake) => {
-    if (isMistake(result)) return setOutcome({ text, good: last.current, mistake: result });
+  const applyResult = useEffectEvent((result: Compiled | Mistake) => {
+    if (isMistake(result)) return setOutcome({ text, lastGood: last.current, mistake: result });
     if (last.current) onNext(last.current, result);
-    setOutcome({ text, good: (last.current = result), mistake: null });
+    setOutcome({ text, lastGood: (last.current = result), mistake: null });
   });
   useEffect(
     () =>
@@ -47,7 +47,7 @@ export function useCompiled(
         const result = await compile(text, query, (script) =>
           engine.run((remote) => runScript(remote, script), signal),
         );
-        if (!signal.aborted) take(result);
+        if (!signal.aborted) applyResult(result);
       }),
     [text, seed, engine, attempt],
   );

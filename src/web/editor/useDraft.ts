@@ -26,17 +26,17 @@ export type ChangeDraft = (change: (draft: Draft) => Partial<Draft>, edit: Edit)
 export function useDraft(first: Arrival, { say, attempt }: Copying) {
   const texts = useEditorTexts();
   const { language } = useWords();
-  const [shown, setShown] = useState<Shown>({ ...first, opening: 0 });
+  const [state, setState] = useState<Shown>({ ...first, opening: 0 });
 
   function show(arrival: Arrival): void {
     say(null);
-    setShown(({ opening }) => ({ ...arrival, opening: opening + 1 }));
+    setState(({ opening }) => ({ ...arrival, opening: opening + 1 }));
   }
   const open = (draft: KeptDraft): void => show({ draft: drafts.open(draft), refusal: null });
-  const bring = (reading: Promise<Brought | ShareRefusal>, file?: string): void =>
+  const openImported = (reading: Promise<Brought | ShareRefusal>, file?: string): void =>
     attempt(async () => {
       const read = await reading;
-      if (isRefusal(read)) return setShown((old) => ({ ...old, refusal: read, file }));
+      if (isRefusal(read)) return setState((old) => ({ ...old, refusal: read, file }));
       open(opened(read));
       say(
         [read.firstOf && texts.firstOf(read.firstOf), read.isTidied && texts.tidied]
@@ -46,10 +46,10 @@ export function useDraft(first: Arrival, { say, attempt }: Copying) {
     });
   function paste(text: string): boolean {
     const isFigure = isWhole(text);
-    if (isFigure) bring(draftOf(text, tidyText));
+    if (isFigure) openImported(draftOf(text, tidyText));
     return isFigure;
   }
-  const openFile = (file: File): void => bring(draftOfFile(file), file.name);
+  const openFile = (file: File): void => openImported(draftOfFile(file), file.name);
   const drop = useEffectEvent((event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
@@ -68,9 +68,9 @@ export function useDraft(first: Arrival, { say, attempt }: Copying) {
   }, []);
 
   const change: ChangeDraft = (changed, edit) => {
-    const draft = drafts.change(changed(drafts.current ?? shown.draft), edit);
+    const draft = drafts.change(changed(drafts.current ?? state.draft), edit);
     if (edit !== 'followed') say(null);
-    setShown((old) => ({ ...old, draft, refusal: edit === 'followed' ? old.refusal : null }));
+    setState((old) => ({ ...old, draft, refusal: edit === 'followed' ? old.refusal : null }));
   };
-  return { ...shown, isKept: drafts.isAllKept, open, openFile, paste, change };
+  return { ...state, isKept: drafts.isAllKept, open, openFile, paste, change };
 }

@@ -13,7 +13,7 @@ export function useTextField(
   const field = useRef<TextField | null>(null);
   const latest = useEffectEvent(() => options);
   useEffect(() => {
-    const made =
+    const created =
       host.current &&
       createTextField(host.current, {
         ...latest(),
@@ -23,8 +23,8 @@ export function useTextField(
         onCursor: (cursor) => latest().onCursor(cursor),
         onPaste: (text) => latest().onPaste(text),
       });
-    field.current = made;
-    return () => made?.destroy();
+    field.current = created;
+    return () => created?.destroy();
   }, [host]);
   useEffect(() => field.current?.underline(problems), [problems]);
   return field;

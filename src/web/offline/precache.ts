@@ -63,10 +63,10 @@ export async function precache(scope: string, { version, assets, optional }: Bui
 /** Calls `work` for each item, with a limit on how many calls run at once. */
 async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const queue = items.values();
-  const takeTurns = async (): Promise<void> => {
+  const drainQueue = async (): Promise<void> => {
     for (const item of queue) await work(item);
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, takeTurns));
+  await Promise.all(Array.from({ length: AT_ONCE }, drainQueue));
 }
 
 /**

@@ -15,7 +15,7 @@ export interface Offline {
 interface Copy {
   readonly scope: string;
   readonly version: string;
-  readonly tell: (change: Partial<Offline>) => void;
+  readonly report: (change: Partial<Offline>) => void;
 }
 
 /** The delay between the first frame and the first check, so that the page's own downloads go first. */
@@ -29,17 +29,17 @@ export const metaContent = (name: string): string | undefined =>
  * Enables offline use, and calls `report` with each change of its status. Nothing is downloaded before
  * `started` resolves. `site` is the relative path from this page to the site's folder.
  */
-export async function keepOffline(started: Promise<void>, tell: Copy['tell'], site = '.'): Promise<void> {
+export async function keepOffline(started: Promise<void>, report: Copy['report'], site = '.'): Promise<void> {
   const version = metaContent(VERSION_META);
   if (!version || self !== top || !('serviceWorker' in navigator && 'locks' in navigator)) return;
-  const copy = { scope: new URL(site, location.href).href, version, tell };
+  const copy = { scope: new URL(site, location.href).href, version, report };
   hold(copy.scope, version).catch(() => null);
   navigator.serviceWorker.addEventListener('controllerchange', () => void offerUpdate(copy));
-  if (await isSaved(copy.scope, version)) tell({ status: 'ready' });
+  if (await isSaved(copy.scope, version)) report({ status: 'ready' });
   await started;
-  let last = Promise.resolve();
+  let lastCheck = Promise.resolve();
   const checkNext = (): void => {
-    last = last.then(() => check(copy)).catch(() => tell({ status: 'failed' }));
+    lastCheck = lastCheck.then(() => check(copy)).catch(() => report({ status: 'failed' }));
   };
   setTimeout(checkNext, DELAY_MS);
   setInterval(checkNext, CHECK_EVERY_MS);
@@ -52,32 +52,32 @@ const isOurs = (worker: ServiceWorker | null, { scope }: Copy): worker is Servic
 
 /** Registers, updates or removes the service worker to match the host, and reports the status. */
 async function check(copy: Copy): Promise<void> {
-  const { scope, version, tell } = copy;
+  const { scope, version, report } = copy;
   const nearest = await navigator.serviceWorker.getRegistration(scope);
   let registration = nearest?.scope === scope ? nearest : undefined;
-  const present = registration?.installing ?? registration?.waiting ?? registration?.active;
-  if (present && !isOurs(present, copy)) return tell({ status: null }); // a scope has room for one worker
+  const worker = registration?.installing ?? registration?.waiting ?? registration?.active;
+  if (worker && !isOurs(worker, copy)) return report({ status: null }); // a scope has room for one worker
   const hosted = navigator.onLine ? await isHosted(scope) : null;
   if (hosted === false && registration) await uninstall(registration);
-  if (hosted === false || (!hosted && !registration)) return tell({ status: null });
+  if (hosted === false || (!hosted && !registration)) return report({ status: null });
   if (hosted) {
-    if (!(await isSaved(scope, version))) tell({ status: 'saving' });
+    if (!(await isSaved(scope, version))) report({ status: 'saving' });
     if (registration) await registration.update().catch(() => null);
     else registration = await navigator.serviceWorker.register(scope + SERVICE_WORKER);
     await settled(registration.installing ?? registration.waiting);
   }
   if (registration?.active) await greet(registration.active, version);
-  tell({ status: (await isSaved(scope, version)) ? 'ready' : 'failed' });
+  report({ status: (await isSaved(scope, version)) ? 'ready' : 'failed' });
 }
 
 /** Resolves when a service worker has become active, or has failed. */
 const settled = (worker: ServiceWorker | null): Promise<void> =>
   new Promise((resolve) => {
-    const look = (): void => {
+    const resolveIfDone = (): void => {
       if (!worker || worker.state === 'activated' || worker.state === 'redundant') resolve();
     };
-    worker?.addEventListener('statechange', look);
-    look();
+    worker?.addEventListener('statechange', resolveIfDone);
+    resolveIfDone();
   });
 
 /**
@@ -99,5 +99,5 @@ const greet = (worker: ServiceWorker, version: string): Promise<unknown> =>
 async function offerUpdate(copy: Copy): Promise<void> {
   const { controller } = navigator.serviceWorker;
   const latest = isOurs(controller, copy) ? await greet(controller, copy.version) : null;
-  if (latest !== null) copy.tell({ hasUpdate: latest !== copy.version });
+  if (latest !== null) copy.report({ hasUpdate: latest !== copy.version });
 }

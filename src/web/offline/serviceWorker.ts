@@ -47,7 +47,7 @@ self.addEventListener('message', (event) => {
 async function tend(isSameVersion: boolean): Promise<void> {
   if (isSameVersion) {
     await precache(scope, build); // another script of the origin may have deleted the cache
-    await self.clients.claim(); // a forced reload goes past the worker
+    await self.clients.claim(); // a hard reload bypasses the worker
   }
   if (!registration.installing && !registration.waiting) await deleteUnused(scope, build.version);
 }

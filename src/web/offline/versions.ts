@@ -38,8 +38,8 @@ export async function uninstall(registration: ServiceWorkerRegistration): Promis
  * error, or a login page.
  */
 export async function isHosted(scope: string): Promise<boolean | null> {
-  const asking = fetch(scope + SERVICE_WORKER, { method: 'HEAD', cache: 'no-store', redirect: 'manual' });
-  const response = await asking.catch(() => null);
+  const request = fetch(scope + SERVICE_WORKER, { method: 'HEAD', cache: 'no-store', redirect: 'manual' });
+  const response = await request.catch(() => null);
   if (!response) return null;
   if ([404, 410].includes(response.status) || response.headers.has(NO_SERVICE_WORKER)) return false;
   return response.ok && /script/.test(response.headers.get('content-type') ?? '') ? true : null;

@@ -75,18 +75,18 @@ function strengthOf({ match, score, isVariant }: SearchResult): number {
 export function matchesOf(
   index: MiniSearch,
   keywords: readonly string[],
-): { matches: Match[]; isKnown: boolean } {
+): { matches: Match[]; hasMostWords: boolean } {
   const words = keywords.flatMap((word) => piecesOf(index, word));
-  const known = words.flatMap((word) => {
+  const foundWords = words.flatMap((word) => {
     const weakestFirst = resultsFor(index, word).toSorted((a, b) => strengthOf(a) - strengthOf(b));
     const results = new Map(weakestFirst.map((result) => [result.id as number, result]));
     return results.size > 0
       ? { results, weight: Math.log(1 + index.documentCount / (results.size + 10)) }
       : [];
   });
-  const total = known.reduce((sum, { weight }) => sum + weight, 0);
+  const total = foundWords.reduce((sum, { weight }) => sum + weight, 0);
   const matches = new Map<number, Match>();
-  for (const { results, weight } of known)
+  for (const { results, weight } of foundWords)
     for (const [id, result] of results) {
       const match = matches.get(id) ?? { id, terms: [], score: 0, coverage: 0 };
       match.terms.push(...result.terms);
@@ -94,5 +94,5 @@ export function matchesOf(
       match.coverage += weight / total;
       matches.set(id, match);
     }
-  return { matches: [...matches.values()], isKnown: known.length > words.length / 2 };
+  return { matches: [...matches.values()], hasMostWords: foundWords.length > words.length / 2 };
 }

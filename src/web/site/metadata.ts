@@ -48,25 +48,25 @@ const meta = (property: string, content: string): string =>
 
 const withoutIndex = (path: string): string => path.replace(/\/index\.html$/, '/');
 
-function alternates({ here, translation }: PageMetadata, address: string | null): string[] {
+function alternates({ here, translation }: PageMetadata, siteUrl: string | null): string[] {
   const links = languageCodes.flatMap((language) => {
     const path = translation(language);
     if (path === undefined) return [];
-    const href = (address ?? (pathTo(here, '') || './')) + withoutIndex(path);
+    const href = (siteUrl ?? (pathTo(here, '') || './')) + withoutIndex(path);
     return `<link rel="alternate" hreflang="${language}" href="${escapeHtml(href)}" />`;
   });
   return links.length > 1 ? links : [];
 }
 
-export function metadataTags(page: PageMetadata, address: string | null): string[] {
+export function metadataTags(page: PageMetadata, siteUrl: string | null): string[] {
   const here = withoutIndex(page.here);
   const absolute =
-    address === null
+    siteUrl === null
       ? []
       : [
-          `<link rel="canonical" href="${escapeHtml(address + here)}" />`,
-          meta('og:url', address + here),
-          meta('og:image', address + previewPath(previews[page.topic ?? 'failover'])),
+          `<link rel="canonical" href="${escapeHtml(siteUrl + here)}" />`,
+          meta('og:url', siteUrl + here),
+          meta('og:image', siteUrl + previewPath(previews[page.topic ?? 'failover'])),
           '<meta name="twitter:card" content="summary_large_image" />',
         ];
   return [
@@ -76,6 +76,6 @@ export function metadataTags(page: PageMetadata, address: string | null): string
     meta('og:description', page.description),
     meta('og:locale', languages[page.language].locale),
     ...absolute,
-    ...alternates(page, address),
+    ...alternates(page, siteUrl),
   ];
 }

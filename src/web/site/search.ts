@@ -104,18 +104,18 @@ function ranked(
   language: Language,
 ) {
   const keywords = keywordsIn(query).slice(0, MOST_WORDS);
-  const { matches, isKnown } = matchesOf(index, keywords);
+  const { matches, hasMostWords } = matchesOf(index, keywords);
   const phrases = [query, keywords.join(' ')].map(phraseOf);
   const hits = matches.flatMap(({ id, terms, score, coverage }) => {
     const passage = passages[id] as Passage;
-    const isWhole = coverage > 0.99;
+    const hasAllWords = coverage > 0.99;
     if (
-      !isKnown ||
+      !hasMostWords ||
       coverage < LEAST_COVERAGE ||
-      (!isWhole && (isListing(passage) || (keywords.length < 3 && passage.kind === 'manual')))
+      (!hasAllWords && (isListing(passage) || (keywords.length < 3 && passage.kind === 'manual')))
     )
       return [];
-    const closeness = isWhole
+    const closeness = hasAllWords
       ? Math.min(...phrases.map((phrase) => closenessOf(passage, phrase)))
       : SCATTERED;
     const order = (passage.language === language ? 0 : 10) + kinds.indexOf(passage.kind);
@@ -130,13 +130,13 @@ function ranked(
   });
   const explaining = passages.filter((passage) => explains(passage, query));
   const showing = explaining.flatMap(({ shownBy }) => passages.find(({ href }) => href === shownBy) ?? []);
-  const ofErrors = [...explaining, ...showing].map((passage) => ({
+  const errorHits = [...explaining, ...showing].map((passage) => ({
     passage,
     terms: keywords,
     rank: SYNONYM * 100,
     score: 0,
   }));
-  return [...ofErrors, ...hits].toSorted((a, b) => a.rank - b.rank || b.score - a.score);
+  return [...errorHits, ...hits].toSorted((a, b) => a.rank - b.rank || b.score - a.score);
 }
 
 /** Indexes the passages, and returns the search function. That gives at most one result for each section. */

@@ -52,13 +52,13 @@ export function startFinder(): void {
   const list = one('#Results');
   const status = one('.finder [role=status]');
   let options: HTMLElement[] = [];
-  let chosen = 0;
+  let activeIndex = 0;
 
   function choose(index: number): void {
-    chosen = (index + options.length) % options.length;
-    options.forEach((option, at) => option.setAttribute('aria-selected', String(at === chosen)));
-    input.setAttribute('aria-activedescendant', options[chosen]?.id ?? '');
-    options[chosen]?.scrollIntoView({ block: 'nearest' });
+    activeIndex = (index + options.length) % options.length;
+    options.forEach((option, at) => option.setAttribute('aria-selected', String(at === activeIndex)));
+    input.setAttribute('aria-activedescendant', options[activeIndex]?.id ?? '');
+    options[activeIndex]?.scrollIntoView({ block: 'nearest' });
   }
 
   async function update(): Promise<void> {
@@ -83,9 +83,9 @@ export function startFinder(): void {
   input.oninput = update;
   input.onkeydown = (event) => {
     if (event.isComposing) return; // the key ends a Korean syllable
-    if (event.key === 'Enter') options[chosen]?.click();
-    else if (event.key === 'ArrowDown') choose(chosen + 1);
-    else if (event.key === 'ArrowUp') choose(chosen - 1);
+    if (event.key === 'Enter') options[activeIndex]?.click();
+    else if (event.key === 'ArrowDown') choose(activeIndex + 1);
+    else if (event.key === 'ArrowUp') choose(activeIndex - 1);
     else return;
     event.preventDefault();
   };
