@@ -1,5 +1,5 @@
-// A lesson as an ordinary page: its text, what is asked and done, pictures of its moments, and the live figure in their place.
-// Pure: values in, HTML out. Everything can be read without JavaScript.
+// Renders a lesson as a static HTML page: its text, questions and commands, with pictures that a click
+// replaces with live figures. Pure. Everything can be read without JavaScript.
 import type { ArticleTexts, Language } from '../../i18n';
 import { blocksHtml, lineHtml } from '../../lessons/format/markupHtml';
 import { versionsOf } from '../../lessons/versions';
@@ -16,11 +16,13 @@ import type { Picture } from './picture';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { StageViewName } from '../../runs/share/query';
 
-/** The picture at the end of a step, and what the live figure plays in its place. */
+/** The picture at the end of a step, with what the live figure needs to play that step. */
 export interface Figure extends Picture {
-  /** The number of the step in the whole lesson, from 1. Its files are named after it. */
+  /** The step's number in the whole lesson, from 1. The picture's files are named after it. */
   readonly step: number;
-  /** The run as it is written after # in a link, and the instant at which the figure pauses, if it does. */
+  /**
+   * The run, encoded as in the hash of a share link. `until` is the time at which the figure pauses, if any.
+   */
   readonly run: string;
   readonly until: string | null;
   readonly follows?: string | null;
@@ -30,7 +32,7 @@ export interface Figure extends Picture {
 
 export interface SolutionStep {
   readonly text: string;
-  /** What is to be typed. */
+  /** The lines that the reader has to type. */
   readonly lines: readonly string[];
 }
 
@@ -39,18 +41,19 @@ interface Named {
   readonly title: string;
 }
 
+/** All that is needed to render one lesson's page in one language. */
 export interface Article {
   readonly language: Language;
   readonly texts: ArticleTexts;
   readonly name: string;
   readonly lesson: Lesson;
-  /** By default, that of the lesson. */
+  /** The page's <title>. The default is the lesson's title. */
   readonly pageTitle?: string | undefined;
-  /** Of the steps that change something. */
+  /** The figures of the steps that change something. */
   readonly figures: readonly Figure[];
-  /** For each step, how its task is solved on the page. */
+  /** The solution of each step's challenge, as moves in the playground. */
   readonly solutions: readonly (readonly SolutionStep[])[];
-  /** Its place among the lessons, from 1, and its neighbours. */
+  /** The lesson's position among the `count` lessons, from 1. `before` and `next` are its neighbours. */
   readonly place: number;
   readonly count: number;
   readonly before: Named | null;
@@ -67,7 +70,10 @@ const transcript = ({ lines }: Pick<Block, 'lines'>): string =>
 const folded = (summary: string, content: string): string =>
   `<details><summary>${summary}</summary>${content}</details>`;
 
-/** The address of a lesson on the page of the simulation. */
+/**
+ * Returns the HTML-escaped URL that opens a lesson in the playground, optionally at a step. It is relative to
+ * the lesson's page.
+ */
 export function lessonAddress({ language, name }: Pick<Article, 'language' | 'name'>, step?: number): string {
   const query = new URLSearchParams({
     lesson: name,
@@ -136,7 +142,10 @@ function questionHtml({ text, answers }: Question, place: QuestionPlace, links: 
   return `<p class="question">${lineHtml(text, links)}</p>\n<ul>${items}</ul>`;
 }
 
-/** Only commands are printed. The other lines direct the simulation, and the label says what they do. */
+/**
+ * Renders what a step does: its label and its commands. Other lines only direct the simulation, and the label
+ * describes them.
+ */
 function doBlockHtml({ label, lines }: DoBlock, words: ArticleTexts, links: Links): string {
   const commands = lines.filter((line) => /^\s*(?:at \S+ )?(?:client|node|operator|terminal|\$) /.test(line));
   const code = commands.length > 0 ? transcript({ lines: commands }) : '';
@@ -160,7 +169,10 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
   ].join('\n');
 }
 
-/** Everything is where the live figure has it, so that nothing moves when that comes. */
+/**
+ * Renders a <hashslot-player> around a step's caption and picture. The layout matches the live figure's, so
+ * nothing shifts when that loads.
+ */
 function figureOf(
   { step, run, until, follows, view, hasMesh, headline, line, seen }: Figure,
   article: Article,

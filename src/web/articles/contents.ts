@@ -1,4 +1,4 @@
-// The catalogue as a written page, and below it the course in order. Pure.
+// Renders the index page of learn/: the catalogue of topics, and below it all lessons in order. Pure.
 import { SIZE } from '../../export/thumbnails/draw';
 import { contentsOf } from '../../i18n/topicContents';
 import { blocksHtml } from '../../lessons/format/markupHtml';
@@ -15,7 +15,9 @@ import { escapeHtml } from '../../runs/share/escapeHtml';
 
 type Entry = Pick<Article, 'name' | 'lesson'>;
 
-/** The tour and the puzzles are for pressing, not for reading. */
+/**
+ * Whether a lesson has a static page. The tour and the puzzles have none, since they only work interactively.
+ */
 export const isWritten = (name: string): boolean =>
   !lessonGroups.some(
     ({ group, names }) => ['start', 'puzzles'].includes(group) && names.some((one) => one === name),

@@ -1,5 +1,6 @@
-// What every written page has: the head with its addresses, and the site's header. Boundary: relative addresses, since the site may
-// lie under any path. Search engines and previews need absolute ones, which exist only if the site's address is known.
+// The HTML template of the lessons' static pages, and the <head> tags that all static pages share.
+// Boundary: URLs are relative, since the site may be hosted under any path. Search engines and link previews
+// need absolute ones, which exist only if the site's URL is known.
 import type { ArticleTexts, Language } from '../../i18n';
 import { pathTo } from '../../runs/share/sitePaths';
 import { topics } from '../../runs/share/topics';
@@ -9,29 +10,35 @@ import { metadataTags, type PageMetadata } from '../site/metadata';
 import { siteTexts } from '../site/texts';
 
 export interface Site {
-  /** The address of the built site, with a slash at its end; null if the build does not know it. */
+  /** The URL of the built site with a trailing slash, or null if the build does not know it. */
   readonly address: string | null;
-  /** The element for the pages' icon. */
+  /** The HTML of the favicon's <link>. */
   readonly icon: string;
 }
 
 export interface Framed {
   readonly language: Language;
   readonly texts: ArticleTexts;
-  /** The lesson, or null for the table of contents. */
+  /** The lesson's name, or null for the index page. */
   readonly name: string | null;
   readonly title: string;
   readonly description: string;
   readonly main: string;
 }
 
-/** The folder of a page in the site, with a slash at its end. */
+/**
+ * Returns the folder of a lesson's page, or of the index page for null. It is relative to the site's root,
+ * with a trailing slash.
+ */
 export const folderOf = (language: Language, name: string | null): string =>
   `learn/${language === 'en' ? '' : `${language}/`}${name === null ? '' : `${name}/`}`;
 
 export { pathTo };
 
-/** The elements of the head that say what a page is. Every title names Redis. */
+/**
+ * Returns a page's <head> tags: viewport, title, description, metadata and icon. "Redis" is added to a title
+ * that lacks it.
+ */
 export function describePage(page: PageMetadata, { address, icon }: Site): string[] {
   const title = page.title.includes('Redis')
     ? page.title
@@ -60,6 +67,7 @@ function headOf(page: Framed, site: Site): string {
   ].join('\n    ');
 }
 
+/** Returns the whole HTML document around the main content of a lesson or of the index page. */
 export function framed(page: Framed, site: Site): string {
   const { language, name, main } = page;
   const here = folderOf(language, name);

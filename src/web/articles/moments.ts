@@ -1,4 +1,5 @@
-// Runs a part of a lesson, and looks at it when each of its steps is over. Boundary: no language; picture.ts draws a moment.
+// Runs a part of a lesson, and takes a snapshot at the end of each step.
+// Boundary: independent of the language. picture.ts draws a snapshot.
 import type { Instant } from '../../engine';
 import { carryOut } from '../../export/figure/work';
 import { watch } from '../../export/figure/watch';
@@ -14,18 +15,18 @@ import { defaultView } from '../../runs/share/defaultView';
 import type { StageViewName } from '../../runs/share/query';
 
 export interface Moment extends Seen {
-  /** The run up to here, and the instant at which the step began. */
+  /** The run up to the end of the step. `from` is the instant at which the step began. */
   readonly triple: Triple;
   readonly from: Instant;
   /** The key that the step follows. */
   readonly follows: string | null;
   readonly view: StageViewName;
   readonly hasMesh: boolean;
-  /** The solution of the step's task. */
+  /** The moves that solve the step's challenge. */
   readonly moves: readonly Move[];
 }
 
-/** One for each step. */
+/** Runs a part of a lesson, and returns a snapshot of the end of each step. */
 export function momentsOf(part: Part): readonly Moment[] {
   const script = validate(scriptOf(part, { steps: part.steps.length }));
   const { triple, instants, acted } = validate(runTranscript(script));

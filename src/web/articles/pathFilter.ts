@@ -1,6 +1,7 @@
-// Which files of the site a writer draws. It may write others too, if they cost nothing.
+// A filter that tells the page generators which files of the site to render. They may also write others that
+// cost nothing.
 
-/** Whether a file whose path begins like this is wanted. */
+/** Whether the files whose paths begin with this prefix are wanted. */
 export type PathFilter = (prefix: string) => boolean;
 
 export const allPaths: PathFilter = () => true;

@@ -1,4 +1,5 @@
-// A moment of a lesson as pictures and in words: what the page would show and say. Pure.
+// Renders the snapshot of a lesson's step as SVG pictures and captions, as the playground would show it.
+// Pure.
 import { inputFrom, saidAt, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
 import { createDrawer, stagePrinter } from '../../scene/stage/still';
@@ -6,12 +7,12 @@ import { stageViews } from '../../scene/views';
 import type { Moment } from './moments';
 
 export interface Picture {
-  /** The sentence above the scene, and the quieter line below it. */
+  /** The headline above the scene. `line` is the secondary text below it. */
   readonly headline: string;
   readonly line: string;
-  /** What the nodes are, as their labels say. */
+  /** The picture's alt text, which describes the nodes as their labels do. */
   readonly seen: string;
-  /** For screens, and for phones. */
+  /** The SVG for wide screens. `narrow` is the one for phones. */
   readonly wide: string;
   readonly narrow: string;
 }
@@ -19,6 +20,7 @@ export interface Picture {
 export const wideSize = { width: 640, height: 430 } as const;
 const narrowSize = { width: 350, height: 390 } as const;
 
+/** Returns a function that renders a snapshot as a wide and a narrow SVG, with its captions. */
 export function createPainter(words: Catalogue): (moment: Moment) => Picture {
   const painterOf = (size: typeof wideSize | typeof narrowSize) => {
     const printer = stagePrinter('target');

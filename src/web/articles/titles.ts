@@ -1,4 +1,4 @@
-// The titles of the lessons' pages: the question that a person would search for.
+// The <title> of each lesson's static page: the question that a person would type into a search engine.
 import type { Language } from '../../runs/share/languages';
 
 export const pageTitles: Readonly<Record<string, Readonly<Record<Language, string>>>> = {

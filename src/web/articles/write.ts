@@ -1,5 +1,5 @@
-// Writes all lessons as ordinary pages: paths in the site, and what the files contain. The build calls it in Node.
-// Boundary: reads and writes no files; scripts/write.mjs does.
+// Generates the static pages of all lessons, as a map from path to content. The build calls it in Node.
+// Boundary: reads and writes no files. scripts/write.mjs does that.
 import { drawThumbnails } from '../../export/thumbnails';
 import { loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
@@ -37,7 +37,7 @@ export async function writeArticles(site: Site, isWanted = allPaths): Promise<Re
     files.set(`${folderOf(language, null)}index.html`, contentsPage(words, all, site));
     for (const [i, { name, lesson }] of entries.entries()) {
       if (!isWanted(folderOf(language, name))) continue;
-      // What happens is the same in every language.
+      // The snapshots are cached, since the run is the same in every language.
       const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
       moments.set(name, lived);
       const figures = await figuresOf(lesson, lived, words);
@@ -80,10 +80,13 @@ function addArticle(files: Map<string, string>, article: Article, site: Site): v
   }
 }
 
-/** A figure begins so long before the first action, so that a reader sees it happen, µs. */
+/** How long before its step a figure begins, so that the reader sees the first action happen. */
 const BEFORE = 500_000;
 
-/** One for each step in which something is done, and one for the world with which the lesson begins. A figure would solve a case. */
+/**
+ * Returns a figure for a lesson's first step, and for each step that does something. A case gets none, since
+ * a figure would give its solution away.
+ */
 async function figuresOf(
   { parts }: Lesson,
   moments: readonly Moment[],
@@ -113,6 +116,7 @@ async function figuresOf(
   );
 }
 
+/** Returns the `run` and `until` attributes with which a live figure plays one step. */
 async function liveOf({ triple, from }: Moment): Promise<Pick<Figure, 'run' | 'until'>> {
   const { config, seed, timeline, end } = triple;
   const at = Math.max(0, from - BEFORE);

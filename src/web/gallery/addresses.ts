@@ -1,4 +1,4 @@
-// Where the gallery is, from the root of the site. Pure.
+// The paths of the gallery's pages and pictures, relative to the root of the site. Pure.
 import type { Language } from '../../runs/share/languages';
 import { inLanguage } from '../../runs/share/sitePaths';
 
@@ -8,6 +8,6 @@ export const galleryFolder = (language: Language): string => inLanguage(GALLERY,
 
 export const stillPath = (name: string, language: Language): string => `${GALLERY}${language}/${name}.svg`;
 
-/** The editor, with an example open. */
+/** Returns the path that opens an example in the editor. */
 export const editorPath = (name: string, language: Language): string =>
   `editor/?example=${name}${language === 'en' ? '' : `&lang=${language}`}`;

@@ -1,4 +1,5 @@
-// The figures of the gallery by their names, which are those of their files. Boundary: text only; nothing is run here.
+// Lists the gallery's example figures, and parses their Markdown files, which have the same names.
+// Boundary: handles only text. Nothing is run here.
 import type { Language } from '../../runs/share/languages';
 
 export const exampleNames = [
@@ -21,9 +22,9 @@ export type ExampleName = (typeof exampleNames)[number];
 export interface Example {
   readonly name: ExampleName;
   readonly title: string;
-  /** One sentence. */
+  /** A description in one sentence. */
   readonly summary: string;
-  /** What follows ```hashslot in its line. */
+  /** The code block's info string after ```hashslot, which holds the figure's options. */
   readonly info: string;
   readonly transcript: string;
 }

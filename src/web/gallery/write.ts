@@ -1,5 +1,6 @@
-// Writes the gallery: its page in each language, and the stills, which the editor shows too. The build calls it in Node.
-// Boundary: reads and writes no files; scripts/write.mjs does.
+// Generates the gallery's page in each language, and its still pictures, which the editor shows too. The
+// build calls it in Node.
+// Boundary: reads and writes no files. scripts/write.mjs does that.
 import { createEmbedder } from '../../export/codeBlock/block';
 import type { Embedded } from '../../export/codeBlock/block';
 import { escapeHtml } from '../../runs/share/escapeHtml';
@@ -24,13 +25,14 @@ const introductions = import.meta.glob<string>('./*/README.md', {
   eager: true,
 });
 
-/** What the Markdown plugins make of an example's code block. */
+/** Renders an example's code block as the Markdown plugins do. Throws if it has a mistake. */
 export function embedExample(example: Example, language: Language): Embedded {
   const made = createEmbedder({ lang: language })(example);
   if (isMistake(made)) throw new Error(`the example ${language}/${example.name}: ${describeMistake(made)}`);
   return made;
 }
 
+/** Decodes the SVG of a rendered figure's still picture from its data URL. */
 export const stillOf = ({ image: { src = '' } }: Embedded): string =>
   toText(atob(src.slice(src.indexOf(',') + 1))) ?? '';
 
@@ -68,7 +70,7 @@ function pageOf(language: Language, items: readonly string[], site: Site): strin
 `;
 }
 
-/** Path in the site -> its text. */
+/** Returns the gallery's files, as a map from their path in the site to their content. */
 export function writeGallery(site: Site, isWanted = allPaths): ReadonlyMap<string, string> {
   const files = new Map([[`${GALLERY}gallery.css`, prose + style]]);
   for (const language of languageCodes) {

@@ -1,4 +1,5 @@
-// A lesson, a figure or a scenario as something to link to. Pure.
+// Describes a lesson, a figure or a scenario as a link target with a title and a summary, for the glossary
+// and the search. Pure.
 import type { Catalogue, PresetName } from '../../i18n';
 import { builtInLessons } from '../../lessons/known';
 import { plainText } from '../../lessons/format/markdown';

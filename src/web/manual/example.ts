@@ -1,5 +1,6 @@
-// Writes the articles at example/ from their Markdown in public/example, with the plugin that any author has.
-// Boundary: reads and writes no files; scripts/write.mjs does.
+// Generates the articles under example/ from their Markdown in public/example, with the same plugin that any
+// author uses.
+// Boundary: reads and writes no files. scripts/write.mjs does that.
 import { slug } from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
@@ -17,9 +18,9 @@ import { texts } from './texts';
 
 export interface ExampleArticle {
   readonly name: 'lost-write' | 'cluster';
-  /** In the site, with a slash at its end. */
+  /** Returns the article's folder in the site, with a trailing slash. */
   readonly folder: (language: Language) => string;
-  /** Its Markdown, in the repository. */
+  /** Returns the path of the article's Markdown in the repository. */
   readonly source: (language: Language) => string;
 }
 
@@ -28,7 +29,7 @@ function articleAt(name: ExampleArticle['name'], subfolder: string): ExampleArti
   return { name, folder, source: (language) => `public/${folder(language)}${ARTICLE}` };
 }
 
-/** In the order of reading. */
+/** The articles, in reading order. */
 export const exampleArticles = [articleAt('cluster', 'cluster/'), articleAt('lost-write', '')] as const;
 
 function examplePage(article: ExampleArticle, language: Language, markdown: string, site: Site): string {
@@ -43,7 +44,7 @@ function examplePage(article: ExampleArticle, language: Language, markdown: stri
       token.attrSet('id', slug(textOf(tokens[index + 1])));
   const topic = article.name === 'cluster' ? 'load' : 'loss';
   const { articleSource: source, playground } = texts[language];
-  // In the repository, one article links to the Markdown of another.
+  // In the repository, an article links to another's Markdown. On the site, it links to that folder.
   const body = md.renderer
     .render(tokens, md.options, env)
     .replaceAll(` src="${SITE}`, ` src="${root}`)
@@ -69,7 +70,10 @@ ${body}
 `;
 }
 
-/** Path in the site -> its text. `read` takes a path in the repository. */
+/**
+ * Returns the articles' files, as a map from their path in the site to their content. `read` takes a path in
+ * the repository.
+ */
 export function writeExample(
   read: (path: string) => string | null,
   site: Site,

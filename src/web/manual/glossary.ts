@@ -1,4 +1,5 @@
-// The glossary as a page. Each word links to what shows it. Pure.
+// Renders the glossary's page. Each term links to a lesson, a figure or a scenario that demonstrates it.
+// Pure.
 import { deployments, termIds } from '../../i18n';
 import type { Catalogue, PresetName, TermId } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
@@ -90,6 +91,7 @@ function entryOf([kind, name]: Shown, words: Catalogue): Entry {
   return kind === 'lesson' ? lessonEntry(name, words) : scenarioEntry(name, words);
 }
 
+/** Returns the lesson, figure or scenario that demonstrates a term of the glossary. */
 export const entryShowing = (id: TermId, words: Catalogue): Entry => entryOf(shownBy[id], words);
 
 export function glossaryPage(words: Catalogue, site: Site): string {

@@ -1,4 +1,5 @@
-// Highlights a code block with highlight.js, which writes classes and no styles. Transcripts have a grammar of their own.
+// Syntax highlighting for code blocks with highlight.js, which writes classes and no inline styles.
+// Transcripts have their own grammar.
 import hljs from 'highlight.js/lib/common';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 
@@ -13,7 +14,10 @@ hljs.registerLanguage('transcript', () => ({
   ],
 }));
 
-/** GitHub knows no such language, so a transcript is also recognised by its first command. */
+/**
+ * Recognizes a transcript by its first statement. GitHub has no such language, so the docs mark transcripts
+ * as `text`.
+ */
 const TRANSCRIPT = /^(?:#.*\n+)*(?:cluster|sentinel|replication|standalone)(?: [\w-]+=.*)?\n/;
 
 export function highlight(code: string, named: string): string {

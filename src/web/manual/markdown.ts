@@ -1,4 +1,5 @@
-// One Markdown file as HTML for the site: GitHub's anchors, links that lead to the site's files, code and live figures. Pure.
+// Renders one Markdown file as HTML for the site, with GitHub's anchors, rewritten links, highlighted code
+// and live figures. Pure.
 import Slugger from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
@@ -10,23 +11,32 @@ import { languageOf, manualPath, resolve, sitePath } from './paths';
 import { texts } from './texts';
 
 export interface Rendered {
-  /** The Markdown file. */
+  /** The path of the Markdown file in the repository. */
   readonly source: string;
   readonly html: string;
-  /** Headings and the rows of tables have an `id`. A link has its file in `meta.source`. */
+  /**
+   * The markdown-it tokens. Headings and table rows have an `id`, and a link has its target file in
+   * `meta.source`.
+   */
   readonly tokens: readonly Token[];
-  /** The files of the repository that it links to or shows. */
+  /** The files of the repository that the page links to or shows. */
   readonly linked: readonly string[];
 }
 
-/** The plugin wants an absolute address. `render` replaces it with a relative one. */
+/**
+ * A placeholder for the site's URL, which the plugin needs to be absolute. `renderMarkdown` replaces it with
+ * a relative one.
+ */
 export const SITE = '/site/';
 
-/** So many characters fit into a line on a phone. Longer code may be broken, and a longer cell widens its column. */
+/**
+ * The number of characters that fit in a line on a phone. Longer inline code may wrap, and a longer cell
+ * widens its column.
+ */
 const LINE = 30;
 
 const md = new MarkdownIt({ html: true });
-// The plugin replaces a block's content with its figure.
+// Saves each block's code, since the plugin replaces the content with its figure.
 md.core.ruler.push('keepCode', ({ tokens }) => {
   for (const token of tokens) if (token.type === 'fence') token.meta = { code: token.content };
 });
@@ -38,7 +48,7 @@ md.core.ruler.push('skipFigures', ({ tokens, env }) => {
 md.use(markdownItHashslot, { src: SITE });
 const { rules } = md.renderer;
 
-// What scrolls sideways can be focused, so that the keyboard can scroll it.
+// Whatever scrolls sideways is focusable, so that the keyboard can scroll it.
 const codeBlock = (code: string, language: string): string =>
   `<div class="code"><pre tabindex="0"><code>${highlight(code, language)}</code></pre></div>\n`;
 
@@ -49,7 +59,7 @@ rules['fence'] = rules['code_block'] = (tokens, index) => {
 rules['table_open'] = () => '<div class="table" tabindex="0"><table>\n';
 rules['table_close'] = () => '</table></div>\n';
 
-/** What a reader sees of a token, without markup. */
+/** Returns the plain text of a token, without markup. */
 export function textOf(token: Token | undefined): string {
   if (!token || token.type === 'image') return '';
   if (token.children) return token.children.map(textOf).join('');
@@ -58,14 +68,17 @@ export function textOf(token: Token | undefined): string {
   return /^(?:text|fence|code_)/.test(token.type) ? token.content : '';
 }
 
-/** Figures take most of the time. A page's links and its passages for the search do not need them. */
+/**
+ * Renders a Markdown file of the repository as HTML. `hasFigures: false` skips the figures, which take most
+ * of the time and are not needed for links or the search index.
+ */
 export function render(source: string, markdown: string, { hasFigures = true } = {}): Rendered {
   const here = manualPath(source);
   const language = languageOf(source);
   const env = { path: source, localeIndex: language, hasFigures };
   const tokens = md.parse(markdown, env);
   const linked: string[] = [];
-  /** Null if the site does not have the file. */
+  /** Converts a link's target to its URL on the site. Returns null if the file is not published. */
   const addressOf = (href: string): string | null => {
     const target = resolve(source, href);
     if (!target) return href;
@@ -93,7 +106,7 @@ export function render(source: string, markdown: string, { hasFigures = true } =
         /(?<= (?:src|srcset)=")[^" ]+/g,
         (src) => addressOf(src) ?? '',
       );
-    // The policy allows no inline style.
+    // The Content Security Policy allows no inline style, so a cell's alignment becomes a class.
     const style = token.attrGet('style');
     if (style) token.attrs = [['class', String(style).replace('text-align:', '')]];
   }
@@ -116,7 +129,10 @@ function addIds(tokens: readonly Token[], label: string): void {
   }
 }
 
-/** A link to a file that the site does not have becomes its text, with the file's path. */
+/**
+ * Rewrites the links among inline tokens to their URLs on the site. A link to an unpublished file becomes
+ * plain text with the file's path.
+ */
 function relink(inlines: readonly Token[], from: string, addressOf: (href: string) => string | null): void {
   for (const [index, open] of inlines.entries()) {
     if (open.type !== 'link_open') continue;

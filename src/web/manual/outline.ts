@@ -1,4 +1,5 @@
-// What is read from a page's tokens: its headings, its passages for the search, and the navigation of the contents page. Pure.
+// Extracts the structure of a rendered page from its tokens: headings, passages for the search, and the
+// navigation in the contents page. Pure.
 import type { Token } from 'markdown-it';
 import { textOf } from './markdown';
 import type { Rendered } from './markdown';
@@ -35,7 +36,10 @@ export const summaryOf = ({ tokens }: Rendered): string =>
     .map((token, index) => (token.type === 'paragraph_open' ? textOf(tokens[index + 1]) : ''))
     .find(Boolean) ?? '';
 
-/** Each `## Group` with the first link of each item in its list. */
+/**
+ * Returns the manual's navigation from its contents page: a group for each `##` heading, with the first link
+ * of each list item.
+ */
 export function groupsOf({ tokens }: Rendered): Group[] {
   const groups: Group[] = [];
   for (const [index, { type, tag }] of tokens.entries()) {
@@ -51,7 +55,10 @@ export function groupsOf({ tokens }: Rendered): Group[] {
   return groups.filter(({ entries }) => entries.length > 0);
 }
 
-/** A passage for the text under each heading, and one for each row of a table, so that a result leads to its row. */
+/**
+ * Splits a page into passages for the search: the text under each heading, and each table row, so that a
+ * result can link to its row.
+ */
 export function passagesOf(rendered: Rendered): Passage[] {
   const { tokens, source } = rendered;
   const page = titleOf(rendered);

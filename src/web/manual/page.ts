@@ -1,5 +1,7 @@
-// A whole page of the manual around its text. Boundary: browser/ adds what needs a script. The ids here have a capital letter,
-// which no heading's anchor has.
+// The HTML template of a manual page: header, navigation, table of contents, and links to the previous and
+// next page.
+// Boundary: browser/ adds what needs a script. The ids here have a capital letter, so they never clash with a
+// heading's anchor.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { Language } from '../../runs/share/languages';
 import { describePage } from '../articles/frame';
@@ -28,7 +30,7 @@ function navigation(here: string, groups: readonly Group[], words: Texts): strin
   return `<nav class="pages" aria-label="${words.manual}"><ul>${lists.join('\n')}</ul></nav>`;
 }
 
-/** Twice: beside the text, and folded above it where there is no room. */
+/** Renders a page's table of contents twice: beside the text, and collapsed above it for narrow screens. */
 function outline(page: Rendered, words: Texts): { beside: string; above: string } {
   const items = headingsOf(page)
     .filter(({ tag }) => tag === 'h2' || tag === 'h3')

@@ -1,27 +1,37 @@
-// Where the files of the repository are on the site. All paths begin at the root of the one or the other. Pure.
+// Maps the files of the repository to their paths on the site. Each path is relative to the root of one of
+// the two. Pure.
 import { isLanguage } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { editorPath, galleryFolder } from '../gallery/addresses';
 
 export const CONTENTS = 'docs/README.md';
 
-/** The pages of the playground, and what Vite copies from public/. */
+/** Matches files that are on the site anyway: the playground's pages, and what Vite copies from public/. */
 const ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
 
-/** In public/, the Markdown of its folder's page: see example.ts. */
+/** The name of an article's Markdown file in public/, which becomes its folder's page. See example.ts. */
 export const ARTICLE = 'article.md';
 
-/** A README stands for the gallery's page, and any other file for the editor with that figure. */
+/**
+ * Matches a Markdown file of the gallery. A README maps to the gallery's page, and any other file to the
+ * editor with that figure.
+ */
 const IN_GALLERY = /^src\/web\/gallery\/\w+\/([\w-]+)\.md$/;
 
 export const isPage = (source: string): boolean =>
   source.endsWith('.md') && !ON_SITE.test(source) && !IN_GALLERY.test(source);
 
-/** Pictures, and files that lie among the pages, such as an example to download. */
+/**
+ * Whether a file is copied into the manual unchanged: a picture, or another file in docs/, such as an example
+ * to download.
+ */
 export const isCopied = (source: string): boolean =>
   !isPage(source) && !ON_SITE.test(source) && /^docs\/.*\.\w+$|\.(?:svg|png|webp|gif|jpe?g)$/.test(source);
 
-/** Null for a file that is not published, such as a source file. */
+/**
+ * Returns the path on the site for a file of the repository, or null if it is not published, like a source
+ * file.
+ */
 export function sitePath(source: string): string | null {
   if (ON_SITE.test(source)) return source.replace(ON_SITE, '').replace(ARTICLE, 'index.html');
   const [, name] = IN_GALLERY.exec(source) ?? [];
@@ -30,17 +40,23 @@ export function sitePath(source: string): string | null {
   return isPage(source) || isCopied(source) ? manualPath(source) : null;
 }
 
+/** Returns the path of a file within the manual. Files from outside docs/ go under docs/project/. */
 export const manualPath = (source: string): string =>
   (source.startsWith('docs/') ? source : `docs/project/${source}`)
     .replace(/\/README\.md$/, '/index.md')
     .replace(/\.md$/, '.html');
 
-/** The file that a link in `from` names, and its query and anchor. Null for a link to another site, or within the page. */
+/**
+ * Resolves a link in the file `from` to a file of the repository. `rest` is its query string and hash.
+ * Returns null for a link to another site or within the page.
+ */
 export function resolve(from: string, href: string): { source: string; rest: string } | null {
   if (/^(?:[a-z][a-z\d+.-]*:|\/\/|#|$)/i.test(href)) return null;
   const { pathname, search, hash } = new URL(href, `file:///${from}`);
   return { source: decodeURIComponent(pathname.slice(1)), rest: search + hash };
 }
 
-/** As in docs/ko/tutorial.md or README.ko.md. */
+/**
+ * Returns the language that a path names, as in docs/ko/tutorial.md or README.ko.md. The default is English.
+ */
 export const languageOf = (source: string): Language => source.split(/[/.]/).find(isLanguage) ?? 'en';

@@ -1,4 +1,5 @@
-// Other names for the terms of the glossary, and the errors that they explain. Only the glossary's page and the search have them.
+// Synonyms of the glossary's terms, and the errors that the terms explain. Only the glossary's page and the
+// search use them.
 import type { TermId } from '../../i18n/terms';
 import type { Language } from '../../runs/share/languages';
 
@@ -69,7 +70,10 @@ export const synonyms: Readonly<Record<Language, Table>> = {
   },
 };
 
-/** Error codes, and the telling parts of messages from servers and client libraries. */
+/**
+ * The errors that each term explains: codes, and distinctive fragments of messages from servers and client
+ * libraries.
+ */
 export const errors: Table = {
   moved: ['too many cluster redirections', 'cluster attempts left'],
   ask: ['ASKING'],

@@ -1,4 +1,5 @@
-// The texts around the pages of the manual. They are not in the catalogues, which each visit to the playground downloads.
+// The interface texts of the manual's pages. They are not in the catalogues, which each visit to the
+// playground downloads.
 import type { Language } from '../../runs/share/languages';
 
 const en = {

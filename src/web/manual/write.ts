@@ -1,5 +1,6 @@
-// Writes the manual: each Markdown file in docs/ as a page, with all that it links to, and the passages for the search.
-// Boundary: reads and writes no files; scripts/write.mjs does.
+// Generates the manual: a page for each Markdown file in docs/ and for those that it links to, and the
+// manual's search index.
+// Boundary: reads and writes no files. scripts/write.mjs does that.
 import type { Site } from '../articles/frame';
 import { allPaths } from '../articles/pathFilter';
 import { MANUAL_INDEX } from '../../runs/share/sitePaths';
@@ -12,14 +13,14 @@ import { CONTENTS, isCopied, isPage, manualPath } from './paths';
 export interface Repository {
   /** The Markdown files in docs/. */
   readonly pages: readonly string[];
-  /** Null if there is no such file. */
+  /** Returns the text of a file, or null if there is no such file. */
   read(path: string): string | null;
 }
 
 export interface Manual {
-  /** Path in the site -> its text. */
+  /** The content of each generated file, by its path in the site. */
   readonly files: ReadonlyMap<string, string>;
-  /** Path in the site -> the file of the repository that goes there. */
+  /** The repository's files to copy, by their path in the site. */
   readonly copies: ReadonlyMap<string, string>;
 }
 
@@ -41,7 +42,7 @@ export function writeManual({ pages, read }: Repository, site: Site, isWanted = 
   }
   const wanted = rendered.filter(({ source }) => isWanted(manualPath(source)));
   const files = new Map(wanted.map((page) => [manualPath(page.source), manualPage(page, groups, site)]));
-  // The specifications are longer than the manual, and would fill the results.
+  // The specifications are not indexed: they are longer than the manual, and would flood the results.
   const searched = rendered.filter(({ source }) => source !== CONTENTS && !/^(?:src|e2e)\//.test(source));
   files.set(MANUAL_INDEX, JSON.stringify(searched.flatMap(passagesOf)));
   return { files, copies };

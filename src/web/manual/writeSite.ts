@@ -1,5 +1,5 @@
-// Writes what ties the site together: the glossary, and the passages for the search of everything but the manual.
-// Boundary: reads and writes no files; scripts/write.mjs does.
+// Generates the glossary's page, and the search index of everything but the manual.
+// Boundary: reads and writes no files. scripts/write.mjs does that.
 import { slug } from 'github-slugger';
 import { loadCatalogue, termIds } from '../../i18n';
 import type { Catalogue } from '../../i18n';
@@ -26,7 +26,7 @@ import { glossaries } from '../../i18n/glossaries';
 
 type Read = (path: string) => string | null;
 
-/** The tour goes through both, and says when each is needed. */
+/** A search phrase that leads to the tour, which shows both deployments and says when each is needed. */
 const COMPARISON = { en: 'Sentinel or Cluster', ko: '센티널과 클러스터' };
 
 const passageOf = ({ href, kind, title, summary }: Entry, language: Language, heading = ''): Passage => ({
@@ -39,7 +39,10 @@ const passageOf = ({ href, kind, title, summary }: Entry, language: Language, he
   text: summary,
 });
 
-/** A result must not give a puzzle, a challenge or a case away. */
+/**
+ * Returns the search passages of all lessons. The explanations of puzzles, challenges and cases are left out,
+ * since they give the solution away.
+ */
 const ofLessons = (words: Catalogue): Passage[] =>
   [...builtInLessons(words.language)].flatMap(([name, { parts, isTour }]) => {
     const entry = lessonEntry(name, words);
@@ -111,7 +114,10 @@ function passagesIn(words: Catalogue, read: Read): Passage[] {
   ];
 }
 
-/** Path in the site -> its text. `read` takes a path in the repository. */
+/**
+ * Returns the glossary and the search index in each language, as a map from path to content. `read` takes a
+ * path in the repository.
+ */
 export async function writeSite(read: Read, site: Site): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['glossary/glossary.css', prose + style]]);
   for (const language of languageCodes) {

@@ -1,4 +1,4 @@
-// The writers of all written pages, as one program for scripts/write.mjs.
+// Exports the generators of all static pages, so that scripts/write.mjs can bundle them once.
 export { writeArticles } from '../articles/write';
 export { writeGallery } from '../gallery/write';
 export { writeExample } from './example';

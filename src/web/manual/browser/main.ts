@@ -1,5 +1,5 @@
-// The script of the manual, built as docs/manual.js. It runs in the head, so that the first paint has the right theme.
-// The style sheet comes before it, so that what it measures is laid out.
+// The script of the manual, built as docs/manual.js. It runs in <head>, so that the first paint has the right
+// theme. The style sheet loads before it, so that its measurements see the final layout.
 import { copy } from '../../ui/clipboard';
 import { create, dialogAt, language, one } from '../../site/browser/dom';
 import { texts } from '../texts';
@@ -30,14 +30,17 @@ function startNavigation(): void {
   };
 }
 
-/** Scrolls a list to its current link. `scrollIntoView` would move the page too, and the place where Tab begins. */
+/**
+ * Scrolls a navigation list to its current link. `scrollIntoView` would also scroll the page, and move the
+ * starting point of Tab.
+ */
 function reveal(list: HTMLElement): void {
   const link = list.querySelector('[aria-current]')?.getBoundingClientRect();
   const { top, bottom, height } = list.getBoundingClientRect();
   if (link && (link.top < top || link.bottom > bottom)) list.scrollTop += link.top - top - height / 2;
 }
 
-/** Marks the section that is being read in the table of contents. */
+/** A scroll spy: highlights the section that is being read in the page's table of contents. */
 function followScroll(): void {
   const outline = document.querySelector<HTMLElement>('nav.outline');
   if (!outline) return;

@@ -1,4 +1,4 @@
-// Light or dark, by the playground's setting.
+// The manual's light or dark theme, which shares its setting with the playground.
 import { loadSettings, saveSettings } from '../../store/settings';
 import { one } from '../../site/browser/dom';
 
@@ -17,7 +17,10 @@ export function followTheme(): void {
   for (const type of ['storage', 'pageshow']) addEventListener(type, () => show());
 }
 
-/** A switch back to the system's theme follows the system again. */
+/**
+ * Makes the header's button toggle the theme. Switching back to the system's theme saves `auto`, so the page
+ * follows the system again.
+ */
 export function startThemeButton(): void {
   show();
   one('header .dark').onclick = () => {
