@@ -28,11 +28,11 @@ export const thumbnailPath = (topic: string): string => `learn/topics/${topic}.s
 export function contentsPage(words: Catalogue, entries: readonly Entry[], site: Site): string {
   const { language, articles: texts, learn, labels } = words;
   const root = pathTo(folderOf(language, null), '');
-  const played = (query: Record<string, string>): string =>
+  const playgroundHref = (query: Record<string, string>): string =>
     escapeHtml(root + playgroundPath(language, query));
-  const item = ({ name, lesson: { title, minutes } }: Entry, more = ''): string =>
-    `<li><a href="${isWritten(name) ? `${name}/` : played({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span>${more}</li>`;
-  const described = (entry: Entry): string =>
+  const item = ({ name, lesson: { title, minutes } }: Entry, extraHtml = ''): string =>
+    `<li><a href="${isWritten(name) ? `${name}/` : playgroundHref({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span>${extraHtml}</li>`;
+  const itemWithSummary = (entry: Entry): string =>
     item(entry, blocksHtml([entry.lesson.summary], { definitions: entry.lesson.definitions, root }));
   function card(topic: Topic): string {
     const {
@@ -45,21 +45,23 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
     const picture = `<picture><source media="screen and (prefers-color-scheme: dark)" srcset="${file}#dark" /><img src="${file}" width="${SIZE.width}" height="${SIZE.height}" alt="" /></picture>`;
     const items = [
       ...entries.filter((entry) => lessons.includes(entry.name)).map((entry) => item(entry)),
-      ...variants.map((one) => `<li><a href="${played({ scenario: one })}">${labels.presets[one]}</a></li>`),
+      ...variants.map(
+        (one) => `<li><a href="${playgroundHref({ scenario: one })}">${labels.presets[one]}</a></li>`,
+      ),
       article === undefined
         ? ''
         : `<li><a href="${root + articlePath(article, language)}">${words.topics.article}</a></li>`,
     ];
-    return `<li><a href="${played({ scenario })}">${picture}${words.topics.questions[name]}</a><details><summary>${contentsOf(topic, words.topics)}</summary><ul>${items.join('')}</ul></details></li>`;
+    return `<li><a href="${playgroundHref({ scenario })}">${picture}${words.topics.questions[name]}</a><details><summary>${contentsOf(topic, words.topics)}</summary><ul>${items.join('')}</ul></details></li>`;
   }
   const main = [
     `<h1>${words.topics.title}</h1>`,
-    `<p><a class="button" href="${played({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button" href="${played({ scenario: 'grow' })}">${labels.presets.grow}</a></p>`,
+    `<p><a class="button" href="${playgroundHref({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button" href="${playgroundHref({ scenario: 'grow' })}">${labels.presets.grow}</a></p>`,
     `<ul class="topics">\n${topics.map(card).join('\n')}\n</ul>`,
     `<h2>${words.topics.course}</h2>`,
     ...grouped(entries).map(
       (each) =>
-        `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(described).join('\n')}\n</ol>`,
+        `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(itemWithSummary).join('\n')}\n</ol>`,
     ),
   ].join('\n');
   return framed(

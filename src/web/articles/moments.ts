@@ -37,28 +37,29 @@ export function momentsOf(part: Part): readonly Moment[] {
   const first = part.steps.findIndex(({ follows }) => follows !== undefined);
   const key = part.steps[first]?.follows ?? null;
   const watcher = watch(triple, key === null ? null : toBytes(key));
-  function* look() {
+  function* takeSnapshots() {
     const moments: Moment[] = [];
     for (const [i, step] of steps.slice(1).entries()) {
-      const seen = yield* watcher.momentAt(step.end, step.timeline);
+      const observation = yield* watcher.momentAt(step.end, step.timeline);
       const view =
-        part.steps[i]?.view ?? defaultView({ config: { deployment: seen.known.run.config.deployment } });
-      const servers = seen.known.nodes.map(({ name }) => name);
+        part.steps[i]?.view ??
+        defaultView({ config: { deployment: observation.known.run.config.deployment } });
+      const servers = observation.known.nodes.map(({ name }) => name);
       const wanted = { ring: {}, shards: { placement: { servers } }, flow: { tiles: { servers, keys: 1 } } };
       moments.push({
-        ...seen,
+        ...observation,
         data: yield* watcher.dataWith(wanted[view]),
         view,
         hasMesh: part.steps[i]?.hasMesh === true,
         ...(i < first ? { keyView: null, follows: null } : { follows: key }),
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,
-        moves: movesAt(part, i, seen),
+        moves: movesAt(part, i, observation),
       });
     }
     return moments;
   }
-  return carryOut(look());
+  return carryOut(takeSnapshots());
 }
 
 function movesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {

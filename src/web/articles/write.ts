@@ -38,10 +38,12 @@ export async function writeArticles(site: Site, isWanted = allPaths): Promise<Re
     for (const [i, { name, lesson }] of entries.entries()) {
       if (!isWanted(folderOf(language, name))) continue;
       // The snapshots are cached, since the run is the same in every language.
-      const lived = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
-      moments.set(name, lived);
-      const figures = await figuresOf(lesson, lived, words);
-      const solutions = lived.map((moment) => moment.moves.map((move) => solutionStep(move, moment, words)));
+      const snapshots = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
+      moments.set(name, snapshots);
+      const figures = await figuresOf(lesson, snapshots, words);
+      const solutions = snapshots.map((moment) =>
+        moment.moves.map((move) => solutionStep(move, moment, words)),
+      );
       const neighbour = (place: number) => {
         const other = entries[place];
         return other ? { name: other.name, title: other.lesson.title } : null;
@@ -97,11 +99,11 @@ async function figuresOf(
     const isCase = part.steps.some(({ hidesStory }) => hidesStory);
     return part.steps.map(({ does }) => ({ does, isCase, paint }));
   });
-  const shown = steps.flatMap(({ does, isCase, paint }, i) =>
+  const illustratedSteps = steps.flatMap(({ does, isCase, paint }, i) =>
     !isCase && (does || i === 0) ? [{ i, paint }] : [],
   );
   return Promise.all(
-    shown.map(async ({ i, paint }) => {
+    illustratedSteps.map(async ({ i, paint }) => {
       const moment = moments[i];
       if (!moment) throw new Error(`step ${i + 1} was not lived through`);
       return {

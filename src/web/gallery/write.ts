@@ -27,9 +27,10 @@ const introductions = import.meta.glob<string>('./*/README.md', {
 
 /** Renders an example's code block as the Markdown plugins do. Throws if it has a mistake. */
 export function embedExample(example: Example, language: Language): Embedded {
-  const made = createEmbedder({ lang: language })(example);
-  if (isMistake(made)) throw new Error(`the example ${language}/${example.name}: ${describeMistake(made)}`);
-  return made;
+  const embedded = createEmbedder({ lang: language })(example);
+  if (isMistake(embedded))
+    throw new Error(`the example ${language}/${example.name}: ${describeMistake(embedded)}`);
+  return embedded;
 }
 
 /** Decodes the SVG of a rendered figure's still picture from its data URL. */
@@ -78,9 +79,9 @@ export function writeGallery(site: Site, isWanted = allPaths): ReadonlyMap<strin
     const names = exampleNames.filter((name) => isWanted(page) || isWanted(stillPath(name, language)));
     const items = names.map((name) => {
       const example = exampleOf(name, language);
-      const made = embedExample(example, language);
-      files.set(stillPath(name, language), stillOf(made));
-      return itemOf(example, made, language);
+      const embedded = embedExample(example, language);
+      files.set(stillPath(name, language), stillOf(embedded));
+      return itemOf(example, embedded, language);
     });
     if (isWanted(page)) files.set(page, pageOf(language, items, site));
   }

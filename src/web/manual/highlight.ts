@@ -20,7 +20,8 @@ hljs.registerLanguage('transcript', () => ({
  */
 const TRANSCRIPT = /^(?:#.*\n+)*(?:cluster|sentinel|replication|standalone)(?: [\w-]+=.*)?\n/;
 
-export function highlight(code: string, named: string): string {
-  const language = /^(?:te?xt)?$/.test(named) && TRANSCRIPT.test(code) ? 'transcript' : named;
+export function highlight(code: string, declaredLanguage: string): string {
+  const language =
+    /^(?:te?xt)?$/.test(declaredLanguage) && TRANSCRIPT.test(code) ? 'transcript' : declaredLanguage;
   return hljs.getLanguage(language) ? hljs.highlight(code, { language }).value : escapeHtml(code);
 }

@@ -79,7 +79,7 @@ export function render(source: string, markdown: string, { hasFigures = true } =
   const tokens = md.parse(markdown, env);
   const linked: string[] = [];
   /** Converts a link's target to its URL on the site. Returns null if the file is not published. */
-  const addressOf = (href: string): string | null => {
+  const toSiteUrl = (href: string): string | null => {
     const target = resolve(source, href);
     if (!target) return href;
     linked.push(target.source);
@@ -92,8 +92,8 @@ export function render(source: string, markdown: string, { hasFigures = true } =
     const isMeasured = token.type === 'code_inline' || token.type === 'td_open';
     if (isMeasured && textOf(token.nesting ? all[index + 1] : token).length > LINE)
       token.attrSet('class', 'long');
-    if (token.children) relink(token.children, source, addressOf);
-    if (token.type === 'image') token.attrSet('src', addressOf(String(token.attrGet('src'))) ?? '');
+    if (token.children) relink(token.children, source, toSiteUrl);
+    if (token.type === 'image') token.attrSet('src', toSiteUrl(String(token.attrGet('src'))) ?? '');
     if (token.type === 'hashslot') {
       const figure = token.content.replaceAll(` src="${SITE}`, ` src="${pathTo(here, '')}`);
       // A paragraph that ends with a colon introduces the transcript itself.
@@ -104,7 +104,7 @@ export function render(source: string, markdown: string, { hasFigures = true } =
     if (token.type.startsWith('html'))
       token.content = token.content.replaceAll(
         /(?<= (?:src|srcset)=")[^" ]+/g,
-        (src) => addressOf(src) ?? '',
+        (src) => toSiteUrl(src) ?? '',
       );
     // The Content Security Policy allows no inline style, so a cell's alignment becomes a class.
     const style = token.attrGet('style');
@@ -133,11 +133,11 @@ function addIds(tokens: readonly Token[], label: string): void {
  * Rewrites the links among inline tokens to their URLs on the site. A link to an unpublished file becomes
  * plain text with the file's path.
  */
-function relink(inlines: readonly Token[], from: string, addressOf: (href: string) => string | null): void {
+function relink(inlines: readonly Token[], from: string, toSiteUrl: (href: string) => string | null): void {
   for (const [index, open] of inlines.entries()) {
     if (open.type !== 'link_open') continue;
     const href = String(open.attrGet('href'));
-    const [address, source = ''] = [addressOf(href), resolve(from, href)?.source];
+    const [address, source = ''] = [toSiteUrl(href), resolve(from, href)?.source];
     open.meta = { source };
     if (address !== null) {
       open.attrSet('href', address);

@@ -45,13 +45,13 @@ function outline(page: Rendered, words: Texts): { beside: string; above: string 
 
 function neighbours(here: string, groups: readonly Group[], words: Texts): string {
   const order = [{ source: CONTENTS, title: texts.en.contents }, ...groups.flatMap(({ entries }) => entries)];
-  const place = order.findIndex(({ source }) => source === here);
+  const index = order.findIndex(({ source }) => source === here);
   const link = (entry: Entry | undefined, rel: string, label: string): string =>
     entry
       ? `<a rel="${rel}" href="${hrefOf(here, entry.source)}"><span class="quiet">${label}</span> ${inLanguage(entry)}</a>`
       : '';
-  const links = link(order[place - 1], 'prev', words.before) + link(order[place + 1], 'next', words.next);
-  return place < 0 ? '' : `<nav class="neighbours" aria-label="${words.neighbours}">${links}</nav>`;
+  const links = link(order[index - 1], 'prev', words.before) + link(order[index + 1], 'next', words.next);
+  return index < 0 ? '' : `<nav class="neighbours" aria-label="${words.neighbours}">${links}</nav>`;
 }
 
 export function manualPage(page: Rendered, groups: readonly Group[], site: Site): string {
@@ -60,7 +60,7 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
   const language = languageOf(source);
   const words = texts[language];
   const root = pathTo(here, '');
-  const described = {
+  const metadata = {
     language,
     title: titleOf(page),
     description: summaryOf(page),
@@ -80,7 +80,7 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
   <head>
     <meta charset="utf-8" />
     <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ ...described, here, translation }, site).join('\n    ')}
+    ${describePage({ ...metadata, here, translation }, site).join('\n    ')}
     ${siteFiles(here)}
     <link rel="stylesheet" href="${root}docs/manual.css" />
     <script src="${root}docs/manual.js"></script>

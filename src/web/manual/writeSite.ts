@@ -46,7 +46,7 @@ const passageOf = ({ href, kind, title, summary }: Entry, language: Language, he
 const ofLessons = (words: Catalogue): Passage[] =>
   [...builtInLessons(words.language)].flatMap(([name, { parts, isTour }]) => {
     const entry = lessonEntry(name, words);
-    const ofParts = parts.map(({ title, steps }) => {
+    const partPassages = parts.map(({ title, steps }) => {
       const paragraphs = steps
         .flatMap(({ text, because, challenge }) =>
           challenge || /^(?:puzzle|case)-/.test(name) ? text : [...text, ...because],
@@ -60,14 +60,17 @@ const ofLessons = (words: Catalogue): Passage[] =>
     const questions = topics.flatMap((topic) =>
       topic.lessons[0] === name ? words.topics.questions[topic.name] : [],
     );
-    const taught = termIds.flatMap((id) =>
+    const termSynonyms = termIds.flatMap((id) =>
       entryShowing(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
     );
     const group = name.startsWith('puzzle-') ? [words.learn.groups.puzzles] : [];
     const compared = isTour ? [COMPARISON[words.language]] : [];
     return [
-      { ...passageOf(entry, words.language), synonyms: [...questions, ...compared, ...taught, ...group] },
-      ...ofParts,
+      {
+        ...passageOf(entry, words.language),
+        synonyms: [...questions, ...compared, ...termSynonyms, ...group],
+      },
+      ...partPassages,
     ];
   });
 
