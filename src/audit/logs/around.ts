@@ -1,5 +1,6 @@
-// A text with the output of servers above and below the log of a failover: the part below counts as a later paste.
-// Boundary: read/pastes/supersede.ts decides which outputs that outdates.
+// Handles a text that has command output both above and below the log of a failover. The output below counts
+// as a later paste.
+// Boundary: read/pastes/supersede.ts decides which earlier outputs are then out of date.
 import { withLaterText } from '../read';
 import type { Run } from './run';
 
@@ -8,6 +9,10 @@ interface Numbered {
   readonly numbers?: readonly number[];
 }
 
+/**
+ * Removes the command output above the last logged failover, where output below it supersedes it. `rest` is
+ * the text without its log lines, and `numbers` are the original line numbers.
+ */
 export function latestOutput<Text extends Numbered>(rest: Text, runs: readonly Run[]): Text {
   const { numbers = [] } = rest;
   const failover = runs

@@ -1,5 +1,6 @@
-// Logs beside the output of servers: where a log names the reason for a finding, it replaces the list of usual causes.
-// Boundary: only sentences change. The verdict is that of the output, which is the newer fact.
+// Adds reasons from the logs to the findings about pasted command output. A logged reason replaces the list
+// of usual causes.
+// Boundary: only sentences change. The verdict still comes from the output, which is newer than the logs.
 import type { Server } from '../read';
 import type { FindingTexts } from '../texts/findings';
 import type { OutcomeKind } from './kinds';
@@ -10,7 +11,10 @@ import type { Outcome, Story } from './types';
 const refsOf = ({ id, ip, hostname, port }: Server): string[] =>
   [id, ip && `${ip}:${port}`, hostname && `${hostname}:${port}`].flatMap((ref) => ref || []);
 
-/** A log that does not say whose it is belongs to the only replica of the master that it names. */
+/**
+ * Whether an outcome of the logs is about this server. A log that does not identify its writer is taken to be
+ * from the only replica of the master that it names.
+ */
 function isAbout(
   story: Story,
   { names, other }: Outcome,
@@ -29,12 +33,16 @@ function isAbout(
   return possible.length === 1 && possible[0] === server;
 }
 
+/**
+ * Wraps the texts of the findings, so that a broken link or a failed save is explained by the reason in the
+ * logs.
+ */
 export function withLoggedReasons(
   findings: FindingTexts,
   { story, servers }: { readonly story: Story; readonly servers: readonly Server[] },
   texts: LogTexts,
 ): FindingTexts {
-  /** Null unless the logs have a reason for each of these servers. */
+  /** Returns the sentences with the logged reasons, or null unless each of these servers has one. */
   function reasonFor(names: readonly string[], kinds: readonly OutcomeKind[]): string | null {
     const reasons = names.map((name) => {
       const server = servers.find((one) => one.name === name);

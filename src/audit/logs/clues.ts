@@ -1,4 +1,6 @@
-// What a line tells about who is who, and about clocks. Boundary: it changes the run; facts.ts says what happened.
+// Collects clues from log lines: ids and addresses that identify processes, and moments that reveal clock
+// skew.
+// Boundary: it only updates the process run. facts.ts records what happened.
 import type { LogEvent } from '../../engine/log/table';
 import { addressOf, hostOf, isAddress, portOf } from './run';
 import type { Ref, Run } from './run';
@@ -8,6 +10,7 @@ import { noteWatch } from './watchedNodes';
 const MOST_HANDSHAKES = 100;
 const AT_ONCE_MS = 1000;
 
+/** Records on the run what this event reveals about ids, addresses, elections and clocks. */
 export function noteClues(run: Run, event: LogEvent, at: number): void {
   noteNames(run, event);
   noteSelf(run, event);
@@ -59,7 +62,7 @@ function noteSelf(run: Run, event: LogEvent): void {
     case 'sentinelId':
       run.id = event.id;
       break;
-    // Right after its election, Valkey writes this about itself.
+    // Right after it wins an election, Valkey logs this line about itself.
     case 'masterSeen':
       if (run.latest?.type === 'electionWon') run.id ??= event.node;
       break;
@@ -110,7 +113,7 @@ function noteReplication(run: Run, event: LogEvent, at: number): void {
 function connect(run: Run, address: Ref | null): void {
   if (!address) return;
   const last = run.facts.at(-1);
-  // A piece of a log may begin with the loss of a master that only the next line names.
+  // An excerpt may begin with the loss of a master whose address is only in the next line.
   if (last?.kind === 'linkLost') last.about ??= address;
   if (last?.kind === 'follows' && last.about === run.master && run.master && !isAddress(run.master))
     pair(run, run.master, address);
@@ -166,12 +169,18 @@ function noteElection(run: Run, event: LogEvent, at: number): void {
   }
 }
 
-/** A sentinel that starts an election votes for itself, unless it knows of a vote in that epoch. */
+/**
+ * Learns a sentinel's own id from its vote. A sentinel that starts an election votes for itself, unless it
+ * already knows of a vote in that epoch.
+ */
 function findOwnId(run: Run, { leader, epoch }: LogEvent<'+vote-for-leader'>): void {
   if (run.latest?.type === '+try-failover' && epoch === run.epoch && !run.votes.has(epoch)) run.id ??= leader;
 }
 
-/** If a promotion ends the outage, the only failed node is the master that it replaced. */
+/**
+ * Learns the address of a failed node when the cluster is ok again. If a promotion has just ended the outage,
+ * the only failed node is the master that was replaced.
+ */
 function findReplacedMaster(run: Run, at: number): void {
   const [failed] = run.failed;
   if (run.failed.size !== 1 || failed === undefined) return;
@@ -180,7 +189,10 @@ function findReplacedMaster(run: Run, at: number): void {
   if (run.facts.some(({ kind }) => kind === 'clusterDown')) pair(run, failed, addressOf(last.old ?? ''));
 }
 
-/** Unless it was asked to, a replica starts an election only when its own master has failed. */
+/**
+ * Learns the id of a replica's master when an election starts. Except in a manual failover, a replica starts
+ * one only when its own master has failed.
+ */
 function findFailedMaster(run: Run): void {
   const [failed] = run.failed;
   if (run.isManual || run.failed.size !== 1 || failed === undefined) return;

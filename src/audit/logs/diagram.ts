@@ -1,4 +1,5 @@
-// The story as lanes and rows. Boundary: no lengths. The page, the picture and the terminal each draw it in their own way.
+// Turns a log story into a sequence diagram, with a lane for each process and a row for each event.
+// Boundary: it has no coordinates. The page, the SVG picture and the terminal each draw it in their own way.
 import type { Tone } from '../../scene/sequence/rows';
 import { kinds, toneOf } from './kinds';
 import type { Process, Story, StoryEvent } from './types';
@@ -8,13 +9,13 @@ export type LaneState = 'master' | 'up' | 'dead';
 export interface Row {
   readonly event: StoryEvent;
   readonly tone: Tone;
-  /** The lanes where it happens, or where its arrow begins. */
+  /** The indexes of the lanes where the event happens, or where its arrow begins. */
   readonly dots: readonly number[];
-  /** `way` is 1 for a tip that points right. */
+  /** The arrowheads. `way` is 1 for one that points right, and -1 for left. */
   readonly tips: readonly { readonly lane: number; readonly way: number }[];
-  /** The first and the last lane of its arrow. */
+  /** The leftmost and the rightmost lane of the arrow, or null if there is no arrow. */
   readonly span: readonly [number, number] | null;
-  /** Of each lane, after the event. */
+  /** The state of each lane after the event. */
   readonly states: readonly LaneState[];
 }
 
@@ -25,14 +26,14 @@ export interface Diagram {
   readonly omitted: number;
 }
 
-/** The pieces between which a lane's name may be broken. A number stays whole. */
+/** Splits a lane's name into the pieces between which a line may break. A number stays whole. */
 export const piecesOf = (name: string): string[] =>
   name.match(/(?:\d{1,5}|[^\d .:_-]{1,6})[ .:_-]?|./g) ?? [];
 
 const MOST_LANES = 12;
 const OTHERS = { name: '…', hasLog: true };
 
-/** The last `most` events. */
+/** Builds the sequence diagram for the last `most` events of a story. */
 export function diagramOf(story: Story, most: number): Diagram {
   const omitted = Math.max(0, story.events.length - most);
   const lanes = lanesOf(story, story.events.slice(omitted));
@@ -45,7 +46,7 @@ export function diagramOf(story: Story, most: number): Diagram {
   const dead = new Set<string>();
   const rows = story.events.flatMap((event, index): Row[] => {
     follow(event, roles, dead);
-    // Without its log, nothing else may show that it was promoted.
+    // Without the new master's log, this may be the only sign that it was promoted.
     if (event.kind === 'follows' && event.about !== null && unlogged.has(event.about))
       roles.set(event.about, 'master');
     if (index < omitted) return [];
@@ -66,13 +67,19 @@ export function diagramOf(story: Story, most: number): Diagram {
 
 const withoutDomain = (name: string): string => name.replace(/^([a-z][\w-]*)(?:\.[a-z][\w-]*){2,}/i, '$1');
 
-/** A lane is narrow, and the sentences have the whole names. */
+/**
+ * Shortens host names to their first label, unless two would become equal. A lane is narrow, and the
+ * sentences have the full names.
+ */
 function withoutDomains(lanes: Diagram['lanes']): Diagram['lanes'] {
   const short = lanes.map(({ name, hasLog }) => ({ name: withoutDomain(name), hasLog }));
   return new Set(short.map(({ name }) => name)).size === lanes.length ? short : lanes;
 }
 
-/** If there are too many, those with the least to do share the last lane. */
+/**
+ * Returns a lane for each process that takes part. If there are too many, the least active ones share the
+ * last lane.
+ */
 function lanesOf({ processes, outcomes }: Story, events: readonly StoryEvent[]): Diagram['lanes'] {
   const weights = new Map<string | null, number>();
   const add = (name: string | null, weight: number) => weights.set(name, (weights.get(name) ?? 0) + weight);
@@ -93,7 +100,7 @@ const promotedIn = ({ kind, by, about }: StoryEvent): readonly string[] =>
 
 function follow(event: StoryEvent, roles: Map<string, LaneState>, dead: Set<string>): void {
   const { kind, by, about, cause } = event;
-  // A start that finds its place taken does not end the server that has it.
+  // A start that fails because its port or file is in use does not stop the server that uses it.
   if (cause === 'port' || cause === 'inUse') return;
   for (const name of promotedIn(event)) roles.set(name, 'master');
   for (const name of by) {

@@ -1,5 +1,7 @@
-// Which event of the story a line is. Most lines are steps in between, and are none.
-// Boundary: a reply may repeat a password, so only its code is kept. No text of a client or of `+set` is kept.
+// Maps parsed log lines to facts, which later become the events of the story. Most lines are intermediate
+// steps and give no fact.
+// Boundary: a reply may repeat a password, so only its error code is kept. No text from a client or from
+// `+set` is kept.
 import type { Instance } from '../../engine/log/fields';
 import type { LogEvent, LogEventType } from '../../engine/log/table';
 import type { Cause, Kind } from './kinds';
@@ -24,7 +26,10 @@ const ofInstance =
   (kind: Kind, cause?: Cause) =>
   ({ instance }: { readonly instance: Located }): Draft => ({ kind, cause, about: placeOf(instance) });
 
-/** The words of strerror, and nothing else. */
+/**
+ * Returns the reason if it looks like a message of strerror, and otherwise an empty string, since other text
+ * may be private.
+ */
 const errorIn = ({ reason = '' }: { readonly reason?: string }): string =>
   /^[A-Z][A-Za-z /-]{1,50}$/.test(reason) && reason !== 'Success' ? reason : '';
 
@@ -51,7 +56,10 @@ const promoted =
     return { kind: 'promoted', cause, old };
   };
 
-/** Valkey hides the name by which a sentinel is recognised. */
+/**
+ * Returns whether a sentinel or another client sent the command to promote. Undefined if Valkey has redacted
+ * the client name by which a sentinel is recognised.
+ */
 const senderOf = (client: string): Cause | undefined =>
   client.includes(' name=sentinel-')
     ? 'sentinel'
@@ -101,7 +109,7 @@ const promotionTimedOut = ({ instance }: { readonly instance: Instance }, run: R
 });
 
 const MAX_PATH_LENGTH = 200;
-/** A sentinel reports a failed fork as this signal. */
+/** The signal number that a sentinel logs when it could not fork a script. */
 const FORK_FAILED = '99';
 
 function scriptFailed({ detail }: LogEvent<'-script-error'>): Draft {
@@ -111,6 +119,7 @@ function scriptFailed({ detail }: LogEvent<'-script-error'>): Draft {
   return { kind: 'scriptFailed', detail: signal ? `${path}, ${end}` : path };
 }
 
+/** The function that makes a fact from each type of log line. Types that are not listed give no fact. */
 const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   started: own('started'),
   sigterm: () => ({ kind: 'signalled', detail: 'SIGTERM' }),
@@ -177,7 +186,7 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   madeMaster: (event, run) => promoted(senderOf(event.client))(event, run),
   handoverTaken: promoted('command'),
   masterSeen: ofNode('namesMaster'),
-  // Redis 8.8 can also write this when a master without slots becomes a replica.
+  // Redis 8.8 can also log this when a master without slots becomes a replica.
   failoverSeen: ({ node, by, count }, { involved }) =>
     count > 0 || involved.has(node) || involved.has(by)
       ? { kind: 'namesMaster', about: by, old: node }
@@ -238,7 +247,7 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
     detail: detail.replace(/ \d{1,10}$/, '').slice(0, MAX_PATH_LENGTH),
   }),
 
-  // A replica that has just been promoted writes this, too.
+  // A replica that has just been promoted logs this, too.
   masterLost: (_, { role, master }) => (role === 'replica' ? { kind: 'linkLost', about: master } : null),
   masterTimedOut: ofMaster('linkLost', 'timeout'),
   connectFailed: unreachable,
@@ -302,18 +311,22 @@ const readings: { readonly [Type in LogEventType]?: Reading<Type> } = {
   sentinelConfUnsaved: own('warns'),
 };
 
-/** `at` is null for the line of a signal handler, which gets the time of the next line. Returns the kind of its fact. */
+/**
+ * Adds the fact that a log line reports to the run, and returns its kind, or null if the line reports none.
+ * `at` is null for a line from a signal handler, which gets the time of the next line.
+ */
 export function noteFact(run: Run, event: LogEvent, at: number | null, quote: () => Quoted): Kind | null {
   const reading = readings[event.type] as ((event: LogEvent, run: Run) => Draft | null) | undefined;
   const draft = reading?.(event, run);
   const { pending } = run;
-  // The line with the cause has the port of a connection. The next one names the replica.
+  // The line with the cause has only the port of a connection. The next line names the replica.
   if (draft?.kind === 'replicaLost' && pending?.draft.kind === 'dropsReplica' && at !== null) {
     run.pending = null;
     addFact(run, { ...pending.draft, about: draft.about }, at, [pending.line, quote()]);
     return draft.kind;
   }
-  // The line below a refused configuration has the setting. Its value may be a password.
+  // The line after a refused configuration quotes the setting. Only its name is kept, since its value may be
+  // a password.
   if (event.type === 'settingRefused' && pending?.draft.cause === 'config') {
     const [, detail = ''] = /^([a-z][a-z-]{1,50}) /.exec(event.detail) ?? [];
     run.pending = { ...pending, draft: { ...pending.draft, detail } };
@@ -327,7 +340,10 @@ export function noteFact(run: Run, event: LogEvent, at: number | null, quote: ()
   return draft.kind;
 }
 
-/** Adds the fact that no further line has completed. */
+/**
+ * Adds the fact that was waiting for a further line, if there is one. `at` is used if it has no time of its
+ * own.
+ */
 export function settle(run: Run, at: number): void {
   const { pending } = run;
   run.pending = null;

@@ -1,5 +1,6 @@
-// What this folder exports: the story that the logs of real servers tell. picture.ts draws it.
-// Boundary: it tells what the lines say. It gives no advice, and runs no simulation.
+// The entry of the log reader, which turns the logs of real servers into a story: processes, events and
+// outcomes. picture.ts draws it.
+// Boundary: it reports only what the lines say. It gives no advice, and runs no simulation.
 export { withLoggedReasons } from './beside';
 export { diagramOf, piecesOf } from './diagram';
 export type { Diagram, Row } from './diagram';

@@ -1,7 +1,11 @@
-// The kinds of event and of outcome in a story. Boundary: tables. facts.ts says which line is which event.
+// The tables of the kinds of event, cause and outcome in a log story.
+// Boundary: facts.ts decides which log line is which event.
 import type { Tone } from '../../scene/sequence/rows';
 
-/** An arrow goes `to` the process that the event is about, or comes `from` it. A green event ends some trouble. */
+/**
+ * The colour tone and arrow direction of each kind of event. An arrow goes `to` the process that the event is
+ * about, or comes `from` it. The tone `agreed` (green) marks an event that ends some trouble.
+ */
 export const kinds = {
   started: ['quiet', 'to'],
   restarted: ['suspected', 'to'],
@@ -66,11 +70,14 @@ export type Kind = keyof typeof kinds;
 
 export const toneOf = (kind: Kind): Tone => kinds[kind][0];
 
-/** Redis writes one line for each slot, so the count of such an event is a number of slots. */
+/**
+ * Whether the count of this kind of event is a number of slots and not of repeats. Redis logs one line for
+ * each slot.
+ */
 export const countsSlots = (kind: Kind): boolean =>
   ['keysDeleted', 'slotsImporting', 'slotsClaimed', 'lostSlotsEmptied'].includes(kind);
 
-/** Only a line gives a cause. */
+/** The reason for an event. It is set only if a log line states it, and is never guessed. */
 export type Cause =
   | 'timeout'
   | 'outputLimit'
@@ -96,7 +103,7 @@ export type Cause =
   | 'sentinel'
   | 'command';
 
-/** Trouble that lasts until the end of the logs, the gravest first. */
+/** The kinds of outcome that mean trouble at the end of the logs, the most serious first. */
 const open = [
   'backEmpty',
   'emptied',
@@ -115,7 +122,7 @@ const open = [
   'unresolved',
 ] as const;
 
-/** In the order in which they are told. */
+/** All kinds of outcome, in the order in which the summary lists them. */
 export const outcomeKinds = [
   ...open,
   'keysDeleted',
@@ -152,6 +159,7 @@ export const outcomeKinds = [
 
 export type OutcomeKind = (typeof outcomeKinds)[number];
 
+/** Whether an outcome is trouble that lasts until the end of the logs. */
 export const isOpen = ({
   kind,
   isLasting,
@@ -177,7 +185,7 @@ const ofFailover: readonly Kind[] = [
 const ofReplication: readonly Kind[] = ['linkLost', 'unreachable', 'copyBegins', 'copyDone', 'caughtUp'];
 const usual = { cluster: 'three-masters', sentinel: 'sentinel', replication: 'replicas' };
 
-/** Null if no built-in scenario shows it. */
+/** Returns the name of the built-in scenario that shows this kind of event, or null if none does. */
 export function scenarioOf(kind: Kind, cause: Cause | null, deployment: keyof typeof usual): string | null {
   if (cause === 'format') return 'upgrade';
   if (cause === 'notElected') return deployment === 'sentinel' ? 'too-few-sentinels' : null;

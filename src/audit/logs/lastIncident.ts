@@ -1,13 +1,17 @@
-// Where the last incident of a long story begins. Boundary: it chooses what is shown first, and claims nothing.
+// Finds where the last incident of a long log story begins.
+// Boundary: this only chooses which events are shown first, and makes no claim about them.
 import { toneOf } from './kinds';
 import type { Story } from './types';
 
-/** A story with no more events is shown whole. */
+/** A story with at most this many events is shown in full. */
 const FEW = 15;
 const MOST = 60;
 const QUIET_MS = 30 * 60_000;
 
-/** The number of events since the quiet time before the last trouble. */
+/**
+ * Returns how many events at the end of the story belong to the last incident, which begins after the quiet
+ * period before the last trouble.
+ */
 export function lastIncidentLength({ events }: Story): number {
   if (events.length <= FEW) return events.length;
   const trouble = events.findLastIndex(

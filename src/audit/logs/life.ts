@@ -1,5 +1,6 @@
-// What holds for any wording: a bug report is a crash, and a start that ends in a warning has failed.
-// It also keeps a run's last warnings, and how many keys it had. Boundary: facts.ts reads the lines that mean one event each.
+// Tracks a process's start, crash, last warnings and key counts. The rules do not depend on exact wording: a
+// bug report is a crash, and a start that ends in a warning has failed.
+// Boundary: facts.ts reads the lines that mean one event each.
 import type { LogEvent } from '../../engine/log/table';
 import type { Cause, Kind } from './kinds';
 import type { LogLine } from './line';
@@ -8,7 +9,7 @@ import type { KeyCount, Run } from './run';
 import type { Quoted } from './types';
 import { gistOf, keepLast } from './warnings';
 
-/** The memory test of a bug report can take minutes. */
+/** How long lines still count as part of the same bug report. Its memory test can take minutes. */
 const REPORT_MS = 10 * 60_000;
 
 function reasonIn(event: LogEvent | null): { cause?: Cause; detail?: string } | null {
@@ -18,7 +19,10 @@ function reasonIn(event: LogEvent | null): { cause?: Cause; detail?: string } | 
   return event?.type === 'panicked' ? {} : null;
 }
 
-/** All lines of a bug report are one event. Its first stamped line says who crashed, and why. */
+/**
+ * Handles a line if it is part of a crash report, and returns whether it was. The whole report becomes one
+ * fact. Its first line with a timestamp says which process crashed, and why.
+ */
 export function isOfCrash(run: Run, line: LogLine, event: LogEvent | null, quote: () => Quoted): boolean {
   const isGoingOn = run.report !== null && run.last - run.report.at < REPORT_MS;
   if (event?.type === 'bugReport') {
@@ -44,6 +48,10 @@ interface Meaning {
   readonly kind: Kind | null;
 }
 
+/**
+ * Updates the run's readiness, key counts and warnings for one line. A warning that no known event explains
+ * becomes a fact.
+ */
 export function noteLife(run: Run, line: LogLine, { event, kind }: Meaning, quote: () => Quoted): void {
   if (event) noteKeys(run, event);
   run.hasNotices ||= !line.isWarning;
@@ -54,18 +62,22 @@ export function noteLife(run: Run, line: LogLine, { event, kind }: Meaning, quot
     (event?.type === 'initialized' && !run.hasNotices) ||
     (kind !== null && !['started', 'startFailed', 'warns', 'unresolved'].includes(kind));
   run.isReady ||= isReady;
-  // A host without IPv6 cannot bind the default address, and goes on.
+  // A host without IPv6 cannot bind the default address, and starts anyway.
   const isUnexplained = event
     ? kind === 'warns' || (event.type === 'bindFailed' && !event.address.startsWith('::'))
     : line.isWarning;
   run.lastWarning = isUnexplained ? quote() : null;
   if (!run.lastWarning) return;
-  // Modules remark on their settings while they are loaded.
+  // Modules warn about their settings while they are loaded.
   if (run.hasStart && !run.isReady && line.message.startsWith('<')) return;
   keepLast(run.warnings, { at: run.last, gist: gistOf(line.message) });
   if (kind === null) addFact(run, { kind: 'warns' }, run.last, [run.lastWarning]);
 }
 
+/**
+ * Adds a crash if the run's log ends at the start of a bug report, or a failed start if it ends in a warning
+ * before the server was ready.
+ */
 export function endLife(run: Run): void {
   const { reportHead, lastWarning, hasStart, isReady, facts, last } = run;
   if (reportHead) addFact(run, { kind: 'crashed' }, last, [reportHead]);
@@ -90,11 +102,11 @@ function noteKeys(run: Run, event: LogEvent): void {
     case 'loadedRdb':
       if (loading?.source === 'nothing') run.loading = null;
       break;
-    // Only the base of an append-only file is counted.
+    // The log counts only the keys in the base of an append-only file, so the total is unknown.
     case 'loadedAof':
       run.loading = null;
       break;
-    // The loaded number of keys holds only until the first deletion.
+    // The number of loaded keys is true only until the first deletion.
     case 'strayKeysDeleted':
       if (loading?.source === 'file') count('file', loading.keys);
       run.loading = null;

@@ -1,5 +1,6 @@
-// Takes a line of a log apart: Redis's own form in any version, Valkey's JSON or logfmt, or syslog's, behind any prefix.
-// Source: serverLogRaw in server.c. Boundary: the message is not read.
+// Splits a log line into writer, pid, role, time and message. It accepts the format of any Redis version,
+// Valkey's JSON and logfmt, and syslog, after any prefix.
+// Source: serverLogRaw in server.c. Boundary: it does not interpret the message.
 import { STAMP } from '../read';
 import type { Entry } from './forms/entries';
 import { labelIn, labelOfFile } from './forms/labels';
@@ -7,37 +8,58 @@ import { createSyslogReader } from './forms/syslog';
 import type { Calendar } from './forms/time';
 
 export interface LogLine {
-  /** What the text calls the writer: a container, a pod with its container, a host with its unit, a file. Or empty. */
+  /**
+   * The name that the text gives the writer: a container, a pod with its container, a host with its unit, or
+   * a file. It may be empty.
+   */
   readonly label: string;
-  /** `NO_PID` if the line has no stamp. */
+  /** The writer's pid, or `NO_PID` if the line has no timestamp. */
   readonly pid: number;
-  /** M, S, X, or C for a child. Empty if the line does not say. */
+  /**
+   * The role letter: M for a master, S for a replica, X for a sentinel, or C for a child process. Empty if
+   * the line has none.
+   */
   readonly letter: string;
-  /** Null if a signal handler wrote the line, whose time is in another zone than the others, or if it has no stamp. */
+  /**
+   * The time in milliseconds. Null if the line has no timestamp, or comes from a signal handler, whose time
+   * is in another zone than the other lines.
+   */
   readonly at: number | null;
-  /** Its mark is `#`, or its level is `warning`. */
+  /** Whether the line has the mark `#` or the level `warning`. */
   readonly isWarning: boolean;
   readonly message: string;
 }
 
 export const NO_PID = -1;
 
-/** Redis writes these without a stamp: the head of a bug report, and a setting that it refuses. */
+/**
+ * Matches the lines that Redis logs without a timestamp: the start of a bug report, and a setting that it
+ * refuses.
+ */
 const UNSTAMPED = /=== \w+ BUG REPORT START|\*\*\* FATAL CONFIG FILE ERROR|>>> '/;
 const LOGFMT = /pid=(\d{1,10}) role=(\S{1,10}) timestamp="?([^"=]{1,40}?)"? level=(\w{1,10}) message="/;
 // oxlint-disable-next-line no-control-regex -- the colours of a terminal
 const COLOURS = /\x1b\[[\d;]{0,20}[mK]/g;
-/** A line as code or in bold, perhaps in a list or a quote, and with a remark. */
+/**
+ * Matches a line in Markdown code or bold marks, perhaps in a list or a quote, and perhaps followed by a
+ * remark.
+ */
 const MARKED_UP = /^(?:[ >-]|\* ){0,8}(`{1,3}|\*\*)(?![*`])(.*?)\1.*/;
 
-/** Without a terminal's colours, and the spaces and apostrophes of a web page or a ticket. */
+/**
+ * Removes ANSI colours, and replaces the non-breaking spaces and curly apostrophes of a web page or a ticket
+ * with plain ones.
+ */
 export const undecorated = (text: string): string =>
   /[^ -~]/.test(text) ? text.replace(COLOURS, '').replaceAll('\u00a0', ' ').replaceAll(/[‘’]/g, "'") : text;
 
-/** Null if it is no line of a log. */
+/** Parses one entry, and returns null if it is not a log line. */
 export type LineParser = (entry: Entry) => LogLine | null;
 
-/** For the entries of the text `whole`. */
+/**
+ * Creates the parser for the entries of one text. It needs the `whole` text to recognise Redis among the
+ * programs in a syslog.
+ */
 export function createLineParser(whole: string, { timeIn }: Calendar): LineParser {
   const readSyslog = createSyslogReader(whole);
   function ofSyslog(text: string, { writer }: Entry): LogLine | null {
@@ -66,7 +88,10 @@ export function createLineParser(whole: string, { timeIn }: Calendar): LineParse
   };
 }
 
-/** The prefix ends at `end`. */
+/**
+ * Returns the writer's label for a line whose prefix ends at `end`. Without a prefix, it comes from the
+ * entry's record or heading.
+ */
 function labelOf(text: string, end: number, { writer, heading }: Entry): string {
   const own = end === 0 ? '' : labelOfFile(labelIn(text.slice(0, end)));
   return own && writer ? `${writer} ${own}` : own || writer || heading;

@@ -1,4 +1,5 @@
-// Gives each process the shortest name that its owner will recognise, and that fits no other one.
+// Chooses a display name for each process: a short one that the user will recognise, and that fits no other
+// process.
 import { NO_PID } from './line';
 import type { Someone } from './processes';
 import { hostOf, isAddress } from './run';

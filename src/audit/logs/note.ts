@@ -1,4 +1,6 @@
-// Adds one line to the run of its process. Boundary: scan.ts finds the line and the run, and knows nothing of their meaning.
+// Applies one log line to the run of its process, by passing it to each module that records something from
+// it.
+// Boundary: scan.ts finds the line and its run, and does not interpret them.
 import { isRoutine } from '../../engine/log/table';
 import type { LogEvent } from '../../engine/log/table';
 import { noteClues } from './clues';
@@ -11,7 +13,10 @@ import type { Quoted, Role } from './types';
 
 const roles: Readonly<Record<string, Role>> = { M: 'master', S: 'replica', X: 'sentinel' };
 
-/** `event` is null if the table does not have the message. */
+/**
+ * Records all that one log line says on the run of its process. `event` is null if the message is unknown.
+ * `quote` returns the line for display.
+ */
 export function noteLine(run: Run, line: LogLine, event: LogEvent | null, quote: () => Quoted): void {
   if (line.at !== null) run.last = Math.max(run.last, line.at);
   run.role = roles[line.letter] ?? run.role;
@@ -24,6 +29,10 @@ export function noteLine(run: Run, line: LogLine, event: LogEvent | null, quote:
   noteLife(run, line, { event, kind }, quote);
 }
 
+/**
+ * Completes a run after its last line: adds the pending fact, and a crash or failed start that the ending
+ * implies.
+ */
 export function endRun(run: Run): void {
   settle(run, run.last);
   endLife(run);

@@ -1,4 +1,4 @@
-// Logs as they are at hand in an incident: without their start, or of only some processes.
+// Incomplete logs, as is usual in an incident: without their start, or from only some processes.
 import { expect, test } from 'vitest';
 import { diagramOf, logTexts, sentenceOf } from '.';
 import type { Story } from '.';

@@ -1,5 +1,5 @@
-// The story as an SVG that stands alone, in the style of the simulation's sequence diagram.
-// Boundary: it has names, sentences and the first words of warnings, and no other text of a log.
+// Draws a log story as a standalone SVG, in the style of the simulation's sequence diagram.
+// Boundary: the picture has names, sentences and the first words of warnings, and no other text from a log.
 import { wrap } from '../../scene/diagram/wrap';
 import type { Language } from '../../i18n';
 import { numbering } from '../../runs/share/aliases';
@@ -24,7 +24,7 @@ export interface PictureOptions {
 const MOST_ROWS = 60;
 const MOST_OUTCOMES = 3;
 const MARGIN = 18;
-/** The room for the times, px. */
+/** The width of the left column, which holds the times. */
 const GUTTER = 104;
 const SIZE = 13;
 const LINE = 17;
@@ -39,8 +39,9 @@ function add(parent: SheetElement, name: string, attributes: object, text = ''):
 interface Page {
   readonly sheet: SheetElement;
   readonly width: number;
+  /** The distance between two lanes, in px. */
   readonly pitch: number;
-  /** Where the next thing begins. */
+  /** The y coordinate at which the next element is drawn. */
   y: number;
 }
 
@@ -93,7 +94,10 @@ function drawHeads(page: Page, lanes: Diagram['lanes']): void {
   page.y += height;
 }
 
-/** The sentence stands above its arrow, and hides the lanes behind it. */
+/**
+ * Draws one event: its time, its arrow, and its sentence above the arrow. The sentence's background hides the
+ * lanes.
+ */
 function drawRow(page: Page, row: Row, above: Row | undefined, sentence: string): void {
   const { sheet, width } = page;
   const measure = (line: string): number => roughly(line, 'plain', SIZE);
@@ -127,6 +131,7 @@ function drawRow(page: Page, row: Row, above: Row | undefined, sentence: string)
   page.y = y + 7;
 }
 
+/** Returns the SVG source of a story: its headline, its summary, and the diagram of its last events. */
 export function pictureOf(story: Story, { language, theme, width = 760, headline }: PictureOptions): string {
   const texts = logTexts[language];
   const { lanes, rows, omitted } = diagramOf(story, MOST_ROWS);
@@ -149,7 +154,10 @@ export function pictureOf(story: Story, { language, theme, width = 760, headline
   return printer.file({ width, height, title, language, description: sentences.join(' '), body });
 }
 
-/** Servers become n1, n2 and sentinels s1, s2, as in a shared run. Details and warnings go, since they can have a host name. */
+/**
+ * Returns a copy of the story in which servers are called n1, n2 and sentinels s1, s2, as in a shared run.
+ * Details, warnings and quoted lines are removed, since they can contain a host name.
+ */
 export function withoutNames(story: Story): Story {
   const server = numbering((number) => `n${number}`);
   const sentinel = numbering((number) => `s${number}`);

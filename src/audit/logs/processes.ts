@@ -1,12 +1,13 @@
-// Works out who wrote each log, and whom each id and address means.
-// Boundary: where several processes fit, none is chosen, and the id or address becomes a process without a log.
+// Works out which process wrote each log, and which process each id and address refers to.
+// Boundary: if several processes fit, none is chosen, and the id or address becomes a process without a log.
 import { addressOf, hostOf, isAddress, isFailedStart, portOf } from './run';
 import type { Ref, Run } from './run';
 import { COMMON_PID } from './forms/order';
 import type { Role } from './types';
 
+/** One server or sentinel, with the runs that it logged and the ids and addresses that refer to it. */
 export interface Someone {
-  /** In order of time. Empty if its log is missing. */
+  /** The runs of the process in order of time. Empty if its log is missing. */
   readonly runs: Run[];
   readonly refs: Ref[];
   port: number | null;
@@ -19,12 +20,19 @@ interface Directory {
   readonly byRef: Map<Ref, Someone>;
 }
 
-/** Keeps the search linear in a text with very many pids. */
+/**
+ * How many of the latest processes a run is compared with. The limit keeps the time linear in a text with
+ * very many pids.
+ */
 const MOST_COMPARED = 500;
 const HANDSHAKE_MS = 250;
 
+/**
+ * Groups the runs into processes, and adds the processes that the logs only mention. Returns them all, and a
+ * map from each id and address to its process.
+ */
 export function identify(given: readonly Run[]): { all: readonly Someone[]; byRef: Map<Ref, Someone> } {
-  // A piece of a log may begin with the lines of a child, which is no server.
+  // An excerpt may begin with the lines of a child process, which is not a server.
   const servers = given.filter(({ role, hasStart, facts }) => role !== null || hasStart || facts.length > 0);
   const runs = withoutCopies(servers).toSorted((a, b) => a.first - b.first);
   const directory: Directory = { writers: join(runs), runs, byRef: new Map() };
@@ -46,7 +54,7 @@ export function identify(given: readonly Run[]): { all: readonly Someone[]; byRe
   followPairs();
 
   const all = [...writers];
-  // The bare id of a sentinel tells nobody who that is, and is often one of the writers.
+  // A sentinel's id without an address means nothing to the user, and often belongs to one of the writers.
   const named = runs.flatMap(({ facts, role }) =>
     facts
       .flatMap(({ about, actor, old }) => [about, actor, old])
@@ -81,7 +89,7 @@ const only = <T>(all: Iterable<T>): T | undefined => {
   return others.length === 0 ? first : undefined;
 };
 
-/** Of a log that was given twice, the longer one counts. */
+/** Removes the runs of a log that was given twice. The longer copy is kept. */
 function withoutCopies(runs: readonly Run[]): Run[] {
   const kept = new Map<string, Run>();
   for (const run of runs) {
@@ -91,11 +99,12 @@ function withoutCopies(runs: readonly Run[]): Run[] {
   return [...kept.values()];
 }
 
-/** Joins the restarts of a process, and the pieces of its log. */
+/** Groups runs into processes, so that restarts and several excerpts of one log belong together. */
 function join(runs: readonly Run[]): Someone[] {
   const writers: Someone[] = [];
   for (const run of runs) {
-    // A start can fail because the server still runs. A writer without a role is a child, which runs beside it.
+    // A start can fail because the server still runs. A writer without a role is a child process, which runs
+    // at the same time as its server.
     const hasFailed = isFailedStart(run);
     const ended = writers
       .slice(-MOST_COMPARED)
@@ -115,6 +124,7 @@ function join(runs: readonly Run[]): Someone[] {
   return writers;
 }
 
+/** Whether this run is a restart of the process, or a further excerpt of its log. */
 function continues({ runs, port, role }: Someone, run: Run): boolean {
   const last = runs.at(-1);
   if (!last || (port !== null && run.port !== null && port !== run.port)) return false;
@@ -125,7 +135,10 @@ function continues({ runs, port, role }: Someone, run: Run): boolean {
   return runs.some(({ pid }) => pid === run.pid) && (isSameStream || run.pid > COMMON_PID);
 }
 
-/** `ports` are those that some line names. The name of a file may have one of them. */
+/**
+ * Assigns to each process the ids and addresses that its own log or label shows. `ports` are all ports that
+ * the logs mention: a file name may contain one.
+ */
 function claimOwn(directory: Directory, ports: ReadonlySet<number>): void {
   const votes = directory.runs.flatMap((run) => [...run.votes]);
   for (const writer of directory.writers)
@@ -141,13 +154,20 @@ function claimOwn(directory: Directory, ports: ReadonlySet<number>): void {
     }
 }
 
-/** Pods are called like the first part of their host name, and Compose adds a project and a number to a service. */
+/**
+ * Whether a process's label is the first part of this host name, as for a pod. A trailing `-1` or `_1`, which
+ * Compose adds to a service, is ignored.
+ */
 function isCalled({ runs }: Someone, host: string): boolean {
   const [name = ''] = /^[a-z][\w-]*/i.exec(host) ?? [];
   const [label = ''] = (runs[0]?.label ?? '').replace(/^.*\/|\.\w+$/g, '').split(' ');
   return name !== '' && [label, label.replace(/[-_]1$/, '')].includes(name);
 }
 
+/**
+ * Returns the one process with a log that fits an address: by its label, its port, or a replication id that
+ * was copied from there.
+ */
 function ownerOf({ writers, runs }: Directory, address: Ref, addresses: ReadonlySet<Ref>) {
   const port = portOf(address);
   const isSentinel = runs.some(({ mentions }) => mentions.get(address) === 'sentinel');
@@ -169,7 +189,10 @@ function ownerOf({ writers, runs }: Directory, address: Ref, addresses: Readonly
   );
 }
 
-/** A replica and its master both log a request to sync. That ties them if there was no other request at that time. */
+/**
+ * Assigns addresses to replicas by matching sync requests, which both the replica and its master log. A match
+ * counts only if there was no other request at that time.
+ */
 function claimByHandshake(directory: Directory): void {
   const { writers, byRef } = directory;
   const asks = writers.flatMap((writer) =>

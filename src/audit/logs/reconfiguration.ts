@@ -1,5 +1,7 @@
-// Follows the replicas that a sentinel promotes or points at the new master, to tell which of them it gave up waiting for.
-// Source: sentinelFailoverReconfNextSlave and sentinelFailoverDetectEnd in sentinel.c. Boundary: facts.ts tells the timeout itself.
+// Tracks the replicas that a sentinel promotes or points at the new master, to report which of them it gave
+// up waiting for.
+// Source: sentinelFailoverReconfNextSlave and sentinelFailoverDetectEnd in sentinel.c. Boundary: facts.ts
+// reports the timeout of the failover itself.
 import type { Instance } from '../../engine/log/fields';
 import type { LogEvent } from '../../engine/log/table';
 import { addFact, placeOf } from './run';
@@ -24,6 +26,10 @@ export function noteChosenReplica({ chosenReplicas }: Run, event: LogEvent): voi
   }
 }
 
+/**
+ * Tracks which replicas a sentinel has ordered to follow the new master. Adds a fact when one times out, and
+ * another if it follows after all.
+ */
 export function noteReconfiguration(run: Run, event: LogEvent, quote: () => Quoted): void {
   switch (event.type) {
     case '+slave-reconf-sent':
@@ -59,7 +65,10 @@ function awaitReplica({ awaitedReplicas }: Run, instance: Instance): void {
     awaitedReplicas.set(replica, { group: instance.master.name, isOverdue: false });
 }
 
-/** Several lines can report the same replica. It is told once for each failover. */
+/**
+ * Adds the fact that the sentinel gave up waiting for a replica. It is added once for each failover, although
+ * several lines can report it.
+ */
 function giveUpOn(run: Run, replica: Ref | null, quote: () => Quoted): void {
   const awaited = run.awaitedReplicas.get(replica ?? '');
   if (!awaited || awaited.isOverdue) return;

@@ -1,9 +1,10 @@
-// Who was a master when the logs begin. Boundary: the first line that implies a role decides; diagram.ts follows the changes.
+// Finds the processes that were masters when the logs begin.
+// Boundary: the first line that implies a role decides. diagram.ts follows later changes.
 import type { Kind } from './kinds';
 import type { Seen } from './seen';
 import type { Process } from './types';
 
-/** What only a replica does, with its master. */
+/** The kinds of event that only a replica has, and that are about its master. */
 const OF_REPLICA: readonly Kind[] = [
   'linkLost',
   'unreachable',

@@ -1,17 +1,21 @@
-// What the lines of one process say, from its start to its end. Repeats are folded while they are read.
-// Boundary: other processes are only ids and addresses here. processes.ts finds out who they are.
+// The state that is collected from the log of one process, from its start to its end: a process run. Repeated
+// facts are merged while the lines are read.
+// Boundary: other processes are only ids and addresses here. processes.ts identifies them.
 import { toneOf } from './kinds';
 import type { Cause, Kind } from './kinds';
 import type { Quoted, Role, Warning } from './types';
 import { createElections } from './votes';
 import type { VoteTally } from './votes';
 
-/** The id of a node or a sentinel, or host:port. */
+/** The way in which a log line refers to a process: the id of a node or a sentinel, or host:port. */
 export type Ref = string;
 
 export const isAddress = (ref: Ref): boolean => ref.includes(':');
 
-/** Null if the text is no address. */
+/**
+ * Returns the text as an address, with `localhost` replaced by 127.0.0.1. Null if it is not of the form
+ * host:port.
+ */
 export const addressOf = (text = ''): Ref | null =>
   /^\S{1,260}:\d{1,5}$/.test(text) ? text.replace(/^localhost:/, '127.0.0.1:') : null;
 
@@ -25,19 +29,24 @@ export const placeOf = ({ host, port }: Located): Ref | null => addressOf(`${hos
 export const hostOf = (address: Ref): string => address.slice(0, address.lastIndexOf(':'));
 export const portOf = (address: Ref): number => Number(address.slice(address.lastIndexOf(':') + 1));
 
-/** The votes of a lost election. If the fact repeats, they are those of the last one. */
+/** The votes of a lost election. If the fact repeats, they are those of the last election. */
 export interface ElectionResult {
   votes?: VoteTally;
-  /** A cluster replica counts its votes itself. */
+  /** The votes that a cluster replica has counted and logged itself. */
   clusterVotes?: { readonly votes: number; readonly quorum: number };
 }
 
+/** What one log line reports, before it gets a time and is merged with its repeats. */
 export interface Draft extends ElectionResult {
   readonly kind: Kind;
+  /** The other process that the fact is about. */
   about?: Ref | null;
-  /** Who did it, if that is not the writer. Without `about`, it is then about the writer. */
+  /**
+   * The process that acted, if that is not the writer of the log. Without `about`, the fact is then about the
+   * writer.
+   */
   readonly actor?: Ref | null;
-  /** Of a promotion: the master that was replaced, or `WRITER`. */
+  /** The master that a promotion replaced, or `WRITER` if that is the writer itself. */
   readonly old?: Ref | null;
   /** The replica that a sentinel had chosen for a failover that timed out. */
   readonly chosen?: Ref | null;
@@ -45,31 +54,41 @@ export interface Draft extends ElectionResult {
   readonly detail?: string;
 }
 
+/** The reference that means the process that wrote the log. */
 export const WRITER = '';
 
-/** The time of a run in which no line has a stamp. */
+/** The time that is used for a run in which no line has a timestamp. */
 export const NO_TIME = 0;
 
+/**
+ * Something that one log reports, with its repeats merged: it happened `count` times from `at` to `until`.
+ */
 export interface Fact extends Draft {
   readonly at: number;
-  /** The type of its first line. */
+  /** The event type of its first log line. */
   readonly type: string;
   until: number;
   count: number;
-  /** The place of its last line, which orders facts of the same millisecond. */
+  /** The position of its last line in the log, which orders facts of the same millisecond. */
   order: number;
   readonly lines: Quoted[];
-  /** How many facts the run had at its last repeat. */
+  /** How many facts the run had when this one last repeated. */
   known: number;
 }
 
-/** A moment that two logs both name. The effect cannot come before the cause. */
+/**
+ * The time at which one log saw a cause or its effect, such as a request for votes or the vote. An effect
+ * that is logged before its cause reveals clock skew.
+ */
 export interface Mark {
   readonly at: number;
   readonly isCause: boolean;
 }
 
-/** A line's number of keys: at a start from a `file` or from `nothing`, in a `copy` from the master, or in a `save`. */
+/**
+ * A number of keys that the log shows: at a start from a `file` or from `nothing`, in a `copy` from the
+ * master, or in a `save`.
+ */
 export interface KeyCount {
   readonly source: 'file' | 'nothing' | 'copy' | 'save';
   readonly keys: number;
@@ -77,6 +96,10 @@ export interface KeyCount {
   readonly master: Ref | null;
 }
 
+/**
+ * Creates the empty state for one process run whose first line has the time `at`. `input` is a token that
+ * identifies the text that it comes from.
+ */
 export function createRun(input: object, label: string, pid: number, at: number) {
   return {
     input,
@@ -84,7 +107,7 @@ export function createRun(input: object, label: string, pid: number, at: number)
     pid,
     first: at,
     last: at,
-    /** Its last line, apart from those of children and of a bug report. */
+    /** The time of its last line, not counting child processes and bug reports. */
     wroteAt: NO_TIME,
     hasStart: false,
     isReady: false,
@@ -96,67 +119,84 @@ export function createRun(input: object, label: string, pid: number, at: number)
     id: null as Ref | null,
     host: null as string | null,
     facts: [] as Fact[],
-    /** The latest fact of each key since the role last changed. */
+    /** The latest fact with each key since the last change of master. A new fact may be a repeat of it. */
     twins: new Map<string, Fact>(),
-    /** The others that it names. */
+    /** The other processes that its lines mention, with their roles. */
     mentions: new Map<Ref, Role | null>(),
-    /** The address of each id. */
+    /** The address of each node id or sentinel id, where a line shows both. */
     pairs: new Map<Ref, Ref>(),
     marks: new Map<string, Mark>(),
-    /** The master's address, by the replication id that came from there. */
+    /** The address of the master from which each replication id was received. */
     copied: new Map<string, Ref>(),
-    /** When it asked its master to sync, and when a replica asked it. */
+    /**
+     * The times at which it asked its master to sync. The next field has the requests that it got from
+     * replicas.
+     */
     asked: [] as { readonly at: number; readonly other: Ref }[],
     wasAsked: [] as { readonly at: number; readonly other: Ref }[],
-    /** A sentinel's masters by name, and the time until which it watched each earlier address. */
+    /**
+     * The address of each master that a sentinel watches, by name. The next field has the time until which it
+     * watched each earlier address.
+     */
     watched: new Map<string, Ref>(),
     formerlyWatched: new Map<Ref, number>(),
-    /** The elections that it won, and a vote that it knows of in each. */
+    /**
+     * The epochs whose election it won. The next field has, for each epoch, a candidate that is known to have
+     * got a vote.
+     */
     won: new Set<number>(),
     votes: new Map<number, Ref>(),
 
-    // What the next lines are read against.
+    // The remaining fields are the context in which the next lines are read.
     master: null as Ref | null,
     epoch: 0,
     elections: createElections(),
     /** The replica that a sentinel is about to promote, by the name of its master. */
     chosenReplicas: new Map<string, Ref | null>(),
-    /** The replicas that a sentinel has told to follow a new master, until it sees them do so. */
+    /** The replicas that a sentinel has ordered to follow a new master, until it sees them do so. */
     awaitedReplicas: new Map<Ref, { readonly group: string; isOverdue: boolean }>(),
     hasNotices: false,
     loading: null as Pick<KeyCount, 'source' | 'keys'> | null,
-    /** Its latest line, if that is a warning which no event explains. */
+    /** The latest line, if it is a warning that no known event explains. */
     lastWarning: null as Quoted | null,
-    /** The first line of a bug report, until a line says whose it is. */
+    /** The first line of a bug report, until a later line says which process crashed. */
     reportHead: null as Quoted | null,
     report: null as { readonly pid: number; readonly at: number } | null,
     isManual: false,
     failed: new Set<Ref>(),
-    /** Nodes that it has seen fail or has voted for. */
+    /** The nodes that it has seen fail or has voted for. */
     involved: new Set<Ref>(),
     unsaved: new Set<'rdb' | 'aof'>(),
-    /** A fact that the next line completes. */
+    /** A fact that waits for the next line to complete it. */
     pending: null as { readonly draft: Draft; readonly at: number | null; readonly line: Quoted } | null,
     latest: null as { readonly fact: Fact; readonly type: string } | null,
   };
 }
 
+/** All that the log shows about one process, from one start to its end. A restart begins a new run. */
 export type Run = ReturnType<typeof createRun>;
 
 export const hasEnded = ({ facts }: Run): boolean =>
   facts.some(({ kind }) => ['stopped', 'crashed', 'startFailed'].includes(kind));
 
-/** Whether the process ended before it served. */
+/** Whether the run is a start that failed before the process was ready. */
 export const isFailedStart = ({ hasStart, isReady, role, facts }: Run): boolean =>
   !isReady && (hasStart || role === null) && facts.some(({ kind }) => kind === 'startFailed');
 
 export const MOST_QUOTED = 10;
-/** A sentinel repeats a failover after six minutes by default. */
+/**
+ * The longest gap after which the same trouble counts as a repeat. By default, a sentinel repeats a failover
+ * after six minutes.
+ */
 const REPEAT_MS = 15 * 60_000;
-/** Trouble that returns this soon after it has ended is a repeat, too. */
+/** Trouble that returns within this time counts as a repeat, even if it had ended in between. */
 const FLAP_MS = 60_000;
 const ECHO_MS = 1000;
 
+/**
+ * Adds a fact to the run, or merges it into an earlier fact that it repeats. `type` is the event type of its
+ * line.
+ */
 export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quoted[], type = ''): void {
   const { kind, about, actor, chosen, cause, detail } = draft;
   const { latest, facts, twins } = run;
@@ -177,7 +217,7 @@ export function addFact(run: Run, draft: Draft, at: number, lines: readonly Quot
     facts.push(fact);
     twins.set(key, fact);
   }
-  // Trouble ends once, even if lines of several types tell of that.
+  // The end of some trouble counts once, even if lines of several types report it.
   if (!isEcho && (type === fact.type || toneOf(kind) !== 'agreed')) fact.count++;
   fact.until = at;
   fact.votes = draft.votes;

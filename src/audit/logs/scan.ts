@@ -1,5 +1,6 @@
-// Gives each line of a log to the run of its process. A text in order is read once; any other is sorted first.
-// Boundary: the output of commands in the same text is set aside for audit/read.
+// The first pass over logs: it parses each line and adds it to the run of its process. A text that is in
+// order of time is read once, and any other is sorted first.
+// Boundary: command output in the same text is set aside for audit/read.
 import type { LogEvent } from '../../engine/log/table';
 import { isTopology, readTopology } from '../read';
 import { latestOutput } from './around';
@@ -18,27 +19,29 @@ import { createRun, NO_TIME } from './run';
 import type { Run } from './run';
 import type { Quoted } from './types';
 
+/** One file or pasted text that may contain logs. */
 export interface Text {
-  /** The name of its file, or empty. */
+  /** The name of the file, or empty for pasted text. */
   readonly name: string;
   readonly text: string;
-  /** If lines were taken out: the number that each of the others had. */
+  /** The original number of each line, if some lines have been removed. */
   readonly numbers?: readonly number[];
-  /** Its file could not be unpacked or decoded. */
+  /** Whether the file could not be unpacked or decoded. */
   readonly isUnreadable?: boolean;
 }
 
+/** The result of scanning one text: its process runs, its unknown lines, and the part that is not a log. */
 export interface Scanned {
-  /** Empty if the text has no log. */
+  /** The process runs in the text. Empty if it has no log. */
   readonly runs: readonly Run[];
   readonly lineCount: number;
   readonly unknownCount: number;
   readonly unknown: readonly Quoted[];
-  /** What is no log. */
+  /** The text without its log lines. */
   readonly rest: Text;
-  /** Whether the rest is the output of servers. */
+  /** Whether `rest` is command output of servers, such as CLUSTER NODES. */
   readonly isState: boolean;
-  /** The lines that tell a version. */
+  /** The log lines that reveal a server's version. */
   readonly signs: readonly string[];
   readonly flaws: readonly Flaw[];
 }
@@ -47,7 +50,10 @@ export const MOST_UNKNOWN = 200;
 const MOST_OTHERS = 50_000;
 const LONGEST_QUOTED = 600;
 const LINES_PER_STEP = 2000;
-/** No server changes its role this often, each time within a second. */
+/**
+ * With more role changes than this, each within a second of the last, the text probably mixes the logs of
+ * several servers.
+ */
 const MOST_FLIPS = 3;
 
 const SECRET = /(pass(?:word)?|auth|args beginning with|argv\[\d+\])(["':= ]).*/i;
@@ -56,17 +62,20 @@ const ECHOED = /(args beginning with|>>> '[\w-]*)([: ]).*/;
 function createScan(input: Text) {
   return {
     input,
-    /** Stands for the text, which is not kept. */
+    /** An object that identifies this text, so that its runs do not keep the text itself in memory. */
     token: {},
     runs: [] as Run[],
-    /** By label and pid, and the latest one by label alone. */
+    /** The current run for each label and pid, and the latest run for each label alone. */
     current: new Map<string, Run>(),
     count: { log: 0, unknown: 0, other: 0 },
     unknown: [] as Quoted[],
     strangers: [] as Quoted[],
     others: [] as { readonly number: number; readonly text: string }[],
     signs: new Map<string, string>(),
-    /** A crash report has INFO and CLUSTER NODES of that moment, which are not the present state. */
+    /**
+     * Whether the line is inside a crash report. Its INFO and CLUSTER NODES show the moment of the crash, and
+     * not the present state.
+     */
     isInReport: false,
     flips: { count: 0, latest: new Map<Run, number>() },
   };
@@ -74,7 +83,10 @@ function createScan(input: Text) {
 
 type Scan = ReturnType<typeof createScan>;
 
-/** Yields the share that has been read, so that a page can show it and stay smooth. `now` gives lines without a year one. */
+/**
+ * Scans the texts for logs, and returns one result for each. It yields its progress from 0 to 1, so that a
+ * page can show it and stay responsive. `now` is used to guess the year of timestamps that have none.
+ */
 export function* scan(inputs: readonly Text[], now: number): Generator<number, Scanned[]> {
   const horizon = horizonOf(
     inputs.map(({ text }) => text),
@@ -97,7 +109,7 @@ export function* scan(inputs: readonly Text[], now: number): Generator<number, S
 
 type Share = (ofText: number) => number;
 
-/** Null as soon as a line is out of order. */
+/** Scans a text in a single pass. Gives up and returns null as soon as a line is out of order. */
 function* scanInOrder(input: Text, parse: LineParser, share: Share): Generator<number, Scan | null> {
   const state = createScan(input);
   const isInOrder = createOrderCheck();
@@ -141,7 +153,8 @@ function readLine(state: Scan, entry: Entry, given: LogLine | null): void {
   if (text === '') return;
   state.count.log++;
   if (!event && state.count.unknown++ < MOST_UNKNOWN) state.unknown.push(quoted(state, entry, SECRET));
-  // These come before the line that begins a run.
+  // Lines without a timestamp and the remarks at a start belong to no run. The remarks come before the line
+  // that begins one.
   if (!given || event?.type === 'startRemark') return;
   const line = given.letter === '' && given.at !== null ? withLetter(state, given, event) : given;
   const run = runOf(state, line, event);
@@ -167,7 +180,11 @@ function withLetter({ current }: Scan, line: LogLine, event: LogEvent | null): L
   return { ...line, letter: isChild ? 'C' : letterOf(event, Boolean(known?.role)) };
 }
 
-/** Null for a line without a time whose process has no other line. A refused configuration may be all that a process writes. */
+/**
+ * Returns the run that a line belongs to, and begins a new one at a start. Returns null for a line without a
+ * time whose process has no other line, except for a refused configuration, which may be all that a process
+ * logs.
+ */
 function runOf(state: Scan, { label, pid, letter, at }: LogLine, event: LogEvent | null): Run | null {
   const latest = state.current.get(label);
   // A pod may have a server and a sentinel, both with pid 1.
@@ -179,7 +196,8 @@ function runOf(state: Scan, { label, pid, letter, at }: LogLine, event: LogEvent
   if (event?.type === 'started' && known?.facts.length === 0 && (at ?? 0) - known.first < JUMP_MS)
     known.hasStart = true;
   const isStart = event?.type === 'starting' || (event?.type === 'started' && !known?.hasStart);
-  // The logs of containers, one below the other, differ only in that time begins again.
+  // When the logs of containers are pasted one below the other, the only sign of the next one is that time
+  // jumps back.
   const isOther = known && at !== null && pid <= COMMON_PID && at < known.last - JUMP_MS;
   let run = isStart || isOther ? undefined : (known ?? (letter === 'C' ? latest : undefined));
   if (!run) {
@@ -193,7 +211,7 @@ function runOf(state: Scan, { label, pid, letter, at }: LogLine, event: LogEvent
   return run;
 }
 
-/** A log in a form that cannot be read is no output of servers. */
+/** Whether a text is command output of servers. A log in a format that cannot be read is not. */
 function isOutput(text: string): boolean {
   const read = isTopology(text) && readTopology(text);
   return read && ('read' in read || !['log', 'tooLarge', 'tooLong'].includes(read.why));
@@ -226,7 +244,11 @@ function finish(
   };
 }
 
-/** A text without a log may only make sense beside the output of servers. Without any such output, its lines are unknown. */
+/**
+ * Splits scanned texts into logs and command output (`state`). If any text is such output, all texts without
+ * a log join it, since some make sense only together with it. Otherwise their lines count as unknown log
+ * lines.
+ */
 export function separate(all: readonly Scanned[]): { logs: readonly Scanned[]; state: readonly Text[] } {
   if (!all.some(({ isState }) => isState)) return { logs: all, state: [] };
   const signs = [...new Set(all.flatMap((one) => one.signs))];

@@ -1,8 +1,13 @@
-// The facts of all logs with the names of their processes, and the questions that the story asks of them.
+// An index of the facts from all logs, with process names in place of ids and addresses, and helpers that
+// compare and merge facts.
 import type { Cause, Kind } from './kinds';
 import type { ElectionResult, KeyCount } from './run';
 import type { Process, Quoted, Told, Warning } from './types';
 
+/**
+ * A fact from one log, with its ids and addresses resolved to process names. `writer` logged it, `by` acted,
+ * and `about` is the other process.
+ */
 export interface Seen extends Readonly<ElectionResult> {
   readonly kind: Kind;
   readonly writer: string;
@@ -20,35 +25,39 @@ export interface Seen extends Readonly<ElectionResult> {
   readonly lines: readonly Quoted[];
 }
 
+/** A number of keys from a log, with the name of the server that had them. */
 export interface Counted extends KeyCount {
   readonly name: string;
-  /** Before this start. Null if the log has no earlier run. */
+  /** Whether the server was a master before this start. Null if the log has no earlier run. */
   readonly wasMaster: boolean | null;
 }
 
-/** What all runs of a process show together. */
+/** The summary of all runs of one process. */
 export interface Life {
-  /** The last line that shows it running. */
+  /** The time of the last line that shows it running. */
   readonly wroteAt: number;
-  /** Its last start found its port or its file in use, and the run before it has not ended. */
+  /** Whether its last start found its port or its file in use, while the run before it has not ended. */
   readonly isStartedTwice: boolean;
-  /** The times of the starts that followed an earlier run, and did not fail. */
+  /** The times of its successful restarts. */
   readonly restarts: ReadonlySet<number>;
   readonly warnings: readonly Warning[];
   readonly keyCounts: readonly Counted[];
 }
 
 interface Read {
-  /** In order of time. */
+  /** All facts, in order of time. */
   readonly facts: readonly Seen[];
   readonly processes: readonly Process[];
   readonly life: (name: string) => Life;
-  /** Whether a process without a log may be one whose log does not say who wrote it. */
+  /**
+   * Whether this process, which seems to have no log, may be the writer of a log that does not identify its
+   * writer.
+   */
   readonly mayHaveLog: (name: string) => boolean;
   readonly span: { readonly from: number; readonly to: number };
 }
 
-/** By their last repeats. Anything is later than nothing. */
+/** Whether the last repeat of `a` comes after that of `b`. Any fact is later than a missing one. */
 export function isLater(a: Seen | undefined, b: Seen | undefined): boolean {
   if (!a || !b) return a !== undefined;
   return a.until === b.until ? a.writer === b.writer && a.order > b.order : a.until > b.until;
@@ -57,6 +66,7 @@ export function isLater(a: Seen | undefined, b: Seen | undefined): boolean {
 export const latest = (facts: readonly Seen[]): Seen | undefined =>
   facts.reduce<Seen | undefined>((last, fact) => (isLater(last, fact) ? last : fact), undefined);
 
+/** Returns the facts that are later than `start`, or all of them if it is undefined. */
 export const since = (facts: readonly Seen[], start: Seen | undefined): Seen[] =>
   facts.filter((fact) => isLater(fact, start));
 
@@ -72,7 +82,10 @@ export function grouped<T>(all: readonly T[], keyOf: (one: T) => string | null):
 export const keyOf = ({ kind, about, cause, detail }: Seen): string =>
   [kind, about, cause, detail].join('\n');
 
-/** Facts with the same key, as one sentence. Several logs tell of the same thing, but each attempt at a failover is one more. */
+/**
+ * Merges facts with the same key into the content of one sentence. Several logs that report the same thing
+ * count once, but attempts at a failover add up.
+ */
 export function toldOf(facts: readonly Seen[]): Told {
   const { kind, about, cause, detail } = facts[0] as Seen;
   const sumOf = (some: readonly Seen[]): number => some.reduce((sum, { count }) => sum + count, 0);
@@ -88,11 +101,19 @@ const largest = (all: readonly number[]): number => all.reduce((a, b) => Math.ma
 
 const MOST_SENTENCES = 6;
 
+/**
+ * Returns the last few of these facts in order of time, with equal ones merged, as the evidence of an
+ * outcome.
+ */
 export function evidenceOf(facts: readonly (Seen | undefined)[]): Told[] {
   const given = [...new Set(facts)].filter((fact) => fact !== undefined).toSorted((a, b) => a.at - b.at);
   return [...grouped(given, keyOf).values()].slice(-MOST_SENTENCES).map(toldOf);
 }
 
+/**
+ * Indexes the facts, so that they can be looked up by kind, by the process that acted, and by the process
+ * that they are about.
+ */
 export function questionsTo(read: Read) {
   const { facts, processes } = read;
   const byKind = grouped(facts, ({ kind }) => kind);

@@ -1,5 +1,6 @@
-// Every event of Sentinel is either told or routine.
-// Source: the calls of sentinelEvent in Redis 7.0, Redis 8.8 and Valkey 9.1, and the list in Sentinel's documentation.
+// Every event of Sentinel either appears in the story or is listed as routine.
+// Source: the calls of sentinelEvent in Redis 7.0, Redis 8.8 and Valkey 9.1, and the list in Sentinel's
+// documentation.
 import { describe, expect, test } from 'vitest';
 import { logTexts, sentenceOf, textOf, titleOf } from '.';
 import { sentinelLines } from '../../engine/log/lines/sentinel';

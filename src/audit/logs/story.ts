@@ -1,5 +1,5 @@
-// Puts the logs together into one story: its processes, its events in order, and how it ended.
-// Boundary: clocks are compared, and never corrected.
+// Combines scanned logs into one story: its processes, its events in order of time, and its outcomes.
+// Boundary: clock skew is detected and reported, but never corrected.
 import { countsSlots, isOpen, scenarioOf } from './kinds';
 import { namesOf } from './names';
 import { outcomesOf } from './outcomes';
@@ -15,11 +15,11 @@ import type { Life, Seen } from './seen';
 import type { Outcome, Process, Skew, Story, StoryEvent } from './types';
 import { clusterAddressesOf, watchedAddressesOf, watchedNodesInLogs, withWatchedNodes } from './watchedNodes';
 
-/** The lines of several logs are one event if they are this close. */
+/** The same fact in several logs becomes one event if the times are this close. */
 const TOGETHER_MS = 3000;
-/** Clocks that differ by less cannot change the story. */
+/** A smaller difference between clocks is ignored, since it cannot change the story. */
 const EARLY_MS = 100;
-/** No vote comes this long after its request. Time zones differ by more. */
+/** A vote that is logged later than this after its request reveals clock skew. Time zones differ by more. */
 const LATE_MS = 10 * 60_000;
 const DAY_MS = 86_400_000;
 
@@ -80,7 +80,10 @@ const collator = new Intl.Collator('en', { numeric: true });
 const inOrder = (a: Process, b: Process): number =>
   Number(a.role === 'sentinel') - Number(b.role === 'sentinel') || collator.compare(a.name, b.name);
 
-/** Logs that could be those of processes which others only name. A lone log cannot, since it is the one that names them. */
+/**
+ * Finds processes that may appear twice: as the writer of an unidentified log (`writers`), and as an id or
+ * address in other logs (`named`). A single log gives none, since it is the one that names the others.
+ */
 function doublesIn(processes: readonly Process[]) {
   const writers = new Set<string>();
   const named = new Set<string>();
@@ -132,7 +135,7 @@ function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string 
   return runs.flatMap((run, index) => {
     const before = runs[index - 1];
     const isSudden = before?.role && !hasEnded(before);
-    // A start that found its place taken changes nothing for the server that has it.
+    // A start that fails because its port or file is in use changes nothing for the server that uses it.
     const facts = isBlocked(run) ? run.facts.filter(({ kind }) => kind !== 'started') : run.facts;
     return facts.flatMap((fact): Seen[] => {
       const { at, until, order, count, lines, votes, clusterVotes, cause = null, detail = '' } = fact;
@@ -151,7 +154,10 @@ function seenBy({ runs }: Someone, writer: string, nameOf: (ref: Ref) => string 
 
 type Doubles = ReturnType<typeof doublesIn>;
 
-/** What one log says of others is left out if they may be the ones who say it themselves. */
+/**
+ * Removes what one log reports about other processes, if those may be the writers that report the same thing
+ * themselves.
+ */
 function withoutDoubles(group: readonly Seen[], { writers, named }: Doubles): readonly Seen[] {
   const countIn = (names: ReadonlySet<string>): number =>
     new Set(group.map(({ by }) => by).filter((by) => names.has(by))).size;
@@ -162,7 +168,7 @@ function eventsOf(facts: readonly Seen[], deployment: Story['deployment'], doubl
   const groups: [Seen, ...Seen[]][] = [];
   const open = new Map<string, [Seen, ...Seen[]]>();
   for (const fact of facts) {
-    // Each node has its own number of slots.
+    // Each node has its own number of slots, so such facts are not merged across nodes.
     const key = keyOf(fact) + (countsSlots(fact.kind) ? fact.by : '');
     const known = open.get(key);
     const isNew = ({ writer, by }: Seen): boolean => writer !== fact.writer || by !== fact.by;
@@ -182,7 +188,9 @@ function eventsOf(facts: readonly Seen[], deployment: Story['deployment'], doubl
   }));
 }
 
-/** The largest one. */
+/**
+ * Returns the largest clock skew between two processes that causes and effects in their logs reveal, or null.
+ */
 function skewOf(names: ReadonlyMap<Someone, string>): Skew | null {
   const marks = [...names].flatMap(([{ runs }, name]) =>
     runs.flatMap((run) => [...run.marks].map(([key, mark]) => ({ ...mark, key, name }))),

@@ -1,40 +1,45 @@
-// The story of some logs, as plain data. Times are milliseconds on the clocks of the logs, printed as UTC.
+// The types of a log story, which is plain data. Times are milliseconds on the clocks of the logs, and are
+// printed as UTC.
 import type { Flaw } from './forms/flaws';
 import type { Cause, Kind, OutcomeKind } from './kinds';
 
 export type Role = 'master' | 'replica' | 'sentinel';
 
-/** A line as it was given. It may be shown to its owner, and is never exported. */
+/** A log line as the user gave it. It may be shown to that user, but is never exported. */
 export interface Quoted {
-  /** The name of its file, or empty. */
+  /** The name of its file, or empty for pasted text. */
   readonly source: string;
   readonly number: number;
-  /** Its place among the lines of its file, once they are sorted by time. */
+  /** Its position among the lines of its file, after they are sorted by time. */
   readonly order: number;
   readonly text: string;
 }
 
+/** A server or sentinel that wrote one of the logs, or that they mention. */
 export interface Process {
-  /** Unique in the story. */
+  /** The display name, which is unique in the story. */
   readonly name: string;
-  /** The last one that a line shows. */
+  /** The last role that a line shows. */
   readonly role: Role | null;
   readonly hasLog: boolean;
   readonly port: number | null;
-  /** The ids and addresses by which lines name it. */
+  /** The ids and addresses by which log lines refer to it. */
   readonly refs: readonly string[];
 }
 
-/** What one sentence says. */
+/**
+ * The content of one sentence about an event: which processes did what to which other one, why, and how
+ * often.
+ */
 export interface Told {
   readonly kind: Kind;
   readonly by: readonly string[];
   readonly about: string | null;
   readonly cause: Cause | null;
-  /** An error of the system, the code of a reply, a signal or a host name. */
+  /** A system error, the error code of a reply, a signal or a host name. It may be empty. */
   readonly detail: string;
   readonly count: number;
-  /** The processes have different counts, and `count` is the largest. */
+  /** Whether the processes in `by` have different counts. `count` is then the largest. */
   readonly isUneven: boolean;
 }
 
@@ -42,13 +47,13 @@ export interface StoryEvent extends Told {
   readonly at: number;
   /** The time of its last repeat. */
   readonly until: number;
-  /** The first ones. */
+  /** The first log lines that report it. */
   readonly lines: readonly Quoted[];
-  /** The built-in scenario that shows the same thing. */
+  /** The name of the built-in scenario that shows the same thing. */
   readonly scenario: string | null;
 }
 
-/** The numbers in a finding. */
+/** The numbers that the sentence of a finding can mention. */
 export interface FindingCounts {
   readonly keys: number;
   readonly epoch: number;
@@ -59,7 +64,10 @@ export interface FindingCounts {
   readonly sentinels: number;
 }
 
-/** A sentence of the summary that is no event: a time, a number of keys or votes, or what the logs do not say. */
+/**
+ * A sentence of the summary that is not an event: a time, a number of keys or votes, or something that the
+ * logs do not say.
+ */
 export interface Finding extends Partial<FindingCounts> {
   readonly kind:
     | 'noReason'
@@ -98,19 +106,23 @@ export interface Finding extends Partial<FindingCounts> {
     | 'emptyCopy';
   readonly name?: string;
   readonly names?: readonly string[];
-  /** The time of its line, or the two ends of its duration. */
+  /** The time of its line, or the start of a duration that ends at `to`. */
   readonly from?: number;
   readonly to?: number;
 }
 
+/** A warning that the process `name` logged, and that no event explains. */
 export interface Warning {
   readonly name: string;
   readonly at: number;
-  /** Its first words. */
+  /** The first words of the message, cut off before anything that may be private. */
   readonly gist: string;
 }
 
-/** How one thread of the story ended. */
+/**
+ * One item of the story's summary: how something ended, such as a failover or a broken link, with its
+ * evidence.
+ */
 export interface Outcome {
   readonly kind: OutcomeKind;
   readonly names: readonly string[];
@@ -118,45 +130,52 @@ export interface Outcome {
   readonly other: string | null;
   readonly evidence: readonly Told[];
   readonly findings: readonly Finding[];
-  /** The last one first. */
+  /** The warnings to quote, the latest first. */
   readonly warnings: readonly Warning[];
-  /** How a process that is down has ended. That is then the title. */
+  /** How a process that is down has ended. If set, it becomes the title. */
   readonly end?: 'crashed' | 'startFailed';
   /** Whether this trouble lasts until the end of the logs. By default, its kind decides. */
   readonly isLasting?: boolean;
   /** The number of failovers, events or slots. */
   readonly count?: number;
   readonly lineCount?: number;
-  /** The logs are of several days, so each time has its date. */
+  /** Whether times are printed with their date, because the logs span several days. */
   readonly isDated?: boolean;
 }
 
-/** `ahead` has the later clock, by about this much or more. */
+/**
+ * A difference between two clocks: that of the process `ahead` is later than that of `behind`, by about `ms`
+ * or more.
+ */
 export interface Skew {
   readonly ahead: string;
   readonly behind: string;
   readonly ms: number;
 }
 
+/**
+ * All that was read from a set of logs: the processes, the events in order of time, and a summary of
+ * outcomes.
+ */
 export interface Story {
   readonly deployment: 'cluster' | 'sentinel' | 'replication';
   readonly processes: readonly Process[];
-  /** The masters before the first event. */
+  /** The names of the processes that were masters before the first event. */
   readonly firstMasters: readonly string[];
   readonly events: readonly StoryEvent[];
-  /** The gravest first. It is the headline. */
+  /** The summary, with the most serious outcome first. That one is the headline. */
   readonly outcomes: readonly [Outcome, ...Outcome[]];
   /** Whether the logs end in trouble. */
   readonly isOpen: boolean;
   readonly skew: Skew | null;
-  /** Logs that no id, address or port ties to a process. */
+  /** The names of the logs that no id, address or port ties to a process that other logs mention. */
   readonly unplaced: readonly string[];
-  /** Processes that have certainly no log among these. */
+  /** The names of the processes whose log is certainly not among those given. */
   readonly missing: readonly string[];
-  /** All lines but the empty ones and the output of commands. */
+  /** The number of lines, not counting empty ones and command output. */
   readonly lineCount: number;
   readonly unknownCount: number;
-  /** The first ones. */
+  /** The first of the lines that were not understood. */
   readonly unknown: readonly Quoted[];
   readonly flaws: readonly Flaw[];
   /** The addresses of the masters that sentinels watch at the end. */

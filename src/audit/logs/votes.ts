@@ -1,5 +1,6 @@
-// Counts the votes that a log shows for an election that its writer lost.
-// Source: sentinelGetLeader in sentinel.c. Boundary: only counts. outcomes/elections.ts says what follows from them.
+// Counts the votes that a sentinel's log shows for an election that it lost.
+// Source: sentinelGetLeader in sentinel.c. Boundary: it only counts. outcomes/elections.ts draws the
+// conclusions.
 import type { LogEvent } from '../../engine/log/table';
 
 /** The votes in the epoch of a lost election. An excerpt or a log level may hide some, so each count is a minimum. */
@@ -14,13 +15,13 @@ export interface VoteTally {
   readonly quorum: number | null;
   /** The highest epoch that the log had shown when the election ended. */
   readonly latestEpoch: number;
-  /** TILT mode or an election for another master may have kept these votes from counting. */
+  /** Whether TILT mode or an election for another master may have kept these votes from counting. */
   readonly isDisturbed: boolean;
 }
 
 interface Vote {
   readonly at: number;
-  /** Null for the writer's own vote. */
+  /** The id of the sentinel that voted, or null for the writer's own vote. */
   readonly voter: string | null;
   readonly leader: string;
   readonly epoch: number;
@@ -31,13 +32,19 @@ interface Candidacy {
   isDisturbed: boolean;
 }
 
-/** A sentinel waits for votes for at most 10 s, after a random delay of up to 1 s. */
+/**
+ * The longest that an election lasts. A sentinel waits for votes for at most 10 s, after a random delay of up
+ * to 1 s.
+ */
 const MAX_ELECTION_MS = 12_000;
 const MAX_VOTES = 100;
 
-/** The state of a sentinel's elections while its log is read. Maps are keyed by the name of the master. */
+/**
+ * Creates the state that tracks a sentinel's elections while its log is read. Its maps are keyed by the name
+ * of the master.
+ */
 export const createElections = () => ({
-  /** The last votes, for an election that began before the excerpt. */
+  /** The latest votes, which are used for an election that began before the excerpt. */
   recentVotes: [] as Vote[],
   candidacies: new Map<string, Candidacy>(),
   quorums: new Map<string, number>(),
@@ -45,6 +52,7 @@ export const createElections = () => ({
 
 type Elections = ReturnType<typeof createElections>;
 
+/** Updates a sentinel's elections for one log event: a quorum, a vote, or the start or end of an election. */
 export function noteVotes(elections: Elections, event: LogEvent, at: number): void {
   const { candidacies, quorums } = elections;
   switch (event.type) {
@@ -88,7 +96,10 @@ function endElection(elections: Elections, group: string): void {
   elections.recentVotes = [];
 }
 
-/** What a log has shown about its writer, up to the line that ends an election. */
+/**
+ * The state of a sentinel's run at the line that ends its election: its id, its epoch, the time and the
+ * votes.
+ */
 interface Candidate {
   readonly id: string | null;
   readonly epoch: number;

@@ -1,12 +1,16 @@
-// The warnings that a summary quotes, since no sentence explains them.
-// Boundary: a warning may have data or a password, so only its first words are kept.
+// Selects and shortens the warnings that a summary quotes, because no sentence of ours explains them.
+// Boundary: a warning may contain data or a password, so only its first words are kept.
 import type { Warning } from './types';
 
 const MOST_WARNINGS = 3;
 const LONGEST = 160;
-/** What follows may be private: a quotation, a client, the login of a URL, or the value of a secret. */
+/**
+ * Matches where a message may become private: a quotation, a client, the login of a URL, or the value of a
+ * secret.
+ */
 const PRIVATE = /(^|\W)['`]|["“”{]|\bid=\d|\/\/|((?:pass(?:word|wd)?|auth|secret|token|argv)\b)./i;
 
+/** Returns the first words of a message, up to anything that may be private. */
 export function gistOf(message: string): string {
   const found = PRIVATE.exec(message);
   const end = found ? found.index + (found[1] ?? found[2] ?? '').length : Infinity;
@@ -16,14 +20,20 @@ export function gistOf(message: string): string {
 
 const formOf = ({ gist }: Pick<Warning, 'gist'>): string => gist.replaceAll(/\d+/g, '');
 
-/** The last one comes first. It replaces one that differs only in its numbers. */
+/**
+ * Puts a warning at the front of the list `kept`, which holds only the latest few. It replaces a warning that
+ * differs only in its numbers.
+ */
 export function keepLast<T extends Pick<Warning, 'gist'>>(kept: T[], warning: T): void {
   const form = formOf(warning);
   const others = kept.filter((one) => formOf(one) !== form).slice(0, MOST_WARNINGS - 1);
   kept.splice(0, kept.length, warning, ...others);
 }
 
-/** In each run's own list, the last one is first already. */
+/**
+ * Returns the latest few distinct warnings, the latest first. It expects each run's own warnings in that
+ * order, too.
+ */
 export function lastOf(warnings: readonly Warning[]): Warning[] {
   const kept: Warning[] = [];
   for (const warning of warnings.toReversed().toSorted((a, b) => a.at - b.at)) keepLast(kept, warning);

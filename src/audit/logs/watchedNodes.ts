@@ -1,4 +1,4 @@
-// Finds sentinels that watch a cluster node, from logs alone or from logs beside the output of servers.
+// Detects sentinels that watch a cluster node, from logs alone or from logs together with command output.
 // Boundary: the story gets an outcome, and the model a finding. No verdict changes.
 import type { LogEvent } from '../../engine/log/table';
 import { listensAt } from '../read';
@@ -46,7 +46,10 @@ export function clusterAddressesOf(all: readonly Someone[]): Map<Ref, number> {
   return since;
 }
 
-/** A server that joined a cluster only after a sentinel's last line about it does not count. */
+/**
+ * Returns the addresses that were cluster nodes while a sentinel watched them. A server that joined a cluster
+ * only after the sentinel's last line about it does not count.
+ */
 export function watchedNodesInLogs(all: readonly Someone[]): Ref[] {
   const since = clusterAddressesOf(all);
   return all
@@ -58,7 +61,10 @@ export function watchedNodesInLogs(all: readonly Someone[]): Ref[] {
     .flatMap(([address, until]) => ((since.get(address) ?? Infinity) <= until ? address : []));
 }
 
-/** Returns the story with an outcome about these watched addresses. It comes right below lasting trouble or a failover. */
+/**
+ * Adds the outcome that sentinels watch the cluster nodes at these addresses. It becomes the headline, or
+ * comes second after lasting trouble, deleted keys or a failover.
+ */
 export function withWatchedNodes(story: Story, addresses: readonly Ref[]): Story {
   const names = story.processes.flatMap(({ name, refs }) =>
     refs.some((ref) => addresses.includes(ref)) ? name : [],
@@ -81,7 +87,10 @@ export function withWatchedNodes(story: Story, addresses: readonly Ref[]): Story
 const isAt = (server: Server, address: Ref): boolean =>
   listensAt(server, { host: hostOf(address), port: portOf(address) });
 
-/** Returns the story with what the output of a cluster adds: that the masters in the logs of sentinels are its nodes. */
+/**
+ * Adds an outcome to the story if the pasted output of a cluster shows that masters in the sentinels' logs
+ * are its nodes.
+ */
 export function storyBesideOutput(story: Story, { deployment, servers }: Topology): Story {
   const nodes = deployment === 'cluster' ? servers : [];
   return withWatchedNodes(
@@ -90,7 +99,7 @@ export function storyBesideOutput(story: Story, { deployment, servers }: Topolog
   );
 }
 
-/** Returns the model with the watched cluster nodes that only the logs show, for its findings. */
+/** Adds to the model the watched cluster nodes that only the logs reveal, so that they get a finding. */
 export function modelBesideLogs(model: Model, story: Story): Model {
   const { topology } = model;
   const { deployment, servers, watched, watchedNodes = [] } = topology;

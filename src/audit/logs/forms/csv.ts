@@ -1,16 +1,17 @@
-// A table with a log in one of its columns. Source: RFC 4180, with any usual separator, and with or without headings.
-// Boundary: fields.ts says what the cells mean.
+// Parses a CSV or TSV export that has log lines in one column, with any usual separator and with or without a
+// header.
+// Source: RFC 4180. Boundary: fields.ts decides what the cells mean.
 import { hasStamp, stampIn } from '../../read';
 import { meaningOf } from './fields';
 import type { Field } from './fields';
 
 export interface Table {
   readonly separator: string;
-  /** Empty if it has no headings. */
+  /** The column names. Empty if the table has no header. */
   readonly names: readonly string[];
-  /** Of the message. */
+  /** The index of the column with the log message. */
   readonly column: number;
-  /** The line with the headings. */
+  /** The header line, if there is one. */
   readonly head: string | null;
 }
 
@@ -18,7 +19,10 @@ const SEPARATORS = ['\t', ';', ',', '|'];
 const LONGEST_ROW = 100_000;
 const MOST_TITLES = 30;
 
-/** Judges by the beginning of the text. Null if that is no table. */
+/**
+ * Detects the separator and columns of a CSV export from the beginning of the text. Returns null if it is not
+ * a table.
+ */
 export function tableIn(text: string): Table | null {
   const above: string[] = [];
   const beginning = text.slice(0, LONGEST_ROW);
@@ -49,17 +53,18 @@ function tableOfRow(text: string, separator: string, above: readonly string[]): 
   const { cells } = cellsAt(text, 0, separator);
   const column = cells.findIndex((cell) => stampIn(cell) === 0 || (cell.startsWith('{"') && hasStamp(cell)));
   const isQuoted = text.startsWith('"') && (cells.length > 1 || separator === ',');
-  // Without known headings, a bar is the prefix of Compose.
+  // Without a recognised header, a `|` is taken as the end of Docker Compose's prefix.
   if (column < 0 || separator === '|' || (column === 0 && !isQuoted)) return null;
   const namesIn = (line: string): string[] => cellsAt(line, 0, separator).cells;
   const head = above.findLast((line) => !/\d\d/.test(line) && namesIn(line)[column]) ?? null;
   return { separator, names: head === null ? [] : namesIn(head), column, head };
 }
 
-/** The row that begins at `start`, and where it ends. */
+/** Reads the row that begins at the offset `start`. Returns its named fields and the offset where it ends. */
 export function rowAt(text: string, start: number, { separator, names, column }: Table) {
   const { cells, raw, end } = cellsAt(text, start, separator);
-  // A message may have the separator, and no quotes. Redis writes a space after a comma.
+  // An unquoted message may contain the separator. Redis writes a space after a comma, so such cells are
+  // joined again.
   let last = column;
   while (cells.length - (last - column) > names.length && raw[last + 1]?.startsWith(' ')) last++;
   if (last > column) cells.splice(column, last - column + 1, raw.slice(column, last + 1).join(separator));

@@ -1,4 +1,5 @@
-// Finds the event of a message that a person or a pager has changed: with a remark, doubled spaces, or without its end.
+// Parses a log message that a person or a pager has changed: it may have a remark after it, doubled spaces,
+// or no end.
 import { readField } from '../../../engine/log/fields';
 import type { FieldValue } from '../../../engine/log/fields';
 import { patternsFor } from '../../../engine/log/read';
@@ -6,13 +7,16 @@ import type { Pattern } from '../../../engine/log/read';
 import type { LogEvent } from '../../../engine/log/table';
 import { eventOf } from './older';
 
-/** What begins a remark. Without such a sign, it could be part of the last field. */
+/**
+ * Matches the start of a remark that was added to a line, such as `<--`. Without such a marker, a remark
+ * could be part of the last field.
+ */
 const REMARK = / (?:<-+(?![->])|<==|<<|←|⬅|\/\/ |# )/;
 const ELLIPSIS = / ?(?:…|\[?\.\.\.\]?|>)$/;
 const MOST_WORDS = 60;
-/** A clipped message must still have so many characters. */
+/** A clipped message with fewer characters is not parsed. */
 const SHORTEST = 18;
-/** The story needs none of these numbers. */
+/** The numeric fields that a clipped message may lack, since the story does not depend on them. */
 const OPTIONAL = new Set([
   'configEpoch',
   'count',
@@ -24,6 +28,10 @@ const OPTIONAL = new Set([
   'bytes',
 ]);
 
+/**
+ * Parses a log message, and tolerates added remarks, extra spaces and a missing end. Returns null for an
+ * unknown message.
+ */
 export function eventOfEdited(message: string): LogEvent | null {
   const [own = ''] = message.split(REMARK, 1);
   const exact = /…$| {2}/.test(own) ? null : eventOf(own);
@@ -33,7 +41,7 @@ export function eventOfEdited(message: string): LogEvent | null {
   return whole ?? readClipped(text.replace(ELLIPSIS, '')) ?? readBeginning(text);
 }
 
-/** The longest run of words from the start that is a known message. */
+/** Parses the longest sequence of leading words that is a known message, and ignores the words after it. */
 function readBeginning(text: string): LogEvent | null {
   if (!patternsFor(text).some(({ start }) => start !== '' && text.startsWith(start))) return null;
   const words = text.split(' ', MOST_WORDS);
@@ -44,7 +52,10 @@ function readBeginning(text: string): LogEvent | null {
   return null;
 }
 
-/** Null if the text could be the beginning of two kinds of message, or lacks a field that matters. */
+/**
+ * Parses a message whose end was cut off. Returns null if it could be the start of two types of message, or
+ * lacks a required field.
+ */
 function readClipped(text: string): LogEvent | null {
   if (text.length < SHORTEST) return null;
   const matches = patternsFor(text).flatMap((pattern) => {
@@ -63,7 +74,10 @@ function readClipped(text: string): LogEvent | null {
   return event as LogEvent;
 }
 
-/** The values of the fields before the text ends. Null if no message of this pattern begins so. */
+/**
+ * Returns the values of the fields that are complete before the text ends, or null if no message of this
+ * pattern begins with the text.
+ */
 function wholeFieldsIn(text: string, { start, fields }: Pattern): FieldValue[] | null {
   if (!text.startsWith(start)) return start.startsWith(text) ? [] : null;
   const values: FieldValue[] = [];
@@ -79,7 +93,7 @@ function wholeFieldsIn(text: string, { start, fields }: Pattern): FieldValue[] |
   return rest === '' ? values : null;
 }
 
-/** Where `words` begin, although the text may end within them. */
+/** Returns the index of `words` in the text, also if the text ends in the middle of them, or -1. */
 function indexOfClipped(text: string, words: string): number {
   if (words !== '' && text.includes(words)) return text.indexOf(words);
   for (let length = words.length - 1; length > 0; length--)

@@ -1,5 +1,6 @@
-// The step that finds the message: takes each line of a log out of the text, the table or the JSON around it.
-// Boundary: lines come in the order of the text. What is no log comes as it is.
+// Extracts the log lines from plain text, or from the CSV, JSON or logfmt that a log collector has wrapped
+// around them.
+// Boundary: lines keep the order of the text. Lines that are not from a log are passed on unchanged.
 import { hasStamp, stampIn } from '../../read';
 import { rowAt, tableIn } from './csv';
 import { lineOf, messageIn, pairsIn, writerIn } from './fields';
@@ -8,15 +9,16 @@ import { recordsInJson } from './json';
 import type { JsonRecord } from './json';
 import { headingIn, labelIn, labelOfFile } from './labels';
 
+/** One line of input, without the CSV or JSON around it. */
 export interface Entry {
   readonly text: string;
-  /** Of its line in the file. */
+  /** The line number in the file. */
   readonly number: number;
-  /** Who wrote it, by the fields of its record. Or empty. */
+  /** The pod, host or container that the fields of its record name, or an empty string. */
   readonly writer: string;
-  /** The name of its file, or the title above it. */
+  /** The name of its file, or of the last title above it. */
   readonly heading: string;
-  /** How much of the work is done, from 0 to 1. */
+  /** The share of the text that has been read, from 0 to 1. */
   readonly progress: number;
 }
 
@@ -27,11 +29,12 @@ interface Found {
 }
 
 const LONGEST_LINE = 10_000;
-/** A collector may wrap what another one has wrapped. */
+/** How many nested records are unwrapped. One log collector may wrap the output of another. */
 const MOST_WRAPPERS = 3;
 const JSON_START = /^\s*(?:\{\s*(?:"|$)|\[\s*(?:[[{"]|$))/;
 const VALKEY_JSON = /^\{"pid":\d+,"role":"[^"]*","timestamp":"[^"]*","level":"\w*","message":"(?!.*","\w+":)/;
 
+/** Yields each line of a file, taken out of any CSV or JSON around it. `name` is the name of the file. */
 export function* entriesIn(name: string, given: string): Generator<Entry> {
   const text = /\r(?!\n)/.test(given) ? given.replaceAll(/\r{1,2}\n|\r/g, '\n') : given;
   const table = tableIn(text);
@@ -75,7 +78,10 @@ export function* entriesIn(name: string, given: string): Generator<Entry> {
   }
 }
 
-/** Counts lines. It only moves forward. */
+/**
+ * Creates a cursor that finds the line number and the line's end for an offset in the text. It only moves
+ * forward.
+ */
 function createLines(text: string) {
   let number = 0;
   let end = -1;
@@ -94,12 +100,15 @@ function createLines(text: string) {
   return { endAt, numberAt };
 }
 
-/** Where the last record had its message. */
+/** The name and index of the field that held the message in the previous JSON record. */
 interface Usual {
   name: string | null;
   place: number;
 }
 
+/**
+ * Yields the log lines in the JSON value at the offset `from`, and returns the offset where the value ends.
+ */
 function* foundInJson(
   text: string,
   from: number,
@@ -131,7 +140,7 @@ const MOST_OUTER_FIELDS = 50;
 const writerAround = (record: JsonRecord | null): string =>
   record ? writerIn(record.fields.slice(0, MOST_OUTER_FIELDS)) || writerAround(record.outer) : '';
 
-/** The lines of one record. */
+/** Returns the log lines in one record. `place` is the index of the field with the message. */
 function foundIn(
   fields: readonly Field[],
   place: number,
@@ -147,7 +156,10 @@ function foundIn(
   return message.includes('\n') ? message.split('\n').flatMap(found) : found(message);
 }
 
-/** A line that is itself a record: JSON behind a prefix, or logfmt. */
+/**
+ * Returns the log lines inside a line that is itself a record (JSON after a prefix, or logfmt). Any other
+ * line is returned as it is.
+ */
 function unwrapped(found: Found, depth: number): Found[] {
   const { text, writer, start } = found;
   const stamp = depth < MOST_WRAPPERS && text.includes('"') ? stampIn(text) : 0;

@@ -1,11 +1,16 @@
-// Finds the message and its writer among the fields of an exported record: a row of CSV, an object of JSON, or labels.
-// Boundary: no tool has a rule of its own. The message is known by its stamp, and the writer by the usual names of fields.
+// Finds the log message and its writer among the fields of an exported record: a CSV row, a JSON object, or
+// labels.
+// Boundary: no log collector has a rule of its own. The message is recognised by its Redis timestamp, and the
+// writer by common field names.
 import { hasStamp } from '../../read';
 
-/** The name is a path with dots, or empty. */
+/** A name and value from an exported record. The name is a path with dots, or empty. */
 export type Field = readonly [name: string, value: string];
 
-/** Each is tried on the letters of a name, in lower case. The first that fits counts. */
+/**
+ * The patterns that classify a field by its name. Each is tested on the name's letters in lower case, and the
+ * first match wins.
+ */
 const meanings = [
   ['message', /(?:message|msg|line|content|payload|logentry)$|^(?:source)?(?:log|raw|text|body)$/],
   ['pod', /pod(?:name)?$/],
@@ -27,6 +32,7 @@ type Meaning = (typeof meanings)[number][0] | 'other';
 const MOST_NAMES = 2000;
 const known = new Map<string, Meaning>();
 
+/** Classifies a field by its name, for example as the message, the pod or the time. Results are cached. */
 export function meaningOf(name: string): Meaning {
   let meaning = known.get(name);
   if (meaning) return meaning;
@@ -46,7 +52,10 @@ function byMeaning(fields: readonly Field[]): Partial<Record<Meaning, string>> {
   return values;
 }
 
-/** The place of the message, or -1. A record without a stamp has it in the `usual` place. */
+/**
+ * Returns the index of the field with the log message. If no field has a timestamp or is named like a
+ * message, it returns `usual`, which may be -1.
+ */
 export function messageIn(fields: readonly Field[], usual: number): number {
   const named = fields.findIndex(([name]) => meaningOf(name) === 'message');
   if (hasStamp(fields[named]?.[1] ?? '')) return named;
@@ -58,19 +67,27 @@ const NAME = /^(?:\p{L}[\p{L}\d_./:-]{0,100}|\d+\.\d+\.\d+\.\d+(?::\d+)?)$/u;
 const NO_NAME =
   /^(?:std(?:out|err)|debug|info|notice|warn(?:ing)?|error|unknown|true|false|null|[FP]|[\da-f-]{16,})$/i;
 
+/** Whether a word may name a pod, host or file. Log levels, stream names and hashes do not. */
 export const isName = (word: string): boolean => !NO_NAME.test(word);
 
-/** A cell of a table may be JSON itself: all labels, or a name in quotes. */
+/**
+ * Unpacks a CSV cell that is itself JSON: an object of labels becomes several fields, and a quoted name loses
+ * its quotes.
+ */
 const unpacked = ([name, value]: Field): Field[] =>
   value.startsWith('{')
     ? pairsIn(value.replaceAll(/"([\w.]+)": ?(?=")/g, '$1='))
     : [[name, value.replace(/^"(.*)"$/, '$1')]];
 
-/** What tells the writer from others, with its best name first. `given` are the fields beside the message. */
+/**
+ * Returns a label that identifies the process that wrote a record, with its best name first. `given` are all
+ * fields except the message.
+ */
 export function writerIn(given: readonly Field[]): string {
   const fields = given.some(([, value]) => /^[{"]/.test(value)) ? given.flatMap(unpacked) : given;
   const { pod, stream, container, namespace, host, file, program } = byMeaning(fields);
-  // A pod keeps its name on another host, and gets a new file at each start.
+  // A pod keeps its name when it moves to another host, and gets a new file at each start. So its host and
+  // file are left out.
   const parts = pod ? [pod, container, namespace] : stream ? [stream] : [host, container ?? file, program];
   const others =
     pod || stream || host
@@ -81,7 +98,10 @@ export function writerIn(given: readonly Field[]): string {
     .join(' ');
 }
 
-/** Puts a line together again that a collector has taken apart: Valkey's JSON, or a line of syslog. */
+/**
+ * Rebuilds a log line that a collector has split into fields, as Valkey's JSON or as a syslog line. A
+ * complete line is returned unchanged.
+ */
 export function lineOf(message: string, fields: readonly Field[]): string {
   if (hasStamp(message)) return message;
   const { pid, role, level, time, host = '-', program } = byMeaning(fields);
@@ -93,7 +113,7 @@ export function lineOf(message: string, fields: readonly Field[]): string {
   return program ? `${stamp} ${host} ${program}[${pid}]: ${message}` : message;
 }
 
-/** Of logfmt, or of Loki's labels. */
+/** Parses the `name=value` pairs of logfmt, or of Loki's labels. */
 export const pairsIn = (text: string): Field[] =>
   [...text.matchAll(/(?<![\w.])([\w.]+)=(?:"((?:[^"\\]|\\.)*)"|([^\s,}]*))/g)].map(
     ([, name = '', quoted, bare = '']) => [name, quoted?.replaceAll(/\\n$|\\(["\\])/g, '$1') ?? bare],

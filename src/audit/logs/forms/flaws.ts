@@ -1,9 +1,13 @@
-// What a story says about its files: that one gave nothing, or that its form lacks something.
+// The problems that a log story reports about its input files, with their sentences in each language.
 import type { Language } from '../../../i18n';
 
+/**
+ * A problem with an input file: it has no log, cannot be read, has no years in its timestamps, or mixes
+ * several servers.
+ */
 export interface Flaw {
   readonly kind: 'noLog' | 'unreadable' | 'noYear' | 'mixed';
-  /** The name of its file, or empty. */
+  /** The name of the file, or empty for pasted text. */
   readonly source: string;
 }
 
@@ -30,7 +34,7 @@ const texts: Readonly<Record<Language, Texts>> = {
   },
 };
 
-/** One sentence for each kind. */
+/** Returns a formatter that writes one sentence for each kind of flaw, with the files that have it. */
 export const flawSentences =
   (language: Language) =>
   (flaws: readonly Flaw[]): string[] =>

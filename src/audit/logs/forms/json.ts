@@ -1,12 +1,13 @@
-// The records in a JSON value of any shape: each element of a list, and the value itself, with their fields made flat.
-// Boundary: it builds no tree, unlike JSON.parse, since an export may be very large, or cut off.
+// A streaming JSON parser that yields flat records: one for each element of an array, and one for the whole
+// value.
+// Boundary: unlike JSON.parse, it builds no tree, since an export may be very large or cut off.
 import type { Field } from './fields';
 
 export interface JsonRecord {
   readonly fields: Field[];
-  /** Where the value of each field begins. */
+  /** The offset in the text of each field's value. */
   readonly starts: number[];
-  /** The record around it, as far as that has been read. */
+  /** The enclosing record, with the fields that have been read so far. */
   readonly outer: JsonRecord | null;
 }
 
@@ -14,7 +15,7 @@ interface Level {
   readonly record: JsonRecord;
   readonly isList: boolean;
   readonly path: string;
-  /** Of the value that comes next. */
+  /** The key whose value comes next, or null if a key is expected. */
   key: string | null;
 }
 
@@ -23,7 +24,10 @@ const LITERAL = /-?\d[\d.eE+-]*(?=[\s,\]}])|true|false|null/y;
 
 const pathOf = ({ path, key }: Level): string => (path && key ? `${path}.${key}` : (key ?? path));
 
-/** Returns where the value ends, or where it stops being JSON. */
+/**
+ * Yields the flat records in the JSON value at the offset `from`. Returns the offset where the value ends, or
+ * where it stops being JSON.
+ */
 export function* recordsInJson(text: string, from: number): Generator<JsonRecord, number> {
   const levels: Level[] = [];
   let at = from;
@@ -54,7 +58,10 @@ function levelIn(outer: Level | undefined, isList: boolean): Level {
   return { record: outer.record, isList, path, key: null };
 }
 
-/** Some tools write each field as an object, with its name and its value. */
+/**
+ * Adds a record such as `{"name": …, "value": …}` to the enclosing record as one field, and returns whether
+ * it did. Some tools export each field in this way.
+ */
 function joinOuter({ fields, starts, outer }: JsonRecord): boolean {
   const [name, value] = fields;
   if (!outer || fields.length !== 2 || !name || !value?.[0].startsWith('value')) return false;
@@ -64,7 +71,10 @@ function joinOuter({ fields, starts, outer }: JsonRecord): boolean {
   return true;
 }
 
-/** Returns its end, or -1. */
+/**
+ * Reads a string or literal into the level, as a key or as a value. Returns the offset after it, or -1 if it
+ * is not valid.
+ */
 function takeScalar(level: Level, text: string, start: number): number {
   const isString = text[start] === '"';
   LITERAL.lastIndex = start;

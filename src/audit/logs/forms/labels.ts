@@ -1,16 +1,24 @@
-// Who wrote a line, by its prefix, the title above it or the name of its file.
+// Finds a label for the process that wrote a log line: in the line's prefix, the title above it, or the name
+// of its file.
 // Source: the prefixes of Docker, Compose, kubectl, journald, logcli and grep.
 import { hasStamp } from '../../read';
 import { isName, pairsIn, writerIn } from './fields';
 
-/** A file keeps its label when it is rotated: redis.log.1, redis.log-20260101.gz. */
+/**
+ * Returns a file name without the suffix of log rotation, so that redis.log.1 and redis.log-20260101.gz both
+ * give redis.log.
+ */
 export const labelOfFile = (name: string): string => name.replace(/(\.log)[.-][\d.-]+(?:gz)?$|\.gz$/, '$1');
 
 const LONGEST_PREFIX = 300;
-/** Times, the stream of a container's file, the pid of a unit, and kubectl's word. */
+/**
+ * Matches the parts of a prefix that do not name the writer: times, a container's output stream, and the pid
+ * of a unit.
+ */
 const NOISE =
   /\d{4}-\d\d-\d\d[T ][\d:.,]{8,18}(?:Z|[+-]\d\d:?\d\d)?|^(?:<\d+>)?\w{3} +\d\d?(?:, \d{4} @)? [\d:.]{8,15}|^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) |\b(?:[AP]M|UTC) |\bstd(?:out|err) [FP] |\[\d+\]:/g;
 
+/** Returns the pod, container, host or file that the prefix of a log line names, or an empty string. */
 export function labelIn(prefix: string): string {
   if (prefix === '') return '';
   const bare = prefix.slice(0, LONGEST_PREFIX).replace(NOISE, ' ');
@@ -28,7 +36,10 @@ export function labelIn(prefix: string): string {
 const TITLE = /^(?:==> (\S+) <==|={2,9} (\S+) ={2,9}|(?:#+ )?(\S+\.log):?)$/;
 const COMMAND = /(?:^|[$#%] )(?:sudo )?(?:z?cat|tail|(?:kubectl|docker|podman) (?:\S+ ){0,3}logs) ([^|>]+)/;
 
-/** The name in a title above a log, or in the command that printed it. */
+/**
+ * Returns the name in a title above a log, or in the command that printed the log. Null if the line is
+ * neither.
+ */
 export function headingIn(line: string): string | null {
   if (line.length > LONGEST_PREFIX) return null;
   const text = line.trim();

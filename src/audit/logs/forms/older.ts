@@ -1,4 +1,5 @@
-// Fills in what poorer forms lack: today's wording for Redis 3 and 4, and the writer's role for syslog and Windows.
+// Supports older and simpler log formats. It translates the wording of Redis 3 and 4, and infers the writer's
+// role, which lines from syslog and Windows lack.
 import { readMessage } from '../../../engine/log/read';
 import type { LogEvent, LogEventType } from '../../../engine/log/table';
 
@@ -14,13 +15,14 @@ const wordings: readonly (readonly [RegExp, string])[] = [
   [/slave/g, 'replica'],
 ];
 
+/** Parses a log message, also in the wording of Redis 3 and 4. Returns null for an unknown message. */
 export function eventOf(message: string): LogEvent | null {
   const event = readMessage(message);
   if (event || !/slave|server/i.test(message)) return event;
   return readMessage(wordings.reduce((text, [old, present]) => text.replace(old, present), message));
 }
 
-/** Only a server with this role writes them. */
+/** The role letter (M, S or X) for each type of line that only a server with that role logs. */
 const letters: Partial<Record<LogEventType, string>> = {
   sentinelId: 'X',
   madeMaster: 'M',
@@ -37,17 +39,23 @@ const letters: Partial<Record<LogEventType, string>> = {
   electionDelayed: 'S',
 };
 
-/** These count only while no role is known. A replica that starts says so in its next line. */
+/**
+ * The role letters that apply only while no role is known. A server that starts as a replica says so in its
+ * next line.
+ */
 const firstLetters: typeof letters = { ready: 'M', syncAsked: 'M', replicaLost: 'M', masterLost: 'S' };
 
-/** The letter that the line would have had, or nothing. */
+/**
+ * Infers the role letter (M, S or X) for a line whose format has none. Returns an empty string if the event
+ * does not imply a role.
+ */
 export function letterOf(event: LogEvent | null, hasRole: boolean): string {
   if (!event) return '';
   if (/^[+-]/.test(event.type) || (event.type === 'running' && event.mode === 'sentinel')) return 'X';
   return letters[event.type] ?? (hasRole ? '' : (firstLetters[event.type] ?? ''));
 }
 
-/** A process that begins with such a line was forked for a snapshot. */
+/** Whether a message is typical of a child process that was forked to write a snapshot. */
 export const isOfChild = (message: string): boolean =>
   /^(?:DB saved|BGSAVE done|Child |Parent agreed|Concatenating|SYNC append|Write error|Failed opening)|CoW|copy-on-write|temp(?:orary)? (?:DB|AOF)/.test(
     message,

@@ -1,20 +1,34 @@
-// The step that sorts: puts the lines of one text in the order in which they were written.
-// Boundary: logs that stand one below the other without names stay apart, since only their order tells whose line is whose.
+// Sorts the lines of one text into the order in which they were written, since an export may be reversed or
+// shuffled.
+// Boundary: unnamed logs that were pasted one below the other stay apart, since only their position shows
+// which line is from which process.
 import type { LogEventType } from '../../../engine/log/table';
 import type { LogLine } from '../line';
 import type { Entry } from './entries';
 import { eventOf } from './older';
 
-/** The first processes of every container have these pids. */
+/**
+ * The highest pid that is typical of a container's first processes. Such a pid is the same in many
+ * containers, so it does not identify a process.
+ */
 export const COMMON_PID = 100;
-/** If time goes back by more, another log may have begun. */
+/** If time goes back by more than this, another log may have begun. */
 export const JUMP_MS = 1000;
-/** If more steps go the other way, a text is shuffled. A few short excerpts, one below the other, are not. */
+/**
+ * Returns how many of these steps from line to line may go against the main direction before the text counts
+ * as shuffled. A few short excerpts, one below the other, stay under this limit.
+ */
 const mostTurns = (steps: number): number => Math.min(0.35 * steps, 0.15 * steps + 3);
-/** Further lines without a stamp are left out, since very short lines would fill the memory. */
+/**
+ * The limit for lines without a timestamp. Further ones are dropped, since very short lines would fill the
+ * memory.
+ */
 const MOST_UNSTAMPED = 2_000_000;
 
-/** Lines that often share a millisecond, in the order in which Redis writes them. */
+/**
+ * Types of line that often share a millisecond, in the order in which Redis logs them. They break ties in the
+ * sort.
+ */
 const sequences: readonly (readonly LogEventType[])[] = [
   ['starting', 'started', 'configLoaded', 'clockChosen', 'nodeLoaded', 'running', 'initialized'],
   ['fullSyncBegins', 'receivesStream', 'loadsCopy', 'loadStep', 'fullSyncDone', 'loadedRdb', 'ready'],
@@ -34,7 +48,10 @@ const ranks = new Map<string | undefined, number>(
   sequences.flatMap((types, row) => types.map((type, i) => [type, 10 * row + i] as const)),
 );
 
-/** Returns a test of whether each next line is in order. A child may be a little late. */
+/**
+ * Creates a function that is called with each line in turn, and returns whether it is in order of time for
+ * its writer. The line of a child process may be a little late.
+ */
 export function createOrderCheck(): (line: LogLine) => boolean {
   const latest = new Map<string, LogLine>();
   return (line) => {
@@ -47,12 +64,15 @@ export function createOrderCheck(): (line: LogLine) => boolean {
 
 type Origin = Pick<Entry, 'writer' | 'heading'> & { readonly label: string };
 
-/** A column for each field, since an object for each of millions of lines takes much more memory. */
+/**
+ * Creates the storage for the lines, with one array for each field. An object for each of millions of lines
+ * would take much more memory.
+ */
 const createColumns = () => ({
   texts: [] as string[],
   origins: [] as Origin[],
   numbers: new Uint32Array(1024),
-  /** NaN without a stamp. */
+  /** The time of each line, or NaN if it has no timestamp. */
   times: new Float64Array(1024),
   pids: new Int32Array(1024),
   ranks: new Uint8Array(1024),
@@ -72,6 +92,10 @@ function grow(columns: Columns): void {
   Object.assign(columns, larger);
 }
 
+/**
+ * Creates a buffer that takes all lines of a text with `add`, and yields them in their written order with
+ * `sorted`.
+ */
 export function createSorter() {
   const columns = createColumns();
   const origins = new Map<string, Origin>();
@@ -111,7 +135,10 @@ export function createSorter() {
   return { add, sorted };
 }
 
-/** Calls `visit` for each line with a stamp, with the one before it from the same writer. */
+/**
+ * Calls `visit` for each line that has a timestamp, with the index of the same writer's previous line and the
+ * milliseconds between them.
+ */
 function walk(
   { times, origins }: Columns,
   visit: (i: number, before: number | undefined, step: number) => void,
@@ -125,7 +152,10 @@ function walk(
   });
 }
 
-/** 1 is downwards, -1 upwards and 0 neither. A sort by time may leave lines of the same time either way. */
+/**
+ * Detects how the text is sorted: 1 is oldest first, -1 newest first, and 0 neither. `ofTies` is for lines
+ * with the same time, which a sort by time may leave in either order.
+ */
 function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
   const time = { sum: 0, count: 0 };
   const ties = { sum: 0, count: 0 };
@@ -143,7 +173,10 @@ function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
   return { ofTime, ofTies: isTold ? majority(ties) : ofTime };
 }
 
-/** The number of each line's log among those with its label. Pieces of which no two overlap in time are one log. */
+/**
+ * Returns for each line the index of its log, where several logs with the same label follow each other. If no
+ * two of the pieces overlap in time, they count as one log.
+ */
 function logsOf(columns: Columns, direction: number): Int32Array {
   const { times, pids, origins } = columns;
   const logs = new Int32Array(origins.length);
@@ -171,7 +204,7 @@ function orderOf(columns: Columns): number[] {
   const { ofTime, ofTies } = directionsOf(columns);
   const logs = logsOf(columns, ofTime);
   const order = texts.map((_, i) => ((ofTies || ofTime) < 0 ? texts.length - 1 - i : i));
-  // A line without a stamp stays with the one that was written before it.
+  // A line without a timestamp stays with the line that was written before it.
   let before = order.find((i) => !Number.isNaN(times[i])) ?? 0;
   for (const i of order) {
     if (Number.isNaN(times[i])) [times[i], logs[i]] = [times[before] ?? 0, logs[before] ?? 0];

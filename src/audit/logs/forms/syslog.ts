@@ -1,25 +1,28 @@
-// A line that Redis has sent to syslog. It has syslog's head, and no stamp of its own. Source: RFC 3164 and RFC 5424.
-// Boundary: the lines of other programs are left alone.
+// Parses a line that Redis has sent to syslog. It has syslog's header, and no Redis timestamp.
+// Source: RFC 3164 and RFC 5424. Boundary: the lines of other programs are ignored.
 import { REDIS_PROGRAM, REDIS_WORDS } from '../../read';
 
 const HEAD =
   /(?:<(\d{1,3})>(?:1 )?|^|[: ])(\w{3} +\d\d? [\d:.]{8,15}|\d{4}-\d\d-\d\d[T ][\d:.]{8,18})(?:Z|[+-][\d:]{4,5})? (\S{1,255}) (?:\w+\.\w+ )?([\w.@/-]{1,48})(?:\[(\d{1,10})\]:| (\d{1,10}) \S+ (?:-|\[[^\]]*\]))(?: |$)/;
 const LONGEST_HEAD = 400;
 const WARNING_SEVERITY = 4;
-/** Most files of syslog do not have the level of a line. */
+/** Matches words that mark a message as a warning. Most syslog files do not record the level of a line. */
 const TROUBLE =
   /error|fail|fatal|warning|critical|can't|cannot|could not|unable|wrong|invalid|abort|exiting|denied|corrupt|\b(?:bad|slow)\b/i;
 
 export interface SyslogLine {
   readonly label: string;
   readonly pid: number;
-  /** Without its zone, like the local time in a file of the same host. */
+  /** The timestamp without its zone, to match the local time in a log file from the same host. */
   readonly time: string;
   readonly isWarning: boolean;
   readonly message: string;
 }
 
-/** For the lines of `whole`. */
+/**
+ * Creates a parser for single lines of the text `whole`. The parser returns null unless Redis sent the line
+ * to syslog.
+ */
 export function createSyslogReader(whole: string): (text: string) => SyslogLine | null {
   let writers: ReturnType<typeof writersIn> | undefined;
   return (text) => {
@@ -38,8 +41,9 @@ export function createSyslogReader(whole: string): (text: string) => SyslogLine 
 }
 
 /**
- * `programs` are the names that `syslog-ident` has given to Redis. `stamping` are the pids whose standard output is in the text:
- * their other lines are copies of it, or parts of a bug report.
+ * Searches a whole text for the processes that are Redis. `programs` are the names that `syslog-ident` has
+ * given to Redis. `stamping` are the pids whose standard output is in the text: their other lines are copies
+ * of it, or parts of a bug report.
  */
 function writersIn(text: string) {
   const programs = new Set<string>();

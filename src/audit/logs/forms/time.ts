@@ -1,14 +1,21 @@
-// The time of a stamp, in milliseconds. Boundary: a time without a zone is taken as it is written.
+// Parses the timestamps of log lines into milliseconds, and guesses the year where they have none.
+// Boundary: a time without a zone is read as UTC, so that it prints as it was written.
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const DAY_MS = 86_400_000;
 const HALF_YEAR_MS = 183 * DAY_MS;
 const LOOKED_AT = 100_000;
-/** In a stamp of Redis or of a collector, or in a sentinel's "not before". */
+/**
+ * Matches a date with its year: in a timestamp of Redis or of a log collector, or in a sentinel's "not
+ * before".
+ */
 const FULL_DATE =
   /(?<=\d(?::[MSCX]|\]) )\d\d \w{3} 20\d\d(?= )|\b20\d\d-\d\d-\d\d(?=[T ]\d)|(?<=before \w{3} )\w{3} [ \d]\d [\d:]{8} 20\d\d/;
 
-/** The latest time that a stamp without a year can mean: near a date in these texts, or else not in the future. */
+/**
+ * Returns the latest time that a timestamp without a year can mean: half a year after a full date in these
+ * texts, or else two days from now.
+ */
 export function horizonOf(texts: readonly string[], now: number): number {
   const dates = texts
     .map((text) => FULL_DATE.exec(text.slice(0, LOOKED_AT))?.[0] ?? '')
@@ -18,13 +25,16 @@ export function horizonOf(texts: readonly string[], now: number): number {
 }
 
 export interface Calendar {
-  /** NaN if the stamp is no time. */
+  /** Returns the time in milliseconds, or NaN if the timestamp is not valid. */
   readonly timeIn: (stamp: string) => number;
-  /** Whether a stamp had no year. */
+  /** Whether a year had to be guessed for any timestamp so far. */
   readonly hasGuessed: () => boolean;
 }
 
-/** For the stamps of one text. A day without a year is the one nearest to the day before it, and stays that. */
+/**
+ * Creates a parser for the timestamps of one text. A date without a year gets the year that puts it nearest
+ * to the previous date, and keeps it when it occurs again. The first such date is not later than `horizon`.
+ */
 export function createCalendar(horizon: number): Calendar {
   const days = new Map<string, number>();
   let latest: number | null = null;

@@ -1,14 +1,21 @@
-// What the nodes last reported about the cluster's state. Boundary: that is not how long requests failed.
+// Finds the outcomes about the cluster's state, from what each node last reported.
+// Boundary: the logged state does not show how long requests failed.
 import { isLater, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Outcome } from '../types';
 import { outcome, STARTS } from './ending';
 import type { Ending } from './ending';
 
-/** A master waits up to 5 s before it reports the cluster as ok again. */
+/**
+ * The time after a promotion by which a node should have logged that the cluster is ok. A master waits up to
+ * 5 s before it does.
+ */
 const REJOIN_MS = 6000;
 
-/** A later promotion has replaced what had failed, and the writer's log ends before it could say so. */
+/**
+ * Whether a node's report that the cluster is down no longer holds: a later promotion replaced what had
+ * failed, and the node's log ends before it could say so.
+ */
 function isOutdated(down: Seen, { failovers, absent, replaced, process, life, did }: Ending): boolean {
   const later = failovers.filter(({ first }) => first.at >= down.until);
   const last = later.at(-1);
@@ -20,6 +27,10 @@ function isOutdated(down: Seen, { failovers, absent, replaced, process, life, di
   return missing.length <= later.filter(({ old }) => !absent.has(old ?? '')).length;
 }
 
+/**
+ * Returns at most one outcome: that the cluster is down at the end for all or some nodes, or else the longest
+ * outage that has ended.
+ */
 export function ofCluster(ending: Ending): Outcome[] {
   const { did, all, present } = ending;
   const views = present.flatMap(({ name }) => {

@@ -1,5 +1,6 @@
-// Failovers that were given up, and why: a lost election, or a replica that was not promoted.
-// Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests on the votes that the log shows, and says so.
+// Explains failovers that were given up: the election was lost, or the chosen replica was not promoted.
+// Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests only on the votes that the log shows, and
+// says so.
 import { grouped, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Finding, Outcome } from '../types';
@@ -7,7 +8,10 @@ import type { VoteTally } from '../votes';
 import { marksOf, outcome } from './ending';
 import type { Ending } from './ending';
 
-/** Returns the attempts that no outcome in `found` has among its evidence, as one outcome for each master. */
+/**
+ * Returns one outcome for each master with failover attempts that were given up. Attempts that an outcome in
+ * `found` already has as evidence are skipped.
+ */
 export function ofAbortedFailovers(ending: Ending, found: readonly Outcome[]): Outcome[] {
   const isTold = (attempt: Seen): boolean =>
     found.some(({ evidence }) =>
@@ -26,8 +30,8 @@ export function ofAbortedFailovers(ending: Ending, found: readonly Outcome[]): O
 }
 
 /**
- * Decides whether a master is still down, in an excerpt that begins after it was marked as failed.
- * Unless it gets the command, a sentinel only fails over a master that is down.
+ * Whether a master is still down, in an excerpt that begins after it was marked as failed. An attempt proves
+ * that it was down, since a sentinel fails over a running master only on command.
  */
 function isStillFailed(ending: Ending, master: string, attempts: readonly Seen[]): boolean {
   const { did, got, life, failovers, mayHaveLog } = ending;
@@ -62,7 +66,7 @@ function whyNotElected(ending: Ending, attempts: readonly Seen[]): Finding[] {
   if (!forWriter || forRival > 0) return [count, rule];
   if (quorum !== null && forWriter < quorum) return [count, { kind: 'belowQuorum', quorum }, rule];
   if (forWriter === 1 || isDisturbed) return [count, rule];
-  // N votes are no majority only among 2 N or more sentinels.
+  // N votes fall short of a majority only if there are 2 N or more sentinels.
   const bound = { votes: forWriter, sentinels: 2 * forWriter };
   return [
     count,

@@ -1,14 +1,19 @@
-// What all outcomes start from: which processes are missing at the end of the logs, and which failovers there were.
+// Computes the state at the end of the logs, from which all outcomes are derived: which processes are
+// missing, and which failovers happened.
 import type { Kind, OutcomeKind } from '../kinds';
 import { evidenceOf, isLater, latest, since } from '../seen';
 import type { Questions, Seen } from '../seen';
 import type { Finding, Outcome } from '../types';
 
-/** Lines this close in time are about the same trouble. */
+/** Lines that are at most this far apart count as being about the same trouble. */
 export const NEAR_MS = 60_000;
 export const STARTS: readonly Kind[] = ['started', 'restarted'];
 export const ENDS: readonly Kind[] = ['stopped', 'crashed', 'startFailed'];
 
+/**
+ * Creates an outcome about the named processes, with these facts as its evidence. `more` overrides the other
+ * fields.
+ */
 export const outcome = (
   kind: OutcomeKind,
   names: readonly string[],
@@ -30,15 +35,20 @@ export function outcomeIfAny(kind: OutcomeKind, facts: readonly Seen[], more?: P
   return facts.length > 0 ? [outcome(kind, names, facts, more)] : [];
 }
 
+/** The evidence that a process is missing at the end of the logs. */
 export interface Absence {
-  /** Its own lines about its end. */
+  /** The facts from its own log that it stopped, crashed or failed to start. */
   readonly ends: readonly Seen[];
-  /** The lines of others that miss it. */
+  /** The facts from other logs that suspect it or mark it as failed. */
   readonly marks: readonly Seen[];
-  /** Whether it wrote a line after the last mark. */
+  /** Whether it still logged a line after the last of these marks, and has not ended. */
   readonly writes: boolean;
 }
 
+/**
+ * Extends the index of facts with the failovers, and with the processes that are absent or present at the end
+ * of the logs.
+ */
 export function endingOf(questions: Questions) {
   const absences = questions.processes.map(({ name }) => [name, absenceOf(questions, name)] as const);
   const absent = new Map(absences.filter(([, { ends, marks }]) => ends.length + marks.length > 0));
@@ -49,13 +59,19 @@ export function endingOf(questions: Questions) {
 
 export type Ending = ReturnType<typeof endingOf>;
 
-/** No line ends a cluster node's suspicion, so only that of a sentinel lasts. */
+/**
+ * Returns the facts in which other processes mark this one as failed, or a sentinel suspects it. A cluster
+ * node's suspicion is left out, since no log line says when it ends.
+ */
 export const marksOf = ({ got, process }: Questions, name: string): Seen[] =>
   got(name, 'declares', 'suspects').filter(
     ({ kind, by }) => kind === 'declares' || process(by)?.role === 'sentinel',
   );
 
-/** The agreement says more than the suspicions that led to it. */
+/**
+ * Returns only the marks that declare a failure if there are any, since they say more than the suspicions
+ * that led to them. Otherwise returns all.
+ */
 export const strongest = (marks: readonly Seen[]): readonly Seen[] =>
   marks.some(({ kind }) => kind === 'declares') ? marks.filter(({ kind }) => kind === 'declares') : marks;
 
@@ -75,14 +91,17 @@ function absenceOf(questions: Questions, name: string): Absence {
 }
 
 export interface Failover {
-  /** The new master. */
+  /** The name of the new master. */
   readonly name: string;
   old: string | null;
-  /** The first line that shows it. */
+  /** The first fact that shows the failover. */
   readonly first: Seen;
 }
 
-/** `promotions` are the failovers that still hold, by the new master. */
+/**
+ * Finds the failovers in these facts. `promotions` are those that still hold, by the name of the new master,
+ * and `replaced` are the old masters.
+ */
 export function failoversIn(facts: readonly Seen[]) {
   const failovers: Failover[] = [];
   const promotions = new Map<string, Failover>();
@@ -106,13 +125,17 @@ export function failoversIn(facts: readonly Seen[]) {
   return { failovers, promotions, replaced };
 }
 
-/** For a process that gave no answer. An end or a warning in its log may be the reason. */
+/**
+ * Returns a finding that a silent process has no log, or that its log gives no reason. Returns none if its
+ * log has an end or a warning, which may be the reason.
+ */
 export function silenceOf({ process, life, did, mayHaveLog }: Questions, name: string): Finding[] {
   if (!process(name)?.hasLog) return mayHaveLog(name) ? [] : [{ kind: 'noLog', name }];
   const reasons = [...life(name).warnings, ...did(name, ...ENDS, 'signalled', 'slowDisk')];
   return reasons.length > 0 ? [] : [{ kind: 'noReason', name }];
 }
 
+/** Returns these facts about a process's end, preceded by the signals that it got around a shutdown. */
 export const withSignal = ({ did }: Questions, name: string, ends: readonly Seen[]): Seen[] => [
   ...did(name, 'signalled').filter(({ until }) =>
     ends.some(({ kind, at }) => kind === 'stopped' && Math.abs(at - until) < NEAR_MS),

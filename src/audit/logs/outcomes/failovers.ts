@@ -1,4 +1,5 @@
-// How many failovers the logs show, and the steps of each one that still holds and of the last one after a failure.
+// Finds the outcomes about completed failovers: how many there were, the steps of each one that still holds,
+// and the steps of the last one that followed a failure.
 import { grouped, isLater, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Finding, Outcome } from '../types';
@@ -15,7 +16,7 @@ import {
 } from './ending';
 import type { Ending, Failover } from './ending';
 
-/** Keeps the search linear in a log with very many failovers. */
+/** How many of the latest failovers are searched. The limit keeps the time linear in a log with very many. */
 const MOST_SEARCHED = 50;
 
 export function ofFailovers(ending: Ending): Outcome[] {
@@ -25,7 +26,7 @@ export function ofFailovers(ending: Ending): Outcome[] {
     .slice(-MOST_SEARCHED)
     .findLast((one) => isAfterFailure(ofFailover(ending, one)));
   const undone = failure && !holding.includes(failure) ? [failure] : [];
-  // It comes before the failover that undid it, but is never the headline.
+  // An undone failover is listed before the one that undid it, but is never the headline.
   const told =
     count.length > 0 ? [...undone, ...holding] : [...holding, ...(holding.length > 0 ? undone : [])];
   return [...count, ...told.map((one) => ofFailover(ending, one))];
@@ -35,7 +36,10 @@ const isAfterFailure = ({ evidence, findings }: Outcome): boolean =>
   evidence.some(({ kind }) => kind === 'declares' || kind === 'suspects' || ENDS.includes(kind)) ||
   (findings.some(({ kind }) => kind === 'failover') && !evidence.some(({ kind }) => kind === 'ordered'));
 
-/** Two logs may call one new master by two names. So this counts what a single log saw, or the servers' own promotions. */
+/**
+ * Returns an outcome with the number of failovers, if there were several. Two logs may have different names
+ * for one new master, so it counts those in a single log, or the servers' own promotions, whichever is more.
+ */
 function ofCount({ facts, all }: Ending): Outcome[] {
   const [most = []] = [all('promoted'), ...grouped(facts, ({ writer }) => writer).values()]
     .map((some) => failoversIn(some).failovers)
@@ -61,7 +65,10 @@ function ofFailover(ending: Ending, { name, old, first }: Failover): Outcome {
     (one) => one.first.at < first.at && (one.name === old || one.old === name),
   );
   const from = previous?.first.at ?? -Infinity;
-  /** Repeats from an earlier failover are left out. */
+  /**
+   * Returns the facts between the previous failover and this one. Repeats from before the previous one are
+   * not counted.
+   */
   const before = (facts: readonly Seen[]): Seen[] =>
     facts
       .filter(({ at, until }) => at <= first.at && until > from)
@@ -71,7 +78,7 @@ function ofFailover(ending: Ending, { name, old, first }: Failover): Outcome {
       first.at - until < NEAR_MS && (by === name || by === old || process(by)?.role === 'sentinel'),
   );
   const lost = latest(before(did(name, 'linkLost')));
-  // Both ends are from one log, and so from one clock.
+  // The duration is given only if both of its ends are from one log, and so from one clock.
   const isTimed =
     lost &&
     first.kind === 'promoted' &&

@@ -1,5 +1,6 @@
-// The summary of some logs: how each thread of the story ended, the gravest first.
-// Boundary: an outcome says only what lines show. None says that all is well, since a dead process writes nothing.
+// Builds the summary of a log story: the outcome of each thing that happened, the most serious first.
+// Boundary: an outcome says only what the lines show. None says that all is well, since a dead process logs
+// nothing.
 import { isOpen, outcomeKinds, toneOf } from '../kinds';
 import { since } from '../seen';
 import type { Questions, Seen } from '../seen';
@@ -19,6 +20,7 @@ import { ofStrayKeys } from './strayKeys';
 const rankOf = (one: Outcome): number =>
   outcomeKinds.indexOf(one.kind) + (isOpen(one) ? 0 : outcomeKinds.length);
 
+/** Returns all outcomes of the logs, with the headline first. There is always at least one. */
 export function outcomesOf(
   questions: Questions,
   lineCount: number,
@@ -62,8 +64,12 @@ function ofWarnings({ processes, life }: Ending, found: readonly Outcome[]): Out
     : [];
 }
 
+/**
+ * Returns the outcome for logs in which no other was found: `unclear` if they show some trouble, and
+ * otherwise `calm`.
+ */
 function ofNoEnding({ facts, span, did }: Ending, lineCount: number, count: number): Outcome {
-  // Valkey says that it is in a minority until the cluster has been created.
+  // Valkey logs that it is in a minority until the cluster has been created.
   const isOver = (fact: Seen): boolean =>
     fact.kind === 'inMinority' && since(did(fact.by, 'clusterUp'), fact).length > 0;
   const troubles = facts

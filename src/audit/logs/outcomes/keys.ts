@@ -1,5 +1,6 @@
-// A master that came back with no keys, and replicas that copied none.
-// Boundary: a log counts keys only when it loads or saves them, so no outcome says how many were lost.
+// Finds the outcomes about lost data: a master that restarted with no keys, and replicas that copied an empty
+// data set.
+// Boundary: a log counts keys only when they are loaded or saved, so no outcome says how many were lost.
 import { grouped } from '../seen';
 import type { Counted } from '../seen';
 import type { Finding, Outcome } from '../types';
@@ -10,7 +11,7 @@ export function ofKeys(ending: Ending): Outcome[] {
   const { processes, life, did, got } = ending;
   const counts = processes.flatMap(({ name }) => life(name).keyCounts).toSorted((a, b) => a.at - b.at);
   const empty = counts.filter(({ keys }) => keys === 0);
-  /** The counts of a server and of the copies from it. */
+  /** Returns the key counts of a server and of its replicas. */
   const around = (name: string): Counted[] =>
     counts.filter((one) => one.name === name || one.master === name);
   const hadBefore = ({ name, at }: Counted) => around(name).findLast((one) => one.at < at && one.keys > 0);
@@ -58,7 +59,10 @@ const findingsOf = (counts: readonly (Counted | undefined)[]): Finding[] =>
       };
     });
 
-/** A server also starts as a master when it has been replaced, or is about to be told whom to replicate. */
+/**
+ * Whether a server really came back as the master at this start. A server also starts as a master when it has
+ * been replaced, or is about to be made a replica.
+ */
 function isReturnAsMaster({ failovers, did, got }: Ending, { name, at, wasMaster }: Counted): boolean {
   if (!(wasMaster ?? got(name, 'linkLost').some((fact) => fact.at < at))) return false;
   const last = failovers.findLast((one) => one.first.at < at && (one.name === name || one.old === name));

@@ -1,4 +1,5 @@
-// What became of each process: it ended, fell silent, came back, or has trouble of its own.
+// Finds the outcomes about single processes: one has stopped, fallen silent or come back, or has local
+// trouble such as a failed save.
 import type { OutcomeKind } from '../kinds';
 import { grouped, latest, since } from '../seen';
 import type { Seen } from '../seen';
@@ -8,6 +9,7 @@ import { whyAborted } from './elections';
 import { ENDS, marksOf, outcome, outcomeIfAny, silenceOf, STARTS, strongest, withSignal } from './ending';
 import type { Absence, Ending } from './ending';
 
+/** Returns the outcomes for the processes that have ended or are marked as failed at the end of the logs. */
 export function ofAbsent(ending: Ending): Outcome[] {
   const { absent, life } = ending;
   return [...grouped([...absent], ([name, absence]) => kindOf(ending, name, absence))].flatMap(
@@ -24,7 +26,7 @@ export function ofAbsent(ending: Ending): Outcome[] {
         kind === 'marked'
           ? names.map((name): Finding => ({ kind: 'stillWrites', name, from: life(name).wroteAt }))
           : [];
-      // The title tells of a shutdown.
+      // The title already mentions a shutdown.
       return [
         outcome(
           kind,
@@ -37,7 +39,10 @@ export function ofAbsent(ending: Ending): Outcome[] {
   );
 }
 
-/** Null if the failover that replaced it says enough. */
+/**
+ * Chooses the kind of outcome for an absent process. Returns null if the outcome of the failover that
+ * replaced it says enough.
+ */
 function kindOf(ending: Ending, name: string, { ends, marks, writes }: Absence): OutcomeKind | null {
   const { replaced, promotions, process, got } = ending;
   const end = latest(ends);
@@ -56,7 +61,10 @@ function kindOf(ending: Ending, name: string, { ends, marks, writes }: Absence):
 const firstTimeOf = (facts: readonly Seen[]): number =>
   facts.reduce((first, { until }) => Math.min(first, until), Infinity);
 
-/** A failover has followed, and no line says whose. In Redis 7.0, other nodes log only that the cluster is ok again. */
+/**
+ * Whether a missing master may have been replaced: a failover followed, and no line says whose it was. In
+ * Redis 7.0, other nodes log only that the cluster is ok again.
+ */
 function mayBeReplaced({ failovers, all, mayHaveLog }: Ending, missed: readonly Seen[]): boolean {
   const from = firstTimeOf(missed);
   const ups = missed.some(({ kind }) => kind === 'declares')
@@ -93,6 +101,10 @@ function warningsOfStart({ did, life }: Ending, end: Seen | undefined): Warning[
   return lastOf(life(end.by).warnings.filter(({ at }) => at >= (start?.at ?? 0) && at <= end.until));
 }
 
+/**
+ * Returns the outcomes for a running process's own trouble: failed saves, TILT mode, and host names that do
+ * not resolve.
+ */
 export function ofOwnTrouble({ did }: Ending, { name }: Process): Outcome[] {
   const start = latest(did(name, ...STARTS));
   const unsaved = since(did(name, 'saveFailed'), latest(did(name, 'saved', ...STARTS)));
@@ -110,7 +122,10 @@ export function ofOwnTrouble({ did }: Ending, { name }: Process): Outcome[] {
   ].filter((one) => one !== false);
 }
 
-/** Crashes, starts and silences that are not the last word about their process. */
+/**
+ * Returns the outcomes for trouble that is over: crashes, failed starts, restarts and silences after which
+ * the process was seen again.
+ */
 export function ofReturns(ending: Ending): Outcome[] {
   const { all, did, got, life, absent, failovers, processes } = ending;
   const isToldAsDown = ({ by, kind }: Seen): boolean =>

@@ -1,10 +1,14 @@
-// What the last lines say about a replica's link, in its own log and in its master's.
+// Finds the outcome for a replica's replication link, from the last lines in its own log and in its master's.
 import { isLater, latest, since } from '../seen';
 import type { Seen } from '../seen';
 import type { Outcome, Process } from '../types';
 import { NEAR_MS, outcome, silenceOf, STARTS } from './ending';
 import type { Ending } from './ending';
 
+/**
+ * Returns at most one outcome about this process's link to its master: it is refused, broken or lost, or has
+ * synced again.
+ */
 export function ofReplica(ending: Ending, { name, role, hasLog }: Process): Outcome[] {
   const { did, got, isGone, promotions, replaced } = ending;
   if (role === 'sentinel' || (role === 'master' && hasLog) || promotions.has(name)) return [];
@@ -34,7 +38,10 @@ export function ofReplica(ending: Ending, { name, role, hasLog }: Process): Outc
   return [outcome(isCopy && copy ? 'cannotCopy' : 'unlinked', [name], facts, { other: master, findings })];
 }
 
-/** Only its master tells of it. The replica may have been given another master, so this is no lasting trouble. */
+/**
+ * Returns an outcome if only the master's log says that this replica was lost. That is not lasting trouble,
+ * since the replica may have been given another master.
+ */
 function ofLoss(
   { did, got, life, replaced, isGone }: Ending,
   name: string,
@@ -47,6 +54,9 @@ function ofLoss(
   return [outcome('replicaLost', [name], [], { other: loss.by, findings })];
 }
 
+/**
+ * Returns an outcome if the replica synced after its last trouble, with the same master or with a new one.
+ */
 function ofResync(
   { did, got, promotions }: Ending,
   name: string,
@@ -59,7 +69,7 @@ function ofResync(
   if (since(got(name, 'replicaLost'), synced).length > 0) return [];
   const move = latest(since(did(name, 'follows'), trouble));
   const served = [...got(name, 'copyDone', 'caughtUp'), ...did(name, 'replicaLost')];
-  // Who was the master before: another server, or this one.
+  // Find the previous master: another server, or this one.
   const old = own ? own.about : (trouble?.by ?? (served.some((one) => isLater(move, one)) ? name : null));
   if (old === null ? trouble && move : old !== (synced.about ?? old))
     return isLater(move, synced)

@@ -1,4 +1,5 @@
-// Trouble that only sentinels report: timeouts after a promotion, failed scripts and connections, and clashing entries.
+// Finds the outcomes that only sentinels report: timeouts after a promotion, failed scripts and connections,
+// and clashing sentinel entries.
 // Boundary: no line says that such trouble has ended, so none of it counts as lasting.
 import type { OutcomeKind } from '../kinds';
 import { grouped, latest, since } from '../seen';
@@ -7,7 +8,7 @@ import type { Outcome } from '../types';
 import { marksOf, outcome, outcomeIfAny } from './ending';
 import type { Ending } from './ending';
 
-/** Kinds of event that have an outcome of the same name, which only repeats them. */
+/** The kinds of event that become an outcome of the same name, with no further analysis. */
 const repeated = [
   'failoverTimedOut',
   'wrongMaster',
@@ -28,7 +29,10 @@ export function ofSentinelTrouble(ending: Ending): Outcome[] {
   ];
 }
 
-/** The replica's own log, or its master's, may show the sync that the sentinel did not see. */
+/**
+ * Returns the outcome for a replica that a sentinel gave up waiting for after a failover. It includes a later
+ * sync, which the replica's or the master's log may show although the sentinel did not see it.
+ */
 function ofOverdueReplica({ did, got, failovers }: Ending, name: string, timeouts: readonly Seen[]): Outcome {
   const timeout = latest(timeouts);
   const promotion = failovers.findLast(({ first }) => timeout && first.at <= timeout.until)?.first;

@@ -1,4 +1,5 @@
-// What a cluster node did with keys in slots that it does not own.
+// Finds the outcomes about keys that a cluster node had in slots that it does not own, and what it did with
+// them.
 // Boundary: the log has one line for each slot, and does not count the keys.
 import type { Kind, OutcomeKind } from '../kinds';
 import { grouped } from '../seen';
@@ -7,7 +8,7 @@ import type { Finding, Outcome } from '../types';
 import { outcome } from './ending';
 import type { Ending } from './ending';
 
-/** Each kind of event, with the sentence that says what it means for the keys. */
+/** The kinds of event about stray keys, each with the finding that says what it means for the keys. */
 const meanings = [
   ['keysDeleted', 'deletedKeysUncounted'],
   ['slotsImporting', 'keysNotServed'],

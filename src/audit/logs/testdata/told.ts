@@ -1,4 +1,4 @@
-// Reads logs at once, for tests.
+// Test helpers that read logs synchronously and format their stories.
 import { readFileSync } from 'node:fs';
 import { logTexts, remarksOn, scan, separate, storyOf, textOf, titleOf } from '..';
 import type { Scanned, Story } from '..';

@@ -1,4 +1,4 @@
-// English: the story of some logs.
+// The English texts of a log story.
 import { count, length, number } from '../../../i18n/en/format';
 import { few, they } from '../../texts/en/grammar';
 import { flawSentences } from '../forms/flaws';

@@ -1,4 +1,4 @@
-// The sentences of a story, in each language.
+// Formats the events and outcomes of a log story as sentences, with the texts of one language.
 import type { Language } from '../../../i18n';
 import { sentences } from '../../../i18n/sentences';
 import { countsSlots } from '../kinds';
@@ -12,8 +12,9 @@ export const logTexts: Readonly<Record<Language, LogTexts>> = { en: english, ko:
 
 const inOrder = (names: readonly string[]): string[] => names.toSorted();
 
-/** As the log has them: 2026-03-03 and 08:10:05.120. */
+/** Formats the date of a time as the log has it, such as 2026-03-03. Empty if the time is unknown. */
 export const dayOf = (at: number): string => (at === NO_TIME ? '' : new Date(at).toISOString().slice(0, -14));
+/** Formats the time of day as the log has it, such as 08:10:05.120. Empty if the time is unknown. */
 export const timeOf = (at: number): string =>
   at === NO_TIME ? '' : new Date(at).toISOString().slice(-13, -1);
 
@@ -37,7 +38,10 @@ export function titleOf(outcome: Outcome, texts: LogTexts): string {
     : texts.titles[kind](inOrder(names), other ?? undefined, outcome);
 }
 
-/** The silence of several processes, as the same observers saw it, is one sentence. */
+/**
+ * Merges the evidence into one item, if all of it says that the same observers suspected one process or
+ * another.
+ */
 function joined(evidence: readonly Told[], texts: LogTexts): readonly Told[] {
   const [first] = evidence;
   const isAlike = ({ kind, by, count }: Told): boolean =>
@@ -48,6 +52,7 @@ function joined(evidence: readonly Told[], texts: LogTexts): readonly Told[] {
 
 const noCounts: FindingCounts = { keys: 0, epoch: 0, quorum: 0, votes: 0, otherVotes: 0, sentinels: 0 };
 
+/** Returns the paragraph below an outcome's title: its evidence, warnings and findings. */
 export function textOf(outcome: Outcome, texts: LogTexts): string {
   const { evidence, findings, warnings, isDated } = outcome;
   const clock = (at: number): string => (isDated ? `${dayOf(at)} ${timeOf(at)}` : timeOf(at));
@@ -71,7 +76,10 @@ export function textOf(outcome: Outcome, texts: LogTexts): string {
   );
 }
 
-/** What limits the whole story. */
+/**
+ * Returns the caveats that apply to the whole story: flaws of the files, clock skew, and logs that are
+ * missing or unidentified.
+ */
 export function remarksOn({ missing, unplaced, skew, flaws }: Story, texts: LogTexts): string[] {
   return [
     ...texts.flaws(flaws),

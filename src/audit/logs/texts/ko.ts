@@ -1,4 +1,4 @@
-// Korean: the story of some logs.
+// The Korean texts of a log story.
 import { josa } from '../../../i18n/josa';
 import { length, number } from '../../../i18n/ko/format';
 import { few, names } from '../../texts/ko/grammar';

@@ -1,11 +1,14 @@
-// The shape of a language's texts for the story of some logs.
+// The interface that each language's texts for a log story implement.
 import type { Flaw } from '../forms/flaws';
 import type { Cause, Kind, OutcomeKind } from '../kinds';
 import type { Finding, FindingCounts, Outcome, Skew } from '../types';
 
 type Names = readonly string[];
 
-/** A finding with its times as text. `ms` is the time between them. */
+/**
+ * The values for the sentence of a finding. `from` and `to` are formatted times, and `ms` is the duration
+ * between them.
+ */
 interface Found extends FindingCounts {
   readonly name: string;
   readonly names: readonly string[];
@@ -16,10 +19,13 @@ interface Found extends FindingCounts {
 
 export interface LogTexts {
   readonly names: (names: Names) => string;
-  /** In the past tense, without a full stop. `about` is undefined if no line names the other process. */
+  /**
+   * The clause for each kind of event, in the past tense and without a full stop. `about` is undefined if no
+   * line names the other process.
+   */
   readonly events: Readonly<Record<Kind, (by: string, about: string | undefined, count: number) => string>>;
   readonly causes: Readonly<Record<Cause, string>>;
-  /** Puts an event together with its cause, its detail and its count. */
+  /** Makes a full sentence from an event's clause, its cause and detail, and its count. */
   readonly sentence: (event: string, reasons: readonly string[], count: number, isUneven: boolean) => string;
   readonly titles: Readonly<
     Record<OutcomeKind, (names: Names, other: string | undefined, outcome: Outcome) => string>
@@ -33,7 +39,7 @@ export interface LogTexts {
   readonly omitted: (count: number) => string;
   readonly unknown: (count: number, total: number) => string;
 
-  /** In a finding about the present state. */
+  /** The sentence that introduces a logged reason, in a finding about the present state. */
   readonly logsSay: string;
   readonly beforeRepair: string;
   readonly afterRepair: string;
