@@ -1,7 +1,7 @@
 // What to do about a finding, how urgent it is, and where its commands are typed.
 // Boundary: a finding whose remedy is always the same text has no steps of its own. That text is in its row of audit/texts.
 import type { Finding, FindingType, LostMaster, Severity, CommandStep } from '../findings/types';
-import type { Symptom } from '../read/topology';
+import type { Symptom } from '../read/symptomTypes';
 import type { Cli } from '../verdict/step';
 import { usualCli } from '../verdict/cli';
 import { failedMaster, masterDown } from './lostMaster';

@@ -1,5 +1,5 @@
 // What to do about a sign of trouble that the model does not explain. Each case has one row in each language.
-import type { Symptom } from '../read/topology';
+import type { Symptom } from '../read/symptomTypes';
 import type { Steps } from './steps';
 
 /** The kind of a symptom, or a narrower one where the sign changes what to do. */

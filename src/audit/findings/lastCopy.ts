@@ -1,7 +1,7 @@
 // Which findings and remedies still hold while replicas have the last copy of the data.
 // Boundary: read/servers/lastCopy.ts finds these replicas. A remedy waits unless it is known to leave them and their link alone.
 import type { Finding, FindingType } from './types';
-import type { Symptom } from '../read/topology';
+import type { Symptom } from '../read/symptomTypes';
 import type { RuleFacts } from './rules';
 
 /** The remedies of these findings only look, or concern sentinels or other shards: the shard of the last copy has a running master and replica. */

@@ -9,7 +9,7 @@ import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../verdict
 import { canForceLate, canTakeOver } from '../verdict/layout';
 import { recoveryOf, replicaFilesOf } from '../verdict/recovery';
 import type { Finding, CommandStep, Stuck } from './types';
-import type { Symptom } from '../read/topology';
+import type { Symptom } from '../read/symptomTypes';
 import { canElect, heirsOf, measureOf, namesOf } from './rules';
 import type { RuleFacts, Rule } from './rules';
 

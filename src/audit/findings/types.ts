@@ -4,7 +4,8 @@ import type { Obstacle } from '../verdict/copying';
 import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
 import type { Cli, CommandStep } from '../verdict/step';
 import type { Migration } from '../read/parsers/migration';
-import type { Abstention, ManagedService, Names, Range, Refusal, Symptom } from '../read/topology';
+import type { Symptom } from '../read/symptomTypes';
+import type { Abstention, ManagedService, Names, Range, Refusal } from '../read/topology';
 
 export type { Cli, CommandStep };
 

@@ -1,5 +1,4 @@
-// What this folder exports: the deployment that is read from what its servers print.
-// Boundary: nothing else of this folder is imported from outside.
+// The entry of the audit's reader, which parses the output of real servers into a topology.
 export { isTopology } from './text/beginning';
 export {
   hasStamp,
@@ -20,4 +19,5 @@ export { bareMasters, failsNow } from './cluster/clusterCounts';
 export { readTopology } from './readTopology';
 export { emptyServer, sources } from './topology';
 export type * from './noTopology';
+export type * from './symptomTypes';
 export type * from './topology';

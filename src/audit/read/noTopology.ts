@@ -1,7 +1,10 @@
-// Why a text gives no deployment. Boundary: data only.
+// The types for the reasons why a pasted text gives no topology.
 import type { UnreadLine } from './topology';
 
-/** The text is none of these outputs, a log of a server or sentinel, or more than is read: characters, lines or servers. */
+/**
+ * Why no topology could be read: the text has no known output, is a log or another format, mixes deployments,
+ * or has too many characters (`tooLarge`), lines (`tooLong`) or servers (`tooMany`).
+ */
 export type NoTopology =
   | { readonly why: 'nothing'; readonly first: UnreadLine | null }
   | { readonly why: 'log' }
@@ -10,7 +13,10 @@ export type NoTopology =
   | { readonly why: 'denied' }
   /** The CLUSTER NODES that begins at this line has no node in common with an earlier one. */
   | { readonly why: 'twoClusters'; readonly line: number }
-  /** A cluster beside another one, sentinels or a server without a cluster; or two groups. `line` is one of the latter. */
+  /**
+   * The text has two deployments: a cluster beside another cluster, sentinels or a standalone server, or two
+   * replication groups. `line` is a line of the second.
+   */
   | {
       readonly why: 'twoDeployments';
       readonly pair: 'clusters' | 'sentinel' | 'standalone' | 'groups';
@@ -20,9 +26,12 @@ export type NoTopology =
   | { readonly why: 'tooLong'; readonly limit: number }
   | { readonly why: 'tooMany'; readonly count: number; readonly limit: number };
 
+/** A text that was pasted in place of a server's output, such as a Compose file. */
 export interface OtherFormat {
   readonly why: 'otherFormat';
   readonly format: 'compose' | 'helm' | 'kubernetes' | 'trace';
-  /** For a shell. Words in capitals are for the person to fill in. */
+  /**
+   * The shell command that gets the right output. Words in capitals are placeholders for the user to fill in.
+   */
   readonly command: string;
 }

@@ -1,5 +1,6 @@
-// Reads what engineers paste of their own deployment, and puts it together into one.
-// Boundary: text in, data out. audit/findings says what is wrong with the deployment.
+// The main function of the audit's reader: it parses pasted output of real servers, and combines it into one
+// topology.
+// Boundary: it only turns text into data. audit/findings says what is wrong with the deployment.
 import { troubledCountsIn } from './cluster/clusterCounts';
 import { otherClusterIn, viewsIn } from './cluster/clusterViews';
 import { directoryOf } from './servers/directory';
@@ -54,6 +55,10 @@ const MOST_UNREAD = 1000;
 const LONGEST_SHOWN = 200;
 const denial = /^(?:\(error\) |-|AUTH failed: )?(?:NOAUTH|WRONGPASS|NOPERM) /;
 
+/**
+ * Parses any mix of pasted outputs, such as CLUSTER NODES and INFO, into a topology. If there is none, it
+ * returns the reason.
+ */
 export function readTopology(text: string): Topology | NoTopology {
   if (text.length > LONGEST_TEXT) return { why: 'tooLarge', limit: LONGEST_TEXT };
   const clean = cleanLines(text);
@@ -82,7 +87,10 @@ function withWatchedNodes(all: readonly Scanned[], lines: readonly Line[]): Topo
   return { ...topology, watchedNodes: [...new Set(names)] };
 }
 
-/** A stale view explains the counts in its CLUSTER INFO, and comes before the symptoms that it causes. */
+/**
+ * Builds the topology with stale views corrected, and adds the symptoms for them and for stranded keys. A
+ * stale view explains the counts in its CLUSTER INFO, and is listed before the symptoms that it causes.
+ */
 function withStaleViews(found: readonly Scanned[], lines: readonly Line[]): Topology | NoTopology {
   const stale = staleViewsIn(found);
   const topology = topologyOf(withRepairedViews(found, stale), lines);
@@ -105,7 +113,10 @@ const podsIn = (found: readonly Scanned[]): readonly Pod[] =>
     allOf(found, 'kubeNode').map(({ node }) => node),
   );
 
-/** Which processes the texts mean. Aliases are joined first, so that nothing is counted twice. */
+/**
+ * The first step: works out which servers and sentinels the outputs mean. Aliases are joined first, so that
+ * none is counted twice.
+ */
 function identify(found: readonly Scanned[], lines: readonly Line[]) {
   const pods = podsIn(found);
   const findPod = podFinder(pods);
@@ -120,7 +131,7 @@ function identify(found: readonly Scanned[], lines: readonly Line[]) {
   return { found, lines, pods, findPod, strangers, once, group, recalled, unlisted, sentinels, merged };
 }
 
-/** What the texts say about each of these processes. */
+/** The second step: collects what the outputs say about each of these servers and sentinels. */
 function describe(identified: ReturnType<typeof identify>, locate: Locate) {
   const { found, lines, pods, findPod, group, recalled, sentinels, merged } = identified;
   const facts = serverFactsOf(found, merged, locate, recalled);
@@ -140,9 +151,12 @@ function describe(identified: ReturnType<typeof identify>, locate: Locate) {
 
 type Reading = ReturnType<typeof describe>;
 
-/** In order. Each pass sees what the earlier ones have set, and returns the fields that it changes. */
+/**
+ * The passes that complete the draft topology, in order. Each sees what the earlier ones have set, and
+ * returns the fields that it changes.
+ */
 const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Partial<Topology>>> = {
-  // First, because a node that is only cut off must not count as dead in a later pass.
+  // This comes first, because a node that is only cut off must not count as dead in a later pass.
   partition(_, { witnesses }) {
     const partition = partitionIn(witnesses);
     return partition ? { partition, servers: withMovedPods(witnesses) } : {};
@@ -151,7 +165,7 @@ const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Par
     servers: withReadOnly(servers, watched?.master ?? null, group),
   }),
   sentinelViews: (known, { found, group, merged }) => withViews(known, found, group, merged),
-  // After the partition, which has a use for pods at new addresses.
+  // This comes after the partition, which uses pods at new addresses.
   unused({ partition }, { found, lines, pods, group, strangers, merged, facts, named, evidence, witnesses }) {
     const unusedPods = ignoredPods(pods, [...evidence.pods, ...(partition ? movedPods(witnesses) : [])]);
     const unread = unreadLines(lines, withoutUsed(found, lines), [...merged.contrary, ...facts.contrary]);
@@ -166,7 +180,8 @@ const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Par
       unread: unread.filter((one) => !isUsed(one, named)),
     };
   },
-  // A symptom is what the passes above do not explain. Of several doubts, the verdict names the first.
+  // A symptom is what the passes above do not explain. Their order matters, since the verdict names the first
+  // doubt.
   symptoms: (known, { found, lines, group, once, merged, facts, evidence, witnesses }) => ({
     symptoms: [
       ...failoverOrPromotion(group, known, merged),
@@ -182,11 +197,11 @@ const passes: Readonly<Record<string, (known: Topology, reading: Reading) => Par
   }),
   partialList: (known, { infos }) => partialIn(known, infos),
   keyCounts: (known, { facts, found }) => ({ servers: withKeyCounts(known, facts, found) }),
-  // Last, because it adds to the symptoms and to the refusals of servers.
+  // This comes last, because it adds to the symptoms and to the refusals of servers.
   hazards: (known, { evidence, facts }) => withHazards(known, { ...evidence, infos: facts.infos }),
 };
 
-/** The fields that the texts give directly. */
+/** Returns a topology with the fields that the outputs give directly. The passes fill in the rest. */
 function draftOf(reading: Reading): Topology {
   const { found, lines, group, merged, servers, sentinels, sentinelPods } = reading;
   const counts = servers.every(({ slots }) => slots.length === 0) && troubledCountsIn(reading.infos);
@@ -224,7 +239,10 @@ function topologyOf(found: readonly Scanned[], lines: readonly Line[]): Topology
   return topology;
 }
 
-/** A failed connection shows that a process is dead, or is a symptom. */
+/**
+ * Removes the `unread` items of reported errors and of failed connections, which show a dead process or
+ * become a symptom.
+ */
 function withoutUsed(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
   const failed = new Set(failedConnections(lines).map(({ line }) => line));
   return withoutReported(found, lines).filter((one) => one.type !== 'unread' || !failed.has(one.line));
@@ -243,13 +261,19 @@ function clusterStateIn(infos: readonly Info[], servers: readonly Server[]): Top
   return (['fail', 'ok'] as const).find((state) => states.has(state)) ?? null;
 }
 
-/** The servers that a CLUSTER NODES lists as connected. That a client cannot connect does not make them dead. */
+/**
+ * Returns the indexes of the servers that a CLUSTER NODES lists as connected. They do not count as dead when
+ * a client cannot connect to them.
+ */
 const connectedIn = ({ sightings }: Merged): readonly number[] =>
   sightings.flatMap(({ seen, index }) =>
     seen.heardAtMs !== undefined && !seen.isSaved && seen.state === 'ok' ? index : [],
   );
 
-/** A master that its sentinels do not flag is not taken for dead either. */
+/**
+ * Returns the pod of each server. A crashed container is taken for a sidecar if the cluster sees the server
+ * as connected, or if it is a master that its sentinels do not flag.
+ */
 function podsOfServers(merged: Merged, findPod: FindPod, isWatched: boolean): readonly (Pod | undefined)[] {
   const connected = new Set(connectedIn(merged));
   return merged.servers.map(({ host, hostname, state, role }, i) =>
@@ -267,7 +291,10 @@ const eachOnce = (facts: readonly IgnoredFact[]): readonly IgnoredFact[] => [
   ...new Map(facts.map((fact) => [`${fact.what} ${fact.name}`, fact])).values(),
 ];
 
-/** A sentinel.conf may be from before a failover: then the server that it names says whose replica it is now. */
+/**
+ * Returns the name of the master that the sentinels watch. If only a sentinel.conf names it and that server
+ * is now a replica, the file is from before a failover, and the server's master is returned.
+ */
 function watchedMaster(
   { master, watches }: ServerGroup,
   { find }: Merged,
@@ -313,7 +340,7 @@ function serversOf(
   const shown = servers.map((seen, i): Sighting => {
     const own = { ...seen, host: isMask(seen.host) ? '' : seen.host, link: facts.own[i]?.link ?? null };
     const isSilent = silent.has(i) && seen.state === 'ok' && (!seen.isOwn || seen.isSaved);
-    // CLUSTER SHARDS calls an old id failed. Without slots, that no longer matters.
+    // CLUSTER SHARDS reports an old id as failed. Without slots, that no longer matters.
     if (seen.hasNoAddress && seen.state === 'fail' && !seen.slots?.length) return { ...own, state: 'noaddr' };
     return inPod(isSilent ? { ...own, state: 'unreachable' } : own, pods[i]);
   });

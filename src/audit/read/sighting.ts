@@ -1,18 +1,14 @@
-// What one text says about one server, sentinel or setting, before all texts are put together.
-// Boundary: types and small checks of single words. The readers make these, merge.ts joins them.
+// The items that the parsers produce, such as what one output says about one server, and small parsers for
+// ids, ports and hosts.
+// Boundary: merge.ts and readTopology.ts combine the items.
 import type { Migration } from './parsers/migration';
-import type {
-  IgnoredFact,
-  Range,
-  Server,
-  Settings,
-  SourceName,
-  Symptom,
-  UnreadReason,
-  Watched,
-} from './topology';
+import type { Symptom } from './symptomTypes';
+import type { IgnoredFact, Range, Server, Settings, SourceName, UnreadReason, Watched } from './topology';
 
-/** A server as a text refers to it: by its node id, by the run id of its process, or by its address. */
+/**
+ * The way in which an output refers to a server: by its node id, by the run id of its process, or by its
+ * address.
+ */
 export type Reference = { readonly id: string } | { readonly runId: string } | HostAndPort;
 
 export interface HostAndPort {
@@ -23,13 +19,15 @@ export interface HostAndPort {
 export const keyOf = ({ host, port }: HostAndPort): string => `${host} ${port}`;
 export const isSame = (one: HostAndPort, other: HostAndPort): boolean => keyOf(one) === keyOf(other);
 
-/** Null stands for what the text does not say. */
+/** What one output says about one server. A field is null if that output does not say it. */
 export interface Sighting {
   readonly line: number;
   readonly id: string | null;
-  /** Of the process: it changes with each start. An INFO without one gets a mark of its own here. */
+  /**
+   * The run id of the process, which changes with each start. An INFO without one gets a substitute key here.
+   */
   readonly runId: string | null;
-  /** An ip or a host name, or '' if the text has none. */
+  /** An IP address or a host name, or '' if the output has none. */
   readonly host: string;
   readonly port: number;
   readonly busPort: number | null;
@@ -39,37 +37,46 @@ export interface Sighting {
   readonly slots: readonly Range[] | null;
   readonly epoch: number | null;
   readonly state: Server['state'];
-  /** Only in a line of CLUSTER NODES: the later of ping-sent and pong-recv. */
+  /** The later of ping-sent and pong-recv. Only CLUSTER NODES has it. */
   readonly heardAtMs?: number;
-  /** Only in SENTINEL replicas, while the link is down. */
+  /** How long the link to its master has been down. Only SENTINEL replicas has it. */
   readonly linkDownMs?: number | undefined;
-  /** Only in SENTINEL replicas of the leader of a failover. `attaching`: reconf_sent or reconf_inprog. */
+  /**
+   * The replica's flag in SENTINEL replicas from the leader of a failover. `attaching` is reconf_sent or
+   * reconf_inprog.
+   */
   readonly failoverFlag?: 'promoted' | 'attaching';
-  /** Only in CLUSTER SHARDS: a replica is called loading, and its master has written nothing yet. */
+  /**
+   * Set if CLUSTER SHARDS reports this replica as loading while its master has written nothing, so that this
+   * may be wrong.
+   */
   readonly mayBeLoading?: true;
-  /** Only in CLUSTER SHARDS: the shard has several online masters, so whose slots and replicas they are is a guess. */
+  /**
+   * Set if its shard in CLUSTER SHARDS has several online masters, so that the owner of the slots and
+   * replicas is a guess.
+   */
   readonly isOwnerGuessed?: true;
-  /** The flag `noaddr`, which `state` hides behind `fail`. */
+  /** Set if it has the flag `noaddr`, even where `state` is `fail`. */
   readonly hasNoAddress?: true;
-  /** Only in CLUSTER NODES: a replica with `-` for its master. */
+  /** Set if CLUSTER NODES lists this replica with `-` for its master. */
   readonly isMasterForgotten?: true;
-  /** Only in a failed connection: it is taken for a replica that the sentinels count. */
+  /** Set if only a failed connection names it, and it is assumed to be a replica that the sentinels count. */
   readonly isOnlyRefused?: true;
   readonly migrating: readonly SeenOpenSlot[];
   readonly importing: readonly SeenOpenSlot[];
   readonly offset: number | null;
-  /** The server says this about itself, so it outweighs what others say. */
+  /** Whether the server says this about itself, which outweighs what others say. */
   readonly isOwn: boolean;
-  /** A sentinel gets replies from it, and they are errors. */
+  /** Set if it answers a sentinel's pings with errors. */
   readonly answersErrors?: true;
-  /** From a file, which may be older than the other texts. */
+  /** Whether this comes from a file, which may be older than the other outputs. */
   readonly isSaved: boolean;
   readonly link: Server['link'];
   readonly settings: Settings;
   readonly zone: string | null;
   /** The name under which sentinels watch it or its master. */
   readonly group: string | null;
-  /** The prompt or title above. */
+  /** The address in the prompt or title above the output. */
   readonly askedAs: Owner | null;
 }
 
@@ -79,16 +86,17 @@ export interface SeenOpenSlot {
   readonly isAtReplica?: true;
 }
 
-/** One INFO. Whose it is can depend on all other texts. */
+/** The fields of one INFO or CLUSTER INFO. Finding its server may take all other outputs. */
 export interface Info {
   readonly line: number;
-  /** From a title or prompt above. */
+  /** The address in the title or prompt above it. */
   readonly owner: Owner | null;
   readonly fields: ReadonlyMap<string, string>;
-  /** The INFO has the heading of the keyspace, below which an empty server prints nothing. */
+  /** Set if the INFO has the Keyspace heading, below which an empty server prints nothing. */
   readonly hasKeyspace?: true;
 }
 
+/** The server that a prompt, command line or title names as the source of the output below it. */
 export interface Owner {
   readonly host: string;
   readonly port: number | null;
@@ -98,10 +106,10 @@ export interface Pod {
   readonly name: string;
   readonly ip: string;
   readonly node: string | null;
-  /** Of its node. */
+  /** The zone of its Kubernetes node. */
   readonly zone?: string | null;
   readonly state: 'ready' | 'notReady' | 'stopped';
-  /** One container has failed and another is ready. The list does not say which is the server. */
+  /** Set if one container has failed and another is ready. The list does not say which is the server. */
   readonly isPartlyUp?: true;
 }
 
@@ -116,10 +124,11 @@ export interface Directive {
   readonly line: number;
   readonly name: string;
   readonly args: readonly string[];
-  /** A comment follows the values. */
+  /** Set if a comment follows the values. */
   readonly hasComment?: true;
 }
 
+/** One piece of information that a parser found in the pasted text. */
 export type Scanned =
   | { readonly type: 'source'; readonly source: SourceName }
   | { readonly type: 'server'; readonly seen: Sighting }
@@ -131,7 +140,7 @@ export type Scanned =
       readonly isDown: boolean;
       /** The age of its last hello message. */
       readonly helloMs?: number | null;
-      /** It has sent one since it last answered a ping, so it runs. */
+      /** Whether it has sent a hello message since it last answered a ping, and so runs. */
       readonly isHeard?: boolean;
       readonly group: string | null;
     })
@@ -140,17 +149,17 @@ export type Scanned =
       readonly watched: Watched;
       readonly master: HostAndPort | null;
       readonly epoch: number | null;
-      /** How many watch this master, with the one that was asked. */
+      /** The number of sentinels that watch this master, including the one that was asked. */
       readonly sentinels: number | null;
       readonly owner: Owner | null;
-      /** The sentinel's own address, as far as its file has it. Null in a reply. */
+      /** The sentinel's own address, as far as its file has it. Null if this is from a reply. */
       readonly self: HostAndPort | null;
-      /** The reply lists all masters of this sentinel. */
+      /** Whether the reply lists all masters of this sentinel. */
       readonly isOfAll?: boolean;
       readonly downForMs?: number | null;
-      /** The master answers pings, and has `role-reported slave`. */
+      /** Whether the master answers pings, and has `role-reported slave`. */
       readonly reportsReplica?: boolean;
-      /** Only with the flag failover_in_progress. */
+      /** The failover-state, if the master has the flag failover_in_progress. */
       readonly failoverState?: string | undefined;
     }
   | {
@@ -160,15 +169,15 @@ export type Scanned =
       readonly settings: Settings;
       readonly isFile: boolean;
     }
-  /** Each is named by its option, without the word `sentinel`. */
+  /** The directives of a sentinel.conf. Each is named by its option, without the word `sentinel`. */
   | {
       readonly type: 'sentinelFile';
       readonly directives: readonly Directive[];
       readonly owner?: Owner | null;
     }
-  /** Of a file. */
+  /** A problem that was found in a configuration file. */
   | { readonly type: 'symptom'; readonly symptom: Symptom }
-  /** An error reply. The command is in lower case. */
+  /** An `ERR unknown command` reply. The command is in lower case. */
   | {
       readonly type: 'unknownCommand';
       readonly line: number;
@@ -183,7 +192,10 @@ export type Scanned =
       readonly database: number;
       readonly keys: number;
     }
-  /** `from` and `to` are node ids, or ''. `isOfStarter`: the end that has begun it says so. */
+  /**
+   * A slot migration. `from` and `to` are node ids, or ''. `isOfStarter` says that this record is from the
+   * end that started it.
+   */
   | {
       readonly type: 'migration';
       readonly task: Pick<Migration, 'slots' | 'starter'> & {
@@ -196,7 +208,7 @@ export type Scanned =
     }
   | { readonly type: 'pod'; readonly line: number; readonly pod: Pod }
   | { readonly type: 'kubeNode'; readonly line: number; readonly node: KubeNode }
-  /** A prompt, a title or a sentence. headings.ts leaves of it the host that is `named`. */
+  /** A prompt, a title or a sentence. headings.ts replaces it with a `named` item if it names a host. */
   | { readonly type: 'heading'; readonly text: string }
   | { readonly type: 'named'; readonly host: string }
   | { readonly type: 'ignored'; readonly fact: IgnoredFact }
@@ -207,7 +219,7 @@ export type Scanned =
 export const allOf = <Type extends Scanned['type']>(found: readonly Scanned[], type: Type) =>
   found.filter((item): item is Extract<Scanned, { type: Type }> => item.type === type);
 
-/** What a reader took: the findings, and the index of the first line or word after them. */
+/** What a parser returns: the items that it found, and the index of the first line or word after them. */
 export interface Taken {
   readonly next: number;
   readonly found: readonly Scanned[];
@@ -247,7 +259,10 @@ const LAST_SLOT = 16_383;
 
 export const isId = (word: string): boolean => /^[0-9a-f]{40}$/.test(word);
 
-/** Null if the word is no whole number, or too large to be exact. */
+/**
+ * Parses a whole number that is not negative. Returns null for any other word, or if the number is too large
+ * to be exact.
+ */
 export function toCount(word: string | undefined): number | null {
   return word !== undefined && /^\d{1,15}$/.test(word) ? Number(word) : null;
 }
@@ -257,14 +272,14 @@ export function toPort(word: string | undefined): number | null {
   return port !== null && port <= 65_535 ? port : null;
 }
 
-/** Null if these are no slots from a lower one to a higher one. */
+/** Parses a first and a last slot into a range. Returns null unless both are slots, and in rising order. */
 export function toRange(first: string | undefined, last: string | undefined): Range | null {
   const from = toCount(first);
   const to = toCount(last);
   return from !== null && to !== null && from <= to && to <= LAST_SLOT ? [from, to] : null;
 }
 
-/** An ip of either kind. A host name has another letter than a to f, and no colon. */
+/** Whether a host is an IPv4 or IPv6 address, and not a host name or a mask. */
 export const isIp = (host: string): boolean =>
   /^\d+(?:\.\d+){3}$/.test(host) || (host.includes(':') && !isMask(host));
 
@@ -274,7 +289,10 @@ export const isHost = (word: string): boolean =>
     /^[\da-f.]*:[\da-f:.%\w]*$/i.test(word) ||
     (isMask(word) && /^[\w.:*<>[\]{}$-]+$/.test(word)));
 
-/** What people write in the place of an address: <host-0>, [redacted], ***, 10.0.*.*, x.x.x.x. */
+/**
+ * Whether a host is a placeholder that hides the real address, such as `<host-0>`, `[redacted]`, `***`,
+ * `10.0.*.*` or `x.x.x.x`.
+ */
 export const isMask = (host: string): boolean =>
   /[*<[{]|^(?:redacted|masked|hidden|removed|ip|x+)$|^(?=.*x)[\dx]{1,4}(?:\.[\dx]{1,4}){3}$|(?:^|:)x+:|:x+$/i.test(
     host,
@@ -282,5 +300,8 @@ export const isMask = (host: string): boolean =>
 
 export const isLocal = (host: string): boolean => /^(?:127\.|::1$|localhost$)/.test(host);
 
-/** cache-0 of cache-0.cache-headless.shop.svc. An ip stays whole. */
+/**
+ * Returns the first label of a host name, such as cache-0 of cache-0.cache-headless.shop.svc. An IP address
+ * stays whole.
+ */
 export const firstLabel = (host: string): string => (isIp(host) ? host : (host.split('.', 1)[0] ?? ''));

@@ -1,5 +1,6 @@
-// Signs of trouble that the servers of a topology do not show: error replies, counts that disagree, pods that do not run.
-// Boundary: what a server's state already tells is no symptom. verdict/symptoms.ts says what each kind does to the verdict.
+// Finds symptoms: signs of trouble that the states of the servers do not show, such as error replies, counts
+// that disagree, and pods that do not run.
+// Boundary: verdict/symptoms.ts decides what each kind means for the verdict.
 import { viewsIn } from './cluster/clusterViews';
 import type { Locate } from './servers/directory';
 import { errorReplies, loggedTrouble } from './parsers/errors';
@@ -10,7 +11,8 @@ import { keyspaceJoiner, mayEvictNothing } from './settings/memory';
 import { setOf } from './hosts/placement';
 import { allOf, isLocal, toCount } from './sighting';
 import type { Scanned, Info, HostAndPort, Pod } from './sighting';
-import type { Symptom, Topology } from './topology';
+import type { Symptom } from './symptomTypes';
+import type { Topology } from './topology';
 
 const LOOKED_AT = 500;
 const MOST_SYMPTOMS = 100;
@@ -20,9 +22,9 @@ type Known = Omit<Topology, 'symptoms'>;
 export interface Evidence {
   readonly lines: readonly Line[];
   readonly found: readonly Scanned[];
-  /** INFOs of which no text says whose they are. */
+  /** The INFOs whose server is unknown. */
   readonly unplaced: readonly Info[];
-  /** In the order of the servers, then of the sentinels. */
+  /** The pod of each server, followed by that of each sentinel. */
   readonly pods: readonly (Pod | undefined)[];
   readonly locate: Locate;
 }
@@ -82,7 +84,10 @@ function inClusterInfo(info: Info, { servers, read }: Known, lone: number): read
     });
 }
 
-/** Sentinels and cluster nodes hand these addresses to clients. If all are of one machine, so may the clients be. */
+/**
+ * Returns a symptom if a loopback address is listed beside remote ones, since sentinels and cluster nodes
+ * hand it to clients. If all addresses are local, the clients may be, too.
+ */
 function loopbacks(
   { deployment, servers, sentinels, watched }: Known,
   found: readonly Scanned[],
@@ -115,7 +120,10 @@ const errorCodes = {
   noPromotion: 'EXECABORT',
 } as const;
 
-/** Refusals of servers that no text names, and refusals that may come. A replica does not evict. */
+/**
+ * Returns the symptoms for unidentified servers that refuse writes, and for full servers that soon may.
+ * Replicas do not count as full, since they do not evict.
+ */
 function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): readonly Symptom[] {
   const infos = allOf(found, 'info').map(({ info }) => info);
   const withKeyspace = keyspaceJoiner(infos);
@@ -129,7 +137,10 @@ function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): re
   return [...refusing, ...full];
 }
 
-/** INFOs that fit several servers or none. A broken link is news unless the other texts show why, or show one as well. */
+/**
+ * Returns the symptoms for INFOs that fit several servers or none. A broken link in one is reported, unless
+ * the other outputs show its cause or a broken link as well.
+ */
 function leftOver({ deployment, servers }: Known, { unplaced, locate }: Evidence): readonly Symptom[] {
   return unplaced.flatMap((info): readonly Symptom[] => {
     const { line, fields } = info;
@@ -150,7 +161,7 @@ function leftOver({ deployment, servers }: Known, { unplaced, locate }: Evidence
 const noConnection =
   /(?:Could not connect to (?:Redis|Valkey) at|Error \d+ connecting to|connect E[A-Z]{5,12}|dial tcp) \[?([\w.:-]{1,255})\]?:(\d{1,5})\b/;
 
-/** The addresses that redis-cli or a client library could not connect to. */
+/** Returns the addresses that redis-cli or a client library could not connect to. */
 export const failedConnections = (
   lines: readonly Line[],
 ): readonly (HostAndPort & { readonly line: number })[] =>
@@ -170,7 +181,10 @@ function unanswered({ servers, sentinels, read }: Known, { lines, locate }: Evid
     .map((one) => ({ kind: kindOf(one), line: one.line, sign: '', name: `${one.host}:${one.port}` }));
 }
 
-/** A pod that waits has no address, so only its name links it to the servers. A replica that is not ready counts as not in sync. */
+/**
+ * Returns the symptoms for pods that are not ready while no server's state explains it. A pending pod has no
+ * address, so it is matched by name. A replica that is not ready already counts as out of sync.
+ */
 function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evidence): readonly Symptom[] {
   const isDown = [...servers.map(({ state }) => state !== 'ok'), ...sentinels.map((one) => one.isDown)];
   const unready = pods.filter(
@@ -187,7 +201,8 @@ function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evid
     .filter((pod) => pod.state !== 'ready' && !names.has(pod.name) && isOurs(pod));
   const isExplained = strays.length <= isDown.filter((down, i) => down && !pods[i]).length;
   const troubled = new Set([...unready, ...(isExplained ? [] : strays)].map((pod) => pod?.name));
-  // A server and its sentinel may share a pod. Only a flag of the sentinels tells that the server is the one that has crashed.
+  // A server and its sentinel may share a pod. Only a flag of the sentinels shows that it is the server that
+  // has crashed.
   const flagged = new Set(
     servers.flatMap(({ state }, i) => (state.startsWith('fail') ? (pods[i]?.name ?? []) : [])),
   );
@@ -203,7 +218,10 @@ function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evid
     }));
 }
 
-/** One stands for all. Its own INFO, or its master's, settles it. */
+/**
+ * Returns one symptom if any replica may still be loading by CLUSTER SHARDS. The replica's own INFO, or its
+ * master's, removes the doubt.
+ */
 function loadingReplicas({ servers }: Known, found: readonly Scanned[]): readonly Symptom[] {
   const unknown = new Map(servers.flatMap(({ id, name, link }) => (link === null ? [[id, name]] : [])));
   const seen = allOf(found, 'server').find((one) => one.seen.mayBeLoading && unknown.has(one.seen.id))?.seen;
@@ -221,7 +239,10 @@ function otherMasters({ ignored }: Known, found: readonly Scanned[]): readonly S
   );
 }
 
-/** A node's table has its own line, and that of each master that it names: a master that it has forgotten is `-`. */
+/**
+ * Returns the symptoms for a node list that lacks lines. A whole list has a `myself` line, and a line for
+ * each master that it names, since a forgotten master is printed as `-`.
+ */
 function missingLines({ servers, read }: Known, found: readonly Scanned[]): readonly Symptom[] {
   if (!read.includes('CLUSTER NODES') && !read.includes('nodes.conf')) return [];
   const ids = new Set(servers.map(({ id }) => id));

@@ -1,6 +1,8 @@
-// A deployment as its own servers report it: what CLUSTER NODES, CLUSTER SHARDS, INFO replication, SENTINEL … say, put together.
-// Boundary: data only. Nothing here has been checked against Redis's rules: findings.ts does that.
+// The types of a topology: a real deployment, as combined from CLUSTER NODES, INFO, SENTINEL replies and
+// other outputs.
+// Boundary: nothing here has been checked against Redis's rules. audit/findings does that.
 import type { Migration } from './parsers/migration';
+import type { Symptom } from './symptomTypes';
 
 /** The commands and files whose output is understood. */
 export const sources = [
@@ -28,171 +30,191 @@ export const sources = [
 ] as const;
 export type SourceName = (typeof sources)[number];
 
+/** A real deployment as its own servers report it: servers, sentinels, settings and signs of trouble. */
 export interface Topology {
   readonly deployment: 'cluster' | 'sentinel' | 'replication';
-  /** In the order in which they were first named. */
+  /** The servers, in the order in which the text first names them. */
   readonly servers: readonly Server[];
   readonly sentinels: readonly Sentinel[];
-  /** Of the sentinels: the master's name there, and their settings for it. */
+  /** The master that the sentinels watch, with their settings for it. */
   readonly watched: Watched | null;
   /** The cluster nodes that sentinels watch as their master. The topology has nothing else about such sentinels. */
   readonly watchedNodes?: Names;
-  /** Parameters of redis.conf of which no text says whose they are. */
+  /** The parameters of redis.conf whose server is unknown. They apply to all. */
   readonly settings: Settings;
-  /** What CLUSTER INFO says; `fail` if any of them does. */
+  /** The cluster_state in CLUSTER INFO. It is `fail` if any reply says so. */
   readonly clusterState: 'ok' | 'fail' | null;
-  /** Of a CLUSTER INFO that shows trouble, if no text gives slots to a server. */
+  /** The counts of a CLUSTER INFO that shows trouble, if no output gives slots to a server. */
   readonly counts?: ClusterCounts;
-  /** This list lacks masters, whose slots only seem to have no owner. */
+  /** The output whose list lacks masters, so that their slots only seem to have no owner. */
   readonly partial?: 'CLUSTER NODES' | 'CLUSTER SHARDS';
   readonly partition?: Partition;
   readonly migrations?: readonly Migration[];
-  /** Each sentinel has answered, or CKQUORUM counts them all as usable. False if the only lists of sentinels are empty. */
+  /**
+   * True if each sentinel has answered, or CKQUORUM counts all as usable. False if the only lists of
+   * sentinels are empty.
+   */
   readonly areSentinelsHeard?: boolean;
   readonly earlier?: Earlier;
-  /** Speaks for the servers without a `version`. */
+  /** The evidence of a version, for the servers without a `version` of their own. */
   readonly versionSign?: VersionSign;
-  /** What the sentinels run: one for each whose INFO is there. */
+  /** The release of each sentinel whose INFO was pasted. */
   readonly sentinelReleases?: readonly string[];
-  /** The RDB format that a server could not read, by its log. */
+  /** The RDB format version that a server could not read, according to its log. */
   readonly unreadFormat?: number;
   readonly symptoms: readonly Symptom[];
   /** The provider that runs these servers, if names, ports or fields show one. */
   readonly managed: ManagedService | null;
-  /** Facts that were understood and have no place in this type, each once. */
+  /** The facts that were understood but are not used, without repeats. */
   readonly ignored: readonly IgnoredFact[];
-  /** What was understood, each once. */
+  /** The kinds of output that were recognised, without repeats. */
   readonly read: readonly SourceName[];
-  /** The first thousand. */
+  /** The lines that were not understood, up to a thousand. */
   readonly unread: readonly UnreadLine[];
 }
 
 export interface ClusterCounts {
-  /** cluster_state:fail */
+  /** Whether cluster_state is `fail`. */
   readonly isDown: boolean;
-  /** Slots whose master is flagged as failed. */
+  /** The number of slots whose master is flagged as failed. */
   readonly failed: number;
   readonly unowned: number;
   readonly nodes: number;
-  /** Those with slots. */
+  /** The number of masters that have slots. */
   readonly masters: number;
 }
 
 export interface VersionSign {
-  /** program: the output of `--version`, a log, or the INFO of a sentinel · words: only Valkey and its tools print them · fields: of CLUSTER INFO or NODES. */
+  /**
+   * The kind of evidence. `program` is `--version`, a log or a sentinel's INFO. `words` is wording that only
+   * Valkey and its tools print. `fields` are those of CLUSTER INFO or NODES.
+   */
   readonly by: 'image' | 'program' | 'words' | 'settings' | 'fields' | 'shardIds';
-  /** Such as `Redis 7.4` or `Valkey`. '' is Redis 7.2 or later, or Valkey. */
+  /** The release, such as `Redis 7.4` or `Valkey`. '' means Redis 7.2 or later, or Valkey. */
   readonly release: string;
 }
 
-/** The outputs that were pasted before the latest text, and still count. */
+/** The outputs from before the latest paste that still count. */
 export interface Earlier {
   readonly sources: readonly SourceName[];
-  /** Those from before a change that tell of roles or health. */
+  /** The outputs about roles or health that are from before a change. */
   readonly doubted: readonly SourceName[];
-  /** Those of them of which there is a later output too, from another server. */
+  /** The doubted kinds of output that a later paste has too, from another server. */
   readonly renewed: readonly SourceName[];
-  /** A later output has another address for a pod than its table. */
+  /** Whether a later output has another address for a pod than its table. */
   readonly hasMovedPods: boolean;
-  /** Some replicas are known only from before a failover. */
+  /** Whether some replicas are known only from before a failover. */
   readonly hasRecalledReplicas: boolean;
 }
 
-/** Nodes of a cluster run, and do not reach each other. */
+/** A cluster whose nodes run, but cannot reach each other. */
 export interface Partition {
   /** The servers that reach no majority of the masters, by their own CLUSTER NODES. */
   readonly cutOff: readonly string[];
-  /** No view in the text reaches one. */
+  /** Whether no view in the text reaches a majority. */
   readonly isTotal: boolean;
-  /** Where nodes run now, if they are listed at other addresses. */
+  /** The addresses at which nodes run now, if they are listed at other ones. */
   readonly addresses: readonly NodeAddress[];
 }
 
 export type NodeAddress = Pick<Server, 'ip' | 'port' | 'busPort'>;
 
-/** By name, as text. Names say `replica`, not `slave`. Passwords are `***`. */
+/**
+ * Configuration parameters by name. Names are spelled with `replica`, not `slave`, and passwords are `***`.
+ */
 export type Settings = Readonly<Record<string, string>>;
 
 export type ManagedService = 'ElastiCache' | 'MemoryDB' | 'Azure' | 'Memorystore' | 'Redis Enterprise';
 
 /**
- * field: of INFO or a reply · setting: of redis.conf or sentinel.conf · master: a further one that the sentinels watch ·
- * pod: none of the servers · server: it has no part in any verdict, such as a handshake · claim: a second owner's slots ·
- * view: the lines of a CLUSTER NODES that a later one replaces.
+ * Something that was read but is not used. `what` is a `field` of a reply, a `setting` of a file, a further
+ * `master` of the sentinels, a `pod` of no server, a `server` that no verdict involves (such as a handshake),
+ * a second owner's `claim` to slots, or the lines of a `view` that a later CLUSTER NODES replaces.
  */
 export interface IgnoredFact {
   readonly what: 'field' | 'setting' | 'master' | 'pod' | 'server' | 'claim' | 'view';
   readonly name: string;
 }
 
-/** Where a process runs, as far as a text says it. A shared IP address is not written here. */
+/** Where a process runs, as far as an output says it. A shared IP address does not set `host`. */
 export interface Placement {
-  /** The NODE of its pod. */
+  /** The Kubernetes node of its pod. */
   readonly host: string | null;
   /** Valkey's availability-zone, or the zone of that node. */
   readonly zone: string | null;
 }
 
 export interface Server extends Placement {
-  /** Short and unique: the host name without what all share, or the part of the address that tells it from the others. */
+  /** A short unique name: the host name without what all share, or the part of the address that differs. */
   readonly name: string;
-  /** 40 hexadecimal digits, or null where no text has it. */
+  /** The cluster node id of 40 hexadecimal digits, or null if no output has it. */
   readonly id: string | null;
-  /** '' if it is not known (`noaddr`, or a node that has not learned its own). */
+  /** The IP address, or '' if it is unknown (`noaddr`, or a node that has not learned its own). */
   readonly ip: string;
   readonly port: number;
   /** The bus port, if it is not the port + 10,000. */
   readonly busPort: number | null;
   readonly hostname: string | null;
   readonly role: 'master' | 'replica';
-  /** The name of the server that it copies; null for a master, or if no text names that one. */
+  /** The name of the server that it replicates. Null for a master, or if no output names that server. */
   readonly master: string | null;
-  /** First and last slot of each range, in order. Empty for a replica. */
+  /** The ranges of slots that it owns, in order. Empty for a replica. */
   readonly slots: readonly Range[];
-  /** Null if no text has it. */
+  /** The config epoch, or null if no output has it. */
   readonly epoch: number | null;
-  /** `fail?` = suspected by the server that was asked. `noaddr`, `handshake` as in CLUSTER NODES. `unreachable` = no more is known. */
+  /**
+   * The server's health, named like the flags of CLUSTER NODES: `fail?` is suspected by the server that was
+   * asked. `unreachable` means that it cannot be reached, and no more is known.
+   */
   readonly state: 'ok' | 'fail?' | 'fail' | 'noaddr' | 'handshake' | 'unreachable';
-  /** The server has the state `fail` and is flagged `noaddr`, too: no process has its id any more. */
+  /** Set if it has the state `fail` and also the flag `noaddr`: no process has its id any more. */
   readonly hasNoAddress?: true;
-  /** One node names its master, and another does not know that master. */
+  /** Set if one node names its master, and another does not know that master. */
   readonly isMasterForgotten?: true;
-  /** Only a refused connection names it. It is taken for a replica that the sentinels count. */
+  /** Set if only a refused connection names it. It is assumed to be a replica that the sentinels count. */
   readonly isOnlyRefused?: true;
-  /** Open slots: the server gives them to another one, or gets them. `other` is a name, an id that no server has, or `?`. */
+  /** The slots that it is giving to another server. `importing` has those that it is getting. */
   readonly migrating: readonly OpenSlot[];
   readonly importing: readonly OpenSlot[];
-  /** The replication offset, if a text has it. */
+  /** The replication offset, if an output has it. */
   readonly offset: number | null;
-  /** Of a replica to its master. `down` also while it copies, loads or does not acknowledge. Null if no text says it. */
+  /**
+   * A replica's link to its master, or null if unknown. It is also `down` while the replica syncs, loads or
+   * lags.
+   */
   readonly link: 'up' | 'down' | null;
-  /** By its own INFO or by the sentinels, while that link is down; -1 if it has never been up. */
+  /** How long that link has been down, by its INFO or the sentinels. It is -1 if it has never been up. */
   readonly linkDownSeconds: number | null;
-  /** kubectl shows that its pod does not run, or that the pod's node is not ready. */
+  /** Whether kubectl shows that its pod does not run, or that the pod's node is not ready. */
   readonly isPodDown: boolean;
-  /** The server's own: from CONFIG GET below its prompt, from the flag `nofailover`, from `slave_priority` and the like. */
+  /**
+   * Its own settings, from CONFIG GET below its prompt, the flag `nofailover`, `slave_priority` and the like.
+   */
   readonly settings: Settings;
-  /** Such as `Redis 7.2.4` or `Valkey 9.1.0`, by its INFO or its image. If no text tells whose INFO it is, all servers have its version. */
+  /**
+   * The release, such as `Redis 7.2.4` or `Valkey 9.1.0`, from its INFO or its image. If the server of an
+   * INFO is unknown, all servers get that version.
+   */
   readonly version: string | null;
-  /** Why it refuses writes now, by its INFO. A replica would once it is promoted. */
+  /** Why it refuses writes now or, for a replica, would refuse them once it is promoted. */
   readonly refusal: Refusal | null;
-  /** From its own INFO. */
+  /** Its memory use, connections and keys, from its own replies. */
   readonly usage?: Usage;
 }
 
 export interface Usage {
-  /** Bytes that count towards maxmemory. */
+  /** The bytes that count towards maxmemory. */
   readonly memory?: number;
   readonly clients?: number;
-  /** By INFO keyspace or DBSIZE. */
+  /** The number of keys, from INFO keyspace or DBSIZE. */
   readonly keys?: number;
-  /** connected_slaves */
+  /** The value of connected_slaves. */
   readonly replicas?: number;
-  /** min_slaves_good_slaves, which is printed only while min-replicas-to-write is above 0. */
+  /** The value of min_slaves_good_slaves, which is printed only while min-replicas-to-write is above 0. */
   readonly goodReplicas?: number;
 }
 
-/** A server of which no text says anything. */
+/** The default fields of a server about which nothing is known. */
 export const emptyServer: Omit<Server, 'name' | 'role' | 'master'> = {
   id: null,
   ip: '',
@@ -216,12 +238,18 @@ export const emptyServer: Omit<Server, 'name' | 'role' | 'master'> = {
 };
 
 /**
- * outOfMemory: over `maxmemory` with a policy that evicts nothing · saveFailed, aofFailed: MISCONF · loading: it reads its data ·
- * noReplicas: fewer good replicas than min-replicas-to-write · loop: it copies its own replica ·
- * watchedReplica: the sentinels give it to clients as the master, and it is a replica · paused: as by CLIENT PAUSE ·
- * handover: a FAILOVER command waits for a replica · maxClients: no room for more connections ·
- * login: a replica that would not let in the clients of its master ·
- * noPromotion: a replica that refuses the commands with which sentinels promote it.
+ * Why a server refuses writes, or why a replica would after a failover.
+ * - outOfMemory: it is over `maxmemory`, with a policy that evicts nothing.
+ * - saveFailed, aofFailed: it answers MISCONF.
+ * - loading: it is reading its data.
+ * - noReplicas: it has fewer good replicas than min-replicas-to-write.
+ * - loop: it replicates its own replica.
+ * - watchedReplica: it is a replica, which the sentinels give to clients as the master.
+ * - paused: it is paused, as by CLIENT PAUSE.
+ * - handover: a FAILOVER command waits for a replica.
+ * - maxClients: it has no room for more connections.
+ * - noPromotion: it is a replica that refuses the commands with which sentinels promote it.
+ * - login: it is a replica that would not let in its master's clients.
  */
 export type Refusal =
   | 'outOfMemory'
@@ -237,127 +265,68 @@ export type Refusal =
   | 'noPromotion'
   | 'login';
 
-/** A sign of trouble, or of missing text, that the servers and sentinels of a topology do not show. */
-export interface Symptom {
-  readonly kind:
-    | 'clusterDown'
-    | 'slotsFailing'
-    | 'writeRefused'
-    | 'error'
-    | 'noQuorum'
-    | 'noGoodReplica'
-    | 'loopback'
-    | 'log'
-    | 'unplacedInfo'
-    | 'untitledInfo'
-    | 'noConnection'
-    | 'clientCutOff'
-    | 'suspicion'
-    | 'pod'
-    | 'container'
-    | 'fullMemory'
-    | 'otherMaster'
-    | 'sameMaster'
-    | 'sameReplica'
-    | 'promoted'
-    | 'lastCopy'
-    | 'failoverInProgress'
-    | 'loneSentinels'
-    | 'sharedId'
-    | 'noStart'
-    | 'loneNode'
-    | Disagreement
-    | Hazard
-    | 'count'
-    | 'missingMaster'
-    | 'missingSelf';
-  /** From 1. Of an INFO or a list of pods, its first line. */
-  readonly line: number;
-  /** An error code, an event of a log or a field with its value, in the words of Redis alone; or ''. */
-  readonly sign: string;
-  /** The address, pod, watched master or replica that it is about; or ''. */
-  readonly name: string;
-}
-
-/**
- * noEndpoint: clients are sent to `?` · blockedCommand, blockedFix: rename-command or an ACL takes a command that other processes
- * need, or that the fix does · badSetting: it contradicts the other texts · riskySetting: it may do harm · loadingReplica: at offset 0.
- */
-type Hazard =
-  | 'noEndpoint'
-  | 'blockedCommand'
-  | 'blockedFix'
-  | 'badSetting'
-  | 'riskySetting'
-  | 'loadingReplica';
-
-type Disagreement =
-  | 'strandedKeys'
-  | 'unheardSource'
-  | 'staleImport'
-  | 'likelyStaleImport'
-  | 'staleView'
-  | 'forgottenMaster'
-  | 'unlistedMaster'
-  | 'disagreement';
-
-/** By its own CLUSTER NODES, a master has no running owner for a slot that has one. */
-export const isStaleView = (kind: Symptom['kind']): boolean =>
-  kind === 'staleImport' ||
-  kind === 'likelyStaleImport' ||
-  kind === 'staleView' ||
-  kind === 'forgottenMaster';
-
 export type Names = readonly string[];
 
 export type Range = readonly [first: number, last: number];
 
 export interface OpenSlot {
   readonly slot: number;
+  /** The other end of the move: a server's name, an id that no server has, or `?`. */
   readonly other: string;
-  /** Only a replica shows the mark. A SETSLOT that failed with NOREPLICAS leaves none at the master. */
+  /**
+   * Set if only a replica shows the mark. A SETSLOT that failed with NOREPLICAS leaves none at the master.
+   */
   readonly isAtReplica?: true;
 }
 
 export interface Sentinel extends Placement {
-  /** '' if no text has it: a sentinel does not list itself. */
+  /** The IP address, or '' if no output has it: a sentinel does not list itself. */
   readonly ip: string;
   readonly port: number;
   readonly isDown: boolean;
-  /** The sentinel's own, if the sentinels differ in it and a text says whose it is. */
+  /** The sentinel's own quorum. It is set only if the sentinels differ, and an output says whose it is. */
   readonly quorum?: number;
   readonly downAfterMs?: number;
-  /** How many sentinels it knows, itself included. Only if one is down, and a text says whose count it is. */
+  /**
+   * How many sentinels it knows, itself included. It is set only if one is down, and the count is known to be
+   * its own.
+   */
   readonly known?: number;
   readonly abstains?: Abstention;
-  /** By its own reply, it flags the running master as down. Only if the texts tell whose each such reply is. */
+  /** Set if its own reply flags the running master as down, and the sentinel of each such reply is known. */
   readonly missesMaster?: true;
 }
 
 /**
- * Why a running sentinel does not report this master as down. unaware: it does not watch it · tilt: it is in TILT mode ·
- * otherMaster: it names another server · silent: it answers pings, but has stopped its hello messages about this master ·
- * alone: it knows no other sentinel · sharedId: all have the same myid · unreached: its hello messages arrive, but pings get no answer.
+ * Why a running sentinel would not report this master as down.
+ * - unaware: it does not watch it.
+ * - tilt: it is in TILT mode.
+ * - otherMaster: it names another server.
+ * - silent: it answers pings, but has stopped its hello messages about this master.
+ * - alone: it knows no other sentinel.
+ * - sharedId: all sentinels have the same myid.
+ * - unreached: its hello messages arrive, but pings get no answer.
  */
 export type Abstention = 'unaware' | 'tilt' | 'otherMaster' | 'silent' | 'alone' | 'sharedId' | 'unreached';
 
+/** A master as the sentinels watch it: its name there, and their settings for it. */
 export interface Watched {
   readonly name: string;
-  /** The name of the server that they take for the master. */
+  /** The name of the server that the sentinels take for the master. */
   readonly master: string | null;
-  /** How many replicas they know (`num-slaves`). */
+  /** How many replicas the sentinels know (`num-slaves`). */
   readonly replicas: number | null;
   readonly quorum: number | null;
   readonly downAfterMs: number | null;
   readonly failoverTimeoutMs: number | null;
   readonly parallelSyncs: number | null;
-  /** A failover has promoted this master, and still points the replicas at it. */
+  /** Whether a failover has promoted this master, and is still pointing the replicas at it. */
   readonly isReconfiguring?: boolean;
   /** The longest `s-down-time` of the master. */
   readonly downForMs?: number;
-  /** The sentinels flag the master as down, although its own INFO is among the texts. */
+  /** Whether the sentinels flag the master as down, although the outputs show that it runs. */
   readonly isUnreached?: boolean;
-  /** Only if they differ in one of these. Each value once, numbers in rising order. */
+  /** The distinct values among the sentinels, with numbers in rising order. It is set only if they differ. */
   readonly differing?: {
     readonly quorums: readonly number[];
     readonly downAfterMs: readonly number[];
@@ -365,17 +334,20 @@ export interface Watched {
   };
 }
 
-/** A line that was not understood. The others were read all the same. */
+/** A line that was not understood. The other lines were still read. */
 export interface UnreadLine {
-  /** From 1, in the text as it was given. */
+  /** The line number in the original text, from 1. */
   readonly line: number;
   readonly text: string;
   readonly why: UnreadReason;
 }
 
 /**
- * unknown: no such output is known · cut: the line ends too early · slots: no slots such as 0-5460 · address: no address ·
- * id: no node id · twice: the line says something else than an earlier one about the same server · log: a line of a log ·
- * error: an error reply.
+ * Why a line was not understood.
+ * - log, error: it is a log line, or an error reply.
+ * - unknown: it is from no known output.
+ * - cut: it ends too early.
+ * - slots, address, id: that field is not valid.
+ * - twice: it contradicts an earlier line about the same server.
  */
 export type UnreadReason = 'log' | 'error' | 'unknown' | 'cut' | 'slots' | 'address' | 'id' | 'twice';

@@ -1,4 +1,5 @@
-// All that a report says of a pasted deployment, from its audit and the runs so far. Boundary: the words come from audit/texts.
+// Collects the content of a report about a pasted deployment, from its audit and the trial runs so far.
+// Boundary: the sentences come from audit/texts, and report/report.ts lays them out.
 import { auditOf, rulesOf, stops } from '../verdict';
 import type { Answers, Audit } from '../verdict';
 import { HIDDEN } from '../verdict/hideNames';
@@ -47,7 +48,7 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
     })),
     noFindings: noFindingsText(words.findings, audit.isPlaced),
     assumptions: assumptionsOf(audit, words),
-    // An unread line may be anything, a password too, so only its number is given.
+    // An unread line may be anything, even a password, so only its number is given.
     notUsed: [
       ...yours.ignored(model.ignored),
       ...model.topology.unread

@@ -1,5 +1,5 @@
-// What had to be assumed about a pasted deployment, for the comments of its compose.yaml.
-// Boundary: audit/texts has the sentences, and export/compose the file.
+// Lists what had to be assumed about a pasted deployment, for the comments in its exported compose.yaml.
+// Boundary: audit/texts has the sentences, and export/compose writes the file.
 import { assumedSettingsOf, hideNames, modelOf, namesIn } from '../verdict';
 import type { Assumption, AssumptionKey, Model } from '../verdict';
 import type { Config } from '../../engine/config';
@@ -10,14 +10,16 @@ import { deploymentAtStart } from '../../export/compose/atStart';
 import type { ExportedDeployment } from '../../export/compose/deployment';
 
 export interface ComposeSource {
-  /** The world of the file: that of the model or of one of its runs, with the servers in the same order. */
+  /**
+   * The world that is exported: that of the model or of one of its runs, with the servers in the same order.
+   */
   readonly config: Config;
-  /** What the file describes: that world at its start, or at a later instant. */
+  /** The deployment that the file describes: that world at its start, or at a later instant. */
   readonly deployment: ExportedDeployment;
   readonly hasNames: boolean;
 }
 
-/** The file starts healthy servers on one host, and no clients. */
+/** The assumptions that do not affect the file, which starts healthy servers on one host, and no clients. */
 const notInFile: ReadonlySet<AssumptionKey> = new Set([
   'rate',
   'lag-ms',
@@ -41,7 +43,7 @@ function hidden({ topology, answers }: Model): Model {
   return model;
 }
 
-/** The names of the settings that a run has changed on some server or sentinel. */
+/** Returns the names of the settings that a run has changed on some server or sentinel. */
 function changedSettings({ config, deployment }: ComposeSource): ReadonlySet<string> {
   const start = deploymentAtStart(config);
   const before = new Map(
@@ -55,6 +57,10 @@ function changedSettings({ config, deployment }: ComposeSource): ReadonlySet<str
   );
 }
 
+/**
+ * Returns the assumed settings and the comment lines for a compose.yaml. Assumptions that the user has
+ * answered, or whose setting has been changed since, are left out.
+ */
 export function guessesOf(named: Model, source: ComposeSource & { readonly words: Catalogue }): Guesses {
   const { config, words, hasNames } = source;
   const changed = changedSettings(source);

@@ -1,4 +1,5 @@
-// The servers and settings of a pasted deployment, as a report lists them. Boundary: no address that the model has made up.
+// Lists the servers and settings of a pasted deployment for a report.
+// Boundary: it shows only pasted addresses, and none that the model has made up.
 import type { Model } from '../verdict';
 import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
@@ -37,10 +38,13 @@ function processesOf({ config, topology, stopped }: Model): readonly ReportServe
 }
 
 const secret = /^(?:requirepass|(?:master|primary)(?:auth|user))$/i;
-/** Redis's own default, which a world of the simulation does not have. */
+/** The defaults of real Redis that differ from the simulation's. A report does not list them. */
 const usual: Directives = { 'cluster-node-timeout': '15000' };
 
-/** First what all servers have, then what only some have. */
+/**
+ * Returns the settings to list: first those that all servers share, then those of single servers. Passwords
+ * are left out.
+ */
 function settingsOf({ config, topology }: Model): ReportData['settings'] {
   const servers = serversOf(deploymentAtStart(config));
   const printed = new Map(topology.servers.map(({ name, settings }) => [name, settings]));
@@ -52,13 +56,16 @@ function settingsOf({ config, topology }: Model): ReportData['settings'] {
   const own = ({ name, directives }: ServerPlace) =>
     linesOf(directives)
       .filter(([directive]) => !(directive in common))
-      // The model has settings that stand in for old data and full memory.
+      // The model adds settings to imitate old data and full memory, so only pasted values are listed.
       .filter(([directive, value]) => printed.get(name)?.[directive] === value)
       .map(([directive, value]) => [`${name}: ${directive}`, value] as const);
   return [...linesOf(common), ...servers.flatMap(own)];
 }
 
-/** There is no default for a quorum. */
+/**
+ * Returns the sentinels' settings that differ from their defaults. The quorum has no default, and is always
+ * listed.
+ */
 const watchSettings = (config: Config): ReportData['settings'] =>
   config.deployment === 'sentinel'
     ? (['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const)

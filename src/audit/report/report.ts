@@ -1,5 +1,6 @@
-// A report about a deployment, as Markdown and as a page: verdict, losses, fix, findings, assumptions, and how to run it again.
-// Boundary: arranges texts that the caller has; document.ts is what both forms are made of, and facts.ts fills it.
+// Renders the audit's report as Markdown and as HTML: verdict, losses, fix, findings, assumptions, and how to
+// run it again.
+// Boundary: it only arranges finished texts, which report/facts.ts collects. document.ts prints both formats.
 import type { ReportTexts } from '../texts/report';
 import type { LossEnd } from '../trials/result';
 import type { Block, Document, Tone } from '../../export/document';
@@ -7,30 +8,31 @@ import { htmlOf } from '../../export/html';
 import { markdownOf } from '../../export/markdown';
 import type { Urgency } from '../advice/findings';
 
+/** The content of a report, with its sentences already in the reader's language. */
 export interface ReportData {
-  /** The verdict. */
+  /** The verdict, which is the report's title. */
   readonly title: string;
-  /** The verdict's reason, and what limits it. */
+  /** The opening paragraphs: the reason for the verdict, and its caveats. */
   readonly lead: readonly string[];
-  /** As the reader writes it. */
+  /** The date, formatted for the reader's language. */
   readonly date: string;
-  /** Left out if it is not safe. Only the page has it. */
+  /** The diagram, which only the HTML has. It is left out if the SVG is not safe. */
   readonly picture: { readonly svg: string; readonly description: string } | null;
   readonly findings: readonly ReportFinding[];
-  /** Stands in for an empty list of them. */
+  /** The sentence that is shown if there are no findings. */
   readonly noFindings: string;
   readonly losses: readonly ReportLoss[];
-  /** Below the losses. */
+  /** The paragraphs below the table of losses. */
   readonly lossNotes: readonly string[];
   readonly fix: ReportFix | null;
   readonly assumptions: readonly ReportAssumption[];
-  /** Facts that were ignored, and lines that were not understood. */
+  /** The facts that were ignored, and the lines that were not understood. */
   readonly notUsed: readonly string[];
   readonly servers: readonly ReportServer[];
-  /** Those that are not the defaults. */
+  /** The settings that differ from their defaults. */
   readonly settings: readonly (readonly [name: string, value: string])[];
   readonly version: string;
-  /** The command that repeats it. */
+  /** The command line that repeats this audit. */
   readonly command: string;
 }
 
@@ -40,14 +42,17 @@ export interface ReportFix {
   readonly heading: string;
   readonly summary: string;
   readonly commands: readonly ReportCommand[];
-  /** What each command does, the verdict after them, and what is missing. */
+  /**
+   * The labelled paragraphs below the commands: what each does, the verdict after them, and what is missing.
+   */
   readonly notes: readonly (readonly [label: string, text: string])[];
 }
 
 export interface ReportAssumption {
   readonly text: string;
-  /** For `--assume`; '' if it cannot be changed. */
+  /** The key for `--assume`, or '' if the assumption cannot be changed. */
   readonly key: string;
+  /** The command whose output would replace the assumption, or ''. */
   readonly ask: string;
   readonly is: 'deciding' | 'answered' | null;
 }
@@ -64,20 +69,20 @@ export interface ReportFinding {
 export interface ReportLoss {
   readonly end: LossEnd;
   readonly what: string;
-  /** With its metrics. */
+  /** What happens after this loss, with the measured values. */
   readonly happens: string;
-  /** How many runs, or which rule. */
+  /** What the result rests on: a number of runs, or a rule. */
   readonly basis: string;
 }
 
 export interface ReportServer {
   readonly name: string;
-  /** '' without zones. */
+  /** The zone, or '' if none is known. */
   readonly zone: string;
   readonly host: string;
   readonly isDead: boolean;
   readonly role: 'master' | 'replica' | 'sentinel';
-  /** The server that a replica copies, else ''. */
+  /** The master of a replica, and otherwise ''. */
   readonly master: string;
   readonly address: string;
   readonly slots: string;
@@ -121,7 +126,10 @@ const heading = (text: string): Block => ({ kind: 'heading', level: 2, text, mar
 const paragraph = (text: string, label = ''): Block => ({ kind: 'text', label, text });
 const code = (text: string): Block => ({ kind: 'code', text });
 
-/** The place stands above the block, so that the block can be copied. */
+/**
+ * Returns a code block for each command. Where to run it is said above the block, so that the block can be
+ * copied.
+ */
 const commandsOf = (commands: readonly ReportCommand[]): readonly Block[] =>
   commands.flatMap(([where, line]) => [paragraph(`${where}:`), code(line)]);
 
@@ -177,7 +185,7 @@ const lossesOf = ({ losses, lossNotes }: ReportData, texts: ReportTexts): readon
         ...lossNotes.map((text) => paragraph(text)),
       ];
 
-/** Zone by zone. An empty column is left out. */
+/** Returns the table of servers, sorted by zone. An empty column is left out. */
 function serversOf({ servers }: ReportData, texts: ReportTexts): readonly Block[] {
   const columns: readonly (readonly [string, (server: ReportServer) => string])[] = [
     [texts.zone, ({ zone }) => zone],

@@ -2,7 +2,7 @@
 // Boundary: audit/findings says what is wrong, and audit/advice what to do. Here are only the words.
 import type { Audit } from '../verdict';
 import type { Fix, FixStep, Missing } from '../fix';
-import type { Symptom } from '../read/topology';
+import type { Symptom } from '../read/symptomTypes';
 import type { Cli, Finding, FindingType, CommandStep } from '../findings/findings';
 import { adviceOn, waitingStep } from '../advice/findings';
 import type { AdvisedType, Urgency } from '../advice/findings';

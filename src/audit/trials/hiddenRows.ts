@@ -1,10 +1,11 @@
-// The rows of a deployment whose names are hidden, with the results that were measured under the real names.
-// Boundary: hideNames keeps the order of the servers, and that is how the rows of both find each other.
+// Anonymises an audit and its rows, and keeps the results that were measured under the real names.
+// Boundary: `hideNames` keeps the order of the servers, which is how the rows of both are matched.
 import { auditOf, hideNames, modelOf } from '../verdict';
 import type { Summary } from '../../runs/study/summary';
 import { rowsOf } from './rows';
 import type { Judged, LossRow, LossQuestion, Trial } from './rows';
 
+/** Returns the audit, rows and summaries with the servers' names hidden. No trial has to run again. */
 export function withoutNames({ audit, rows, summaries }: Judged, question: LossQuestion): Judged {
   const { topology, answers } = hideNames(audit.model.topology, audit.model.answers);
   const model = modelOf(topology, answers);

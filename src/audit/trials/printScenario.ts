@@ -1,4 +1,5 @@
-// A scenario as a transcript. Boundary: text only, so the page can print one without loading the engine.
+// Prints a scenario as a transcript.
+// Boundary: it only builds text, so the page can use it without loading the engine.
 import type { Scenario } from '../verdict';
 import { printWorld } from '../../runs/transcript/world';
 

@@ -1,5 +1,6 @@
-// What a loss does to a deployment: the rules say it, and trials measure what they leave open.
-// Boundary: data and how it ends. The caller runs the trials, and audit/texts has the words.
+// Classifies what a loss or a rolling restart does to a deployment. Rules decide what they can, and trials in
+// the engine measure the rest.
+// Boundary: the caller runs the trials, and audit/texts has the sentences.
 import { applies, crashOf, partitionOf, partitionsOf, stops } from '../verdict';
 import type { Fault, Layout, Loss, Model, RollingRestart, Ruling, Scenario } from '../verdict';
 import { directiveOf, minReplicasOf } from '../verdict/layout';
@@ -8,9 +9,12 @@ import type { Summary } from '../../runs/study/summary';
 export interface LossResult {
   readonly loss: Loss;
   readonly fault: Fault;
-  /** Null until a trial has ended, or if none is needed. In a partition, for the clients outside. */
+  /**
+   * The measured results. In a partition, they are those of the clients outside it. Null until a trial has
+   * ended, or if none is needed.
+   */
   readonly summary: Summary | null;
-  /** For the clients that a partition cuts off with the servers. */
+  /** The measured results for the clients that a partition cuts off together with the servers. */
   readonly inside?: Summary | null;
   readonly canLoseWrites: boolean;
 }
@@ -23,10 +27,20 @@ export interface RestartResult extends Pick<
   readonly summary: Summary | null;
 }
 
-/** down: until a person acts, or until the partition heals. lost: a master's data is gone, or a replica's for good. back: by itself. unknown: a provider's rules decide. */
+/**
+ * How a loss ends.
+ * - down: service stops until a person acts, or until the partition heals.
+ * - lost: a master's data is gone, or a replica's for good.
+ * - back: service comes back by itself.
+ * - fine: clients notice nothing.
+ * - unknown: a provider's rules decide.
+ */
 export type LossEnd = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
 
-/** The trials that a loss needs. Sentinels that are cut off can promote a replica although the master runs. */
+/**
+ * Returns the scenarios to run for a loss, or none if the rules already decide it. A partition that cuts off
+ * sentinels needs them, since these can promote a replica although the master runs.
+ */
 export function trialsOf(
   model: Model,
   { cases: [{ names }], roles, ruling }: Loss,
@@ -39,8 +53,9 @@ export function trialsOf(
 }
 
 /**
- * In the typical run, service came back only because the partition ended. With min-replicas-to-write such an outage begins late:
- * a master takes writes until its replicas have been silent for min-replicas-max-lag.
+ * Whether service came back only because the partition ended, in the median run. With min-replicas-to-write,
+ * such an outage begins late: a master takes writes until its replicas have been silent for
+ * min-replicas-max-lag.
  */
 export function lastsUntilHealed({ config }: Model, { outage: { median } }: Summary): boolean {
   const lagsMs = config.servers
@@ -58,7 +73,10 @@ export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }
   return ruling.rule === 'served' && !summary?.outage.worst && !summary?.lost.worst ? 'fine' : 'back';
 }
 
-/** By rule, until runs show that a replica was faster. */
+/**
+ * Whether a rolling restart loses data because a master comes back empty. The rule says so until the runs
+ * show that a replica took over first.
+ */
 export const losesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
   emptiesMaster && summary?.lost.worst !== 0;
 
@@ -70,7 +88,10 @@ export function endOfRestart(result: RestartResult): LossEnd {
   return summary.outage.worst === 0 && !(canLoseWrites && summary.lost.worst) ? 'fine' : 'back';
 }
 
-/** What stops: every key, the keys of some slots, all or some writes, or keys that depend on a moving slot. */
+/**
+ * Returns what stops working under this ruling: every key, the keys of some slots, all or some writes, or
+ * only some keys, such as those of a moving slot.
+ */
 export function extentOf(
   layout: Layout,
   ruling: Ruling,

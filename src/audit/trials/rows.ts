@@ -1,5 +1,6 @@
-// The rows about a pasted deployment, each with the transcripts that measure it, and their results from the runs so far.
-// Boundary: runs nothing. Rows that need the same transcript share its runs.
+// Builds the rows of the audit's table of losses, each with the transcripts that measure it, and looks up
+// their results from the runs so far.
+// Boundary: it runs nothing. Rows that need the same transcript share its runs.
 import { chosenLoss, rollingRestartOf, rulesOf, stops, verdictOf } from '../verdict';
 import type { Audit, Fault, Loss, Model, RollingRestart, Scenario, AuditVerdict } from '../verdict';
 import { trialsOf } from './result';
@@ -12,12 +13,16 @@ import { versionName } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { printScenario } from './printScenario';
 
+/** A scenario to run many times in the engine, with its transcript, which is also the key of its results. */
 export interface Trial<S extends Scenario = Scenario> {
   readonly scenario: S;
   readonly transcript: string;
 }
 
-/** The clients outside a partition, or all clients; and those inside. */
+/**
+ * The trials of one loss. `outside` measures all clients, or those outside a partition. `inside` measures the
+ * clients that the partition cuts off.
+ */
 export interface Sides {
   readonly outside: Trial | null;
   readonly inside: Trial | null;
@@ -27,7 +32,7 @@ export interface LossRow extends Sides {
   readonly key: string;
   readonly loss: Loss;
   readonly fault: Fault;
-  /** With another timeout or version, if one is tried and the row is measured. */
+  /** The same trials with another timeout or version, if the user tries one and the row is measured. */
   readonly changed: Sides | null;
 }
 
@@ -35,20 +40,21 @@ export interface RestartRow {
   readonly key: string;
   readonly failoverFirst: boolean;
   readonly trial: Trial<RollingRestart>;
-  /** With another timeout or version, if one is tried. */
+  /** The same trial with another timeout or version, if the user tries one. */
   readonly changed: Trial<RollingRestart> | null;
 }
 
 export interface LossRows {
   readonly losses: readonly LossRow[];
   readonly restarts: readonly RestartRow[];
-  /** The verdict follows these, whichever fault is shown. */
+  /** The rows for crashes, which decide the verdict whichever fault is shown. */
   readonly crashes: readonly LossRow[];
 }
 
+/** What the user has chosen for the table of losses: the fault, and optional changes to try. */
 export interface LossQuestion {
   readonly fault: Fault;
-  /** Servers that a person wants to lose together. */
+  /** The servers that the user has selected to fail together. */
   readonly chosen: readonly string[];
   /** Another `cluster-node-timeout` or `down-after-milliseconds` to try. */
   readonly timeoutMs: number | null;
@@ -56,9 +62,10 @@ export interface LossQuestion {
   readonly version?: Version | null;
 }
 
-/** By transcript. */
+/** The results of the trial runs so far, by transcript. */
 export type Summaries = ReadonlyMap<string, Summary>;
 
+/** An audit with its rows of losses, and the results that have been measured so far. */
 export interface Judged {
   readonly audit: Audit;
   readonly rows: LossRows;
@@ -72,7 +79,7 @@ const trialOf = <S extends Scenario>(scenario: S): Trial<S> => ({
   transcript: printScenario(scenario),
 });
 
-/** The line of a scenario after which the loss comes. */
+/** Whether this line of a scenario is the wait of random length after which the loss happens. */
 export const isWaitForLoss = (line: string): boolean => /^run for=\S+\.\./.test(line);
 
 export const timeoutSetting = ({ config }: Model) =>
@@ -87,7 +94,9 @@ function withTimeout(model: Model, ms: number): Model {
   return { ...model, downAfters: new Map(), config: { ...model.config, servers, [setting]: ms } };
 }
 
-/** Settings that the version does not accept are dropped. */
+/**
+ * Returns the model with all servers on this version. Settings that the version does not accept are dropped.
+ */
 function asVersion(model: Model, version: Version): Model {
   const accepted = (parameters: Config['parameters']): Config['parameters'] =>
     Object.fromEntries(
@@ -98,7 +107,10 @@ function asVersion(model: Model, version: Version): Model {
   return { ...model, config: { ...config, servers, parameters: accepted(config.parameters) } };
 }
 
-/** With the wait of `like`, a seed has its loss at the same instant in both, so that they can be watched side by side. */
+/**
+ * Builds the trials for a loss. They copy the wait from the trial `like`, so that a seed has its loss at the
+ * same instant in both, and the two can be watched side by side.
+ */
 function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): Sides {
   const wait = like?.scenario.lines.find(isWaitForLoss);
   const { outside, inside } = trialsOf(model, loss, fault);
@@ -112,7 +124,10 @@ function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): S
   return { outside: timed(outside), inside: timed(inside) };
 }
 
-/** A run takes longer with each shard and with each server, so large clusters restart only some. */
+/**
+ * Returns how many shards a trial of a rolling restart covers. A run takes longer with each shard and each
+ * server, so large clusters restart only some.
+ */
 const shardsToRestart = (servers: number): number => (servers <= 12 ? Infinity : servers <= 30 ? 3 : 1);
 
 function restartsOf({ model, now }: Audit, other: Model | null): readonly RestartRow[] {
@@ -146,10 +161,10 @@ export function rowsOf(audit: Audit, question: LossQuestion = usualQuestion): Lo
 }
 
 const RUNS = 200;
-/** One of these is as long as dozens of failovers. */
+/** The number of runs for a rolling restart. One takes as long as dozens of failovers. */
 const RESTART_RUNS = 20;
 
-/** How often each transcript is to be run. Those of the rows in sight come first. */
+/** Returns how many runs each transcript needs. The transcripts of the visible rows come first. */
 export function wantedRuns({ losses, restarts, crashes }: LossRows): ReadonlyMap<string, number> {
   const sides = [...losses, ...losses.flatMap(({ changed }) => changed ?? []), ...crashes];
   return new Map([
@@ -188,7 +203,10 @@ export function restartResultOf({ failoverFirst, trial }: RestartRow, summaries:
   };
 }
 
-/** The verdict by the rules and the runs so far, with the runs of its loss. */
+/**
+ * Returns the verdict from the rules and the runs so far. If it is fatal, `summary` has the measured results
+ * of that loss.
+ */
 export function verdictNow(
   { model, now, losses }: Audit,
   { crashes }: LossRows,

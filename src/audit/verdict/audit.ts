@@ -2,7 +2,7 @@
 // Boundary: rules only, so it is there at once. scenarios.ts plans the trials that measure the rest.
 import type { ManagedService, Symptom } from '../read';
 import type { CommandStep } from './step';
-import { isStaleView } from '../read/topology';
+import { isStaleView } from '../read/symptomTypes';
 import type { Assumption } from './assumptions';
 import { judge, stops } from './judge';
 import type { Ruling } from './judge';

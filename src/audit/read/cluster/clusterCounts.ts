@@ -1,17 +1,22 @@
-// What CLUSTER INFO shows by itself, without a list of nodes. Boundary: counts only; it names no server.
+// Reads what CLUSTER INFO shows by itself, when there is no list of nodes.
+// Boundary: it has only counts, and names no server.
 import { toCount } from '../sighting';
 import type { Info } from '../sighting';
 import { SLOTS } from './slotOwners';
 import type { ClusterCounts } from '../topology';
 
+/** Whether the cluster is down, or has slots that have failed or have no owner. */
 export const failsNow = ({ isDown, failed, unowned }: ClusterCounts): boolean =>
   isDown || failed + unowned > 0;
 
-/** At least so many masters have no replica, since there are too few other nodes. */
+/** Returns how many masters at least have no replica, because there are too few other nodes. */
 export const bareMasters = ({ nodes, masters }: ClusterCounts): number =>
   nodes < masters ? 0 : Math.max(0, 2 * masters - nodes);
 
-/** The gravest reply, if it shows trouble. A node that is alone and has no slots says nothing about a cluster. */
+/**
+ * Returns the counts of the CLUSTER INFO that shows the worst trouble, if any does. A lone node without slots
+ * is skipped, since it says nothing about a cluster.
+ */
 export function troubledCountsIn(infos: readonly Info[]): ClusterCounts | undefined {
   const all = infos
     .filter(({ fields }) => fields.has('cluster_state'))

@@ -1,17 +1,21 @@
-// Tells the outputs of CLUSTER NODES in a text apart. Of several from one node, only the latest counts.
-// Boundary: whose view a line belongs to. partition.ts compares the views of different nodes, and merge.ts joins them.
+// Splits the CLUSTER NODES lines of a text into views, one for each output. Of several views from one node,
+// only the latest counts.
+// Boundary: partition.ts compares the views of different nodes, and merge.ts joins them.
 import type { Scanned, Info, Sighting } from '../sighting';
 
-/** One output of CLUSTER NODES. */
+/** One output of CLUSTER NODES: the cluster as one node sees it. */
 export interface ClusterView {
   /** The line with `myself`. */
   readonly own: Sighting;
   readonly nodes: readonly Sighting[];
-  /** Each CLUSTER INFO between it and the next view. */
+  /** The CLUSTER INFO replies between this view and the next. */
   readonly infos: readonly Info[];
 }
 
-/** Lines that follow each other, up to where an id comes again. */
+/**
+ * Groups consecutive CLUSTER NODES lines into blocks by node id. A block ends where an id repeats. CLUSTER
+ * INFO replies stay between the blocks.
+ */
 function blocksIn(found: readonly Scanned[]): readonly (Info | Map<string, Sighting>)[] {
   const blocks: (Info | Map<string, Sighting>)[] = [];
   let block: Map<string, Sighting> | null = null;
@@ -27,7 +31,10 @@ function blocksIn(found: readonly Scanned[]): readonly (Info | Map<string, Sight
   return blocks;
 }
 
-/** Blank lines may stand within one output, so blocks belong together until an id or `myself` comes again. */
+/**
+ * Returns each CLUSTER NODES output that has a `myself` line. One output may contain blank lines, so blocks
+ * belong together until an id or `myself` repeats.
+ */
 export function viewsIn(found: readonly Scanned[]): readonly ClusterView[] {
   const views: { own?: Sighting; nodes: Map<string, Sighting>; infos: Info[] }[] = [];
   for (const block of blocksIn(found)) {
@@ -49,7 +56,10 @@ export function viewsIn(found: readonly Scanned[]): readonly ClusterView[] {
 const highest = ({ nodes }: ClusterView, of: (seen: Sighting) => number): number =>
   nodes.reduce((most, seen) => Math.max(most, of(seen)), 0);
 
-/** By the node's own clock, else by epochs, else by the order in the text. Its own line alone shows no time. */
+/**
+ * Whether a view is newer than one above it from the same node: by ping and pong times, then by epochs, then
+ * by position in the text. A view with only its own line has no time.
+ */
 function isLater(view: ClusterView, above: ClusterView): boolean {
   if (view.nodes.length === 1 || above.nodes.length === 1) return true;
   const lead = (of: (seen: Sighting) => number): number =>
@@ -57,13 +67,16 @@ function isLater(view: ClusterView, above: ClusterView): boolean {
   return (lead((seen) => seen.heardAtMs ?? 0) || lead((seen) => seen.epoch ?? 0)) >= 0;
 }
 
-/** Whether it has not been cut off or filtered, as far as the other view shows. */
+/** Whether a view lists all nodes that matter in the other view, and so has not been cut off or filtered. */
 function isWhole(view: ClusterView, other: ClusterView): boolean {
   const ids = new Set(view.nodes.map(({ id }) => id));
   return other.nodes.every(({ id, state, slots }) => ids.has(id) || (state !== 'ok' && !slots?.length));
 }
 
-/** Lines and CLUSTER INFOs that the later view replaces. A node that it lacks may only have been cut off. */
+/**
+ * Returns the lines and CLUSTER INFO replies of an earlier view that a later one replaces. If the later view
+ * may have been cut off, the nodes that it lacks are kept.
+ */
 function outdatedIn(earlier: ClusterView, later: ClusterView): readonly (Sighting | Info)[] {
   const ids = new Set(later.nodes.map(({ id }) => id));
   const owners = new Set(later.infos.map(({ owner }) => JSON.stringify(owner)));
@@ -73,7 +86,10 @@ function outdatedIn(earlier: ClusterView, later: ClusterView): readonly (Sightin
   ];
 }
 
-/** For each view that flags nobody, another node's view in which its node has fallen silent since. */
+/**
+ * Finds the views that flag no node, although their own node has fallen silent since. Maps each to the other
+ * node's view that shows this.
+ */
 function silencedIn(views: readonly ClusterView[]): ReadonlyMap<ClusterView, ClusterView> {
   const flags = new Map<string | null, { readonly by: ClusterView; readonly sinceMs: number }>();
   for (const by of views)
@@ -89,6 +105,7 @@ function silencedIn(views: readonly ClusterView[]): ReadonlyMap<ClusterView, Clu
   );
 }
 
+/** Removes the CLUSTER NODES outputs that a later one replaces, and lists them as ignored. */
 export function withLatestViews(found: readonly Scanned[]): readonly Scanned[] {
   const views = viewsIn(found);
   const latest = new Map<string | null, ClusterView>();
@@ -110,7 +127,10 @@ export function withLatestViews(found: readonly Scanned[]): readonly Scanned[] {
   ];
 }
 
-/** The first line of a view of another cluster. Both sides of a partition know the same ids, and a lone line shows nothing. */
+/**
+ * Returns the first line of a view that shares no node id with the first cluster, if there is one. Both sides
+ * of a partition know the same ids, and a view of one line proves nothing.
+ */
 export function otherClusterIn(found: readonly Scanned[]): number | undefined {
   const views = viewsIn(found).filter(
     ({ nodes }) => nodes.some(({ slots }) => slots?.length) && nodes.length > 1,

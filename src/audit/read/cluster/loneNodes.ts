@@ -1,8 +1,10 @@
-// Nodes that know no other node and have no slots, beside a cluster: new ones, or ones that have lost their nodes.conf.
-// The cluster_state:fail and the counts of such nodes are about themselves. Boundary: verdict/symptoms.ts says what that does to the verdict.
+// Finds lone nodes beside a cluster, which know no other node and have no slots: new ones, or ones that have
+// lost their nodes.conf. Their cluster_state:fail and their counts are not about the cluster.
+// Boundary: verdict/symptoms.ts decides what that means for the verdict.
 import type { ClusterView } from './clusterViews';
 import type { Info } from '../sighting';
-import type { Server, Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Server } from '../topology';
 
 const haveSlots = (servers: readonly Server[]): boolean => servers.some(({ slots }) => slots.length > 0);
 
@@ -11,7 +13,10 @@ export const isOfLoneNode = ({ fields }: Info, servers: readonly Server[]): bool
   fields.get('cluster_slots_assigned') === '0' &&
   haveSlots(servers);
 
-/** By its CLUSTER NODES. If there is only a CLUSTER INFO, the name is that of the prompt. */
+/**
+ * Returns a symptom for each lone node, found by its CLUSTER NODES. If there is only its CLUSTER INFO, it is
+ * named after the prompt.
+ */
 export function loneNodesIn(
   views: readonly ClusterView[],
   infos: readonly Info[],

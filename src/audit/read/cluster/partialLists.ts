@@ -1,5 +1,6 @@
-// A list of nodes may lack masters that serve: it was cut off, or it is the CLUSTER SHARDS of a Valkey among masters of Redis 7.0.
-// Boundary: says which output is partial. audit/model.ts then asks for CLUSTER NODES instead of judging.
+// Detects a list of nodes that lacks running masters: it was cut off, or it is the CLUSTER SHARDS of a Valkey
+// node among masters of Redis 7.0.
+// Boundary: it only names that output. verdict/model.ts then asks for CLUSTER NODES instead of judging.
 import { toCount } from '../sighting';
 import type { Info } from '../sighting';
 import { SLOTS } from './slotOwners';
@@ -7,6 +8,10 @@ import type { Topology } from '../topology';
 
 type Known = Pick<Topology, 'servers' | 'read' | 'clusterState'>;
 
+/**
+ * Returns `{ partial }` with the name of the output if it seems to lack masters, and otherwise an empty
+ * object.
+ */
 export function partialIn({ servers, read, clusterState }: Known, infos: readonly Info[]) {
   const partial = (['CLUSTER NODES', 'CLUSTER SHARDS'] as const).find((source) => read.includes(source));
   const listed = servers
@@ -19,7 +24,7 @@ export function partialIn({ servers, read, clusterState }: Known, infos: readonl
   const hasMoreSlots = exceeds('cluster_slots_assigned', listed);
   if (partial === 'CLUSTER NODES')
     return hasMoreSlots && exceeds('cluster_known_nodes', servers.length) ? { partial } : {};
-  // A shard of replicas alone looks the same whether its master is left out or forgotten.
+  // A shard with only replicas looks the same whether its master is left out or forgotten.
   const isHeadless = servers.some(
     ({ role, master, state }) => role === 'replica' && !master && state === 'ok',
   );

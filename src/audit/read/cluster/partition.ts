@@ -1,16 +1,19 @@
-// Nodes of a cluster that run and do not reach each other: a partition, or a restart on new addresses.
-// Source: clusterUpdateState, by which a node that reaches no majority of the masters is down. Boundary: audit/judge.ts rules on it.
+// Detects cluster nodes that run but cannot reach each other: a network partition, or a restart at new
+// addresses.
+// Source: clusterUpdateState, by which a node that reaches no majority of the masters is down. Boundary:
+// verdict/judge.ts decides what follows.
 import type { ClusterView } from './clusterViews';
 import type { Merged } from '../servers/merge';
 import { setOf } from '../hosts/placement';
 import { isIp } from '../sighting';
 import type { Pod, Sighting } from '../sighting';
-import type { NodeAddress, Partition, Server, Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { NodeAddress, Partition, Server } from '../topology';
 
 export interface Witnesses {
   readonly views: readonly ClusterView[];
   readonly merged: Merged;
-  /** In the order of the merged ones, as are `serverPods`. */
+  /** The servers, in the same order as `merged.servers` and `serverPods`. */
   readonly servers: readonly Server[];
   readonly serverPods: readonly (Pod | undefined)[];
   readonly pods: readonly Pod[];
@@ -31,7 +34,10 @@ function hasAnswered(witnesses: Witnesses, seen: Sighting): boolean {
   return server !== undefined && server.isOwn && !server.isSaved;
 }
 
-/** Each node that has printed one of the texts, and that another one flags. */
+/**
+ * Returns a symptom for each node that another node flags as failing, although it has printed one of the
+ * outputs.
+ */
 export function suspicionsIn(witnesses: Witnesses): readonly Symptom[] {
   const flagged = witnesses.views
     .flatMap(({ nodes }) => nodes)
@@ -42,7 +48,10 @@ export function suspicionsIn(witnesses: Witnesses): readonly Symptom[] {
   });
 }
 
-/** The running pods of the cluster's StatefulSet, if some have an address that no node lists. */
+/**
+ * Returns the running pods of the cluster's StatefulSet if some have an address that no node lists, and
+ * otherwise none.
+ */
 export function movedPods({ servers, serverPods, pods }: Witnesses): readonly Pod[] {
   const known = new Set(serverPods.flatMap((pod) => (pod ? setOf(pod) : [])));
   const isOurs = (pod: Pod): boolean =>
@@ -54,7 +63,10 @@ export function movedPods({ servers, serverPods, pods }: Witnesses): readonly Po
   return isOneCluster && ours.some(({ ip }) => !listed.has(ip)) ? ours : [];
 }
 
-/** A node's own line may keep its old address. Then only the prompt above shows the new one. */
+/**
+ * Returns the addresses at which nodes now run, if other nodes still list them elsewhere. A node's own line
+ * may keep its old address, and then only the prompt above shows the new one.
+ */
 function newAddresses(witnesses: Witnesses): readonly NodeAddress[] {
   const { views, servers } = witnesses;
   const missed = views.flatMap(({ nodes }) => nodes.filter(isMissed));
@@ -70,7 +82,10 @@ function newAddresses(witnesses: Witnesses): readonly NodeAddress[] {
   return [...new Map([...ofViews, ...ofPods].map((one) => [`${one.ip} ${one.port}`, one])).values()];
 }
 
-/** Nothing where the nodes that are missed may simply be dead. */
+/**
+ * Returns the partition if some node reaches no majority of the masters, although they seem to run. Undefined
+ * if the flagged nodes may simply be dead.
+ */
 export function partitionIn(witnesses: Witnesses): Partition | undefined {
   const { views, servers, serverPods } = witnesses;
   const cutOff = views.filter(isCutOff);
@@ -89,7 +104,10 @@ export function partitionIn(witnesses: Witnesses): Partition | undefined {
   };
 }
 
-/** With a running pod for every node, none is guessed to be dead. */
+/**
+ * Returns the servers with suspected and unreachable ones reset to `ok`, if every node has a running pod and
+ * some have moved.
+ */
 export function withMovedPods(witnesses: Witnesses): readonly Server[] {
   const { servers } = witnesses;
   if (movedPods(witnesses).length < servers.length) return servers;

@@ -1,7 +1,7 @@
-// Slots as ranges.
+// Helpers that build and merge ranges of hash slots.
 import type { Range } from '../topology';
 
-/** Slots in order, as ranges. */
+/** Converts slot numbers to sorted ranges of consecutive slots. */
 export function rangesOf(slots: readonly number[]): readonly Range[] {
   const ranges: [number, number][] = [];
   for (const slot of [...new Set(slots)].toSorted((a, b) => a - b)) {
@@ -12,7 +12,10 @@ export function rangesOf(slots: readonly number[]): readonly Range[] {
   return ranges;
 }
 
-/** In order, each slot once. After CLUSTER SHARDS, Valkey prints the ranges of a master that it has left out there once more. */
+/**
+ * Sorts ranges and merges those that overlap. After a CLUSTER SHARDS, Valkey prints the ranges of a master
+ * that it left out there twice.
+ */
 export function withoutRepeats(all: readonly Range[]): readonly Range[] {
   const ranges: [number, number][] = [];
   for (const [first, last] of all.toSorted(([one], [other]) => one - other)) {

@@ -1,5 +1,6 @@
-// redis-cli --cluster check gives the ids of dead masters and the addresses that refuse it, and not which is whose.
-// Boundary: pairs them where the INFO of a replica names its master, or where one of each is left. It never guesses.
+// Matches dead masters to their addresses. `redis-cli --cluster check` prints their ids and the addresses
+// that refused it, but not which belong together.
+// Boundary: it pairs them if a replica's INFO names its master, or if one of each is left. It never guesses.
 import { readAddress } from '../parsers/nodeLine';
 import { allOf } from '../sighting';
 import type { Scanned } from '../sighting';
@@ -13,7 +14,7 @@ export function withSilentMasters(found: readonly Scanned[]): readonly Scanned[]
   const silent = new Set(
     servers.flatMap(({ id, port, state }) => (port === 0 && state === 'unreachable' ? (id ?? []) : [])),
   );
-  // A list of all nodes tells it better.
+  // A list of all nodes has the addresses already.
   if (servers.some(({ id, port }) => port !== 0 && silent.has(id ?? ''))) return found;
   const addresses = new Map<string, string>();
   const pair = (id: string, address: string): void => {

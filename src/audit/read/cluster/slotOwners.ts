@@ -1,11 +1,13 @@
-// Gives each slot to one master where texts of different servers or times give it to two.
-// Source: the rule of Redis, by which the later config epoch wins. Boundary: one text alone never names a slot twice.
+// Resolves slots that outputs from different servers or times give to two masters.
+// Source: the rule of Redis that the higher config epoch wins. Boundary: a single output never names a slot
+// twice.
 import type { Sighting } from '../sighting';
 import type { Range } from '../topology';
 
 export const SLOTS = 16_384;
 export const NOBODY = -1;
 
+/** Returns the servers with each disputed slot left only at the master with the highest config epoch. */
 export function settleSlots(servers: readonly Sighting[]): readonly Sighting[] {
   const owners = new Int32Array(SLOTS).fill(NOBODY);
   const disputed = new Set<number>();
@@ -29,6 +31,7 @@ export function slotsWithoutOwner(servers: readonly Sighting[]): readonly Range[
   return slotsOf(NOBODY, owners);
 }
 
+/** Returns the ranges of slots that have this owner. `owners` holds the index of a server for each slot. */
 export function slotsOf(owner: number, owners: Int32Array): readonly Range[] {
   const ranges: Range[] = [];
   let first = NOBODY;

@@ -1,17 +1,20 @@
-// Nodes whose own CLUSTER NODES gives a slot to another owner than the other nodes do, or to none.
-// Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by which each node
-// decides from its own table whether it serves. Boundary: verdict/symptoms.ts says what that does to the verdict.
+// Finds stale views: nodes whose own CLUSTER NODES gives a slot to another owner than the other nodes do, or
+// to none.
+// Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by
+// which each node decides from its own table whether it serves.
+// Boundary: verdict/symptoms.ts decides what that means for the verdict.
 import { viewsIn } from './clusterViews';
 import type { ClusterView } from './clusterViews';
 import type { Line } from '../text/lines';
 import type { Scanned, Sighting } from '../sighting';
 import { NOBODY, SLOTS, slotsOf } from './slotOwners';
-import type { Server, Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Server } from '../topology';
 
 interface StaleSlot {
   readonly kind: Symptom['kind'];
   readonly slot: number;
-  /** The line of this view for the master that has the slot now, if it has one. */
+  /** This view's line for the master that now owns the slot, if the view lists it. */
   readonly heir?: Sighting;
 }
 
@@ -20,7 +23,7 @@ export interface StaleView {
   readonly slots: readonly StaleSlot[];
 }
 
-/** For each slot, an index of `nodes`. */
+/** Returns for each slot the index of its owner in `nodes`, or -1. */
 function ownersIn(nodes: readonly Sighting[]): Int32Array {
   const owners = new Int32Array(SLOTS).fill(NOBODY);
   for (const [index, { slots }] of nodes.entries())
@@ -30,7 +33,10 @@ function ownersIn(nodes: readonly Sighting[]): Int32Array {
 
 const epochOf = (seen: Sighting | undefined): number => seen?.epoch ?? 0;
 
-/** For each slot, the running master with the latest epoch that any view gives it to. A master knows best what it has. */
+/**
+ * Returns for each slot the running master with the highest epoch that any view gives it to. If a master's
+ * own view is there, only that counts for its slots.
+ */
 function runningOwners(views: readonly ClusterView[]): readonly (Sighting | undefined)[] {
   const all = views.flatMap(({ nodes }) => nodes);
   const failed = new Set(all.flatMap(({ id, state }) => (state === 'fail' ? id : [])));
@@ -41,7 +47,10 @@ function runningOwners(views: readonly ClusterView[]): readonly (Sighting | unde
   return Array.from(ownersIn(claims), (index) => claims[index]);
 }
 
-/** A failed master has no replica and only slots that this node imports, and a later master has the slots next to them. */
+/**
+ * Guesses stale imports from a single view: a failed master has no replica and only slots that this node
+ * imports, and a master with a higher epoch has the slots next to them.
+ */
 function guessedImports({ own, nodes }: ClusterView, owners: Int32Array): readonly StaleSlot[] {
   const imported = new Set(own.importing.map(({ slot }) => slot));
   return nodes.flatMap(({ id, state, slots, epoch }): readonly StaleSlot[] => {
@@ -74,7 +83,10 @@ function kindOf(
   return own.importing.some((open) => open.slot === slot) ? 'staleImport' : 'staleView';
 }
 
-/** The node has forgotten that master, or its output was cut off. Its own line alone, as from grep, shows nothing. */
+/**
+ * Returns the kind of symptom for a view that has no line for a slot's owner: the node has forgotten that
+ * master, or the output was cut off. A view with only its own line, as from grep, gives none.
+ */
 function kindWithoutLine({ own, nodes }: ClusterView, isDown: boolean): readonly Symptom['kind'][] {
   if (nodes.length === 1 || !own.slots?.length) return [];
   return [isDown ? 'forgottenMaster' : 'unlistedMaster'];
@@ -102,7 +114,7 @@ export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
       const owner = view.nodes[owners[slot] ?? NOBODY];
       const heir = latest && listed.get(latest.id);
       if (latest && !heir && !owner) return kindWithoutLine(view, isDown).map((kind) => ({ kind, slot }));
-      // A line that is damaged shows nothing.
+      // A damaged line proves nothing.
       if (!heir?.slots || heir === owner || epochOf(owner) > epochOf(latest)) return [];
       const kind = kindOf(view, slot, owner, heir);
       return kind ? [{ kind, slot, heir }] : [];
@@ -112,11 +124,17 @@ export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
   });
 }
 
-/** Only the importing node shows this, so the later view of another node does not outdate it. */
+/**
+ * Whether some node missed a slot's new owner because it imports that slot. Only that node's view shows this,
+ * so a later view from another node does not replace it.
+ */
 export const hasStaleImport = (found: readonly Scanned[]): boolean =>
   staleViewsIn(found).some(({ slots }) => slots.some(({ kind }) => kind === 'staleImport'));
 
-/** The texts as they would be after the repair, so that the order of the views does not decide who has a slot. */
+/**
+ * Corrects the stale views to what they would be after the repair, so that the order of the views does not
+ * decide who owns a slot.
+ */
 export function withRepairedViews(
   found: readonly Scanned[],
   stale: readonly StaleView[],
@@ -139,7 +157,10 @@ export function withRepairedViews(
   );
 }
 
-/** The sign has each slot that must be closed, or else the first range that differs. */
+/**
+ * Returns the symptoms for stale views, or for `Nodes don't agree` in a cluster check. The `sign` lists each
+ * slot that must be closed, or else the first range that differs.
+ */
 export function disagreementsIn(
   stale: readonly StaleView[],
   servers: readonly Server[],

@@ -1,13 +1,19 @@
-// Keys that have moved to an importing master, and that clients do not find: the slot's owner does not know about the move.
-// Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: rules/moves.ts has the repair.
+// Finds stranded keys: they have moved to an importing master, and clients do not find them, because the
+// slot's owner does not know about the move.
+// Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: findings/moves.ts has the
+// repair.
 import { traitsOf, versionFor } from '../../../engine/versions';
 import { rangesOf } from './ranges';
 import type { Line } from '../text/lines';
-import type { Server, Symptom, Topology } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Server, Topology } from '../topology';
 
 export type OwnerOf = (slot: number) => Server | undefined;
 
-/** The running master that has a slot, unless two claim it. */
+/**
+ * Creates a cached lookup of the running master that owns a slot. It gives undefined if none or two claim the
+ * slot.
+ */
 export function ownersAmong(servers: readonly Server[]): OwnerOf {
   const masters = servers.filter(({ role, state }) => role === 'master' && state === 'ok');
   const known = new Map<number, Server | undefined>();
@@ -22,7 +28,7 @@ export function ownersAmong(servers: readonly Server[]): OwnerOf {
   };
 }
 
-/** The slots that it imports from another node than their owner. */
+/** Returns the slots that this master imports from another node than their current owner. */
 export function strandedSlotsOf(
   { name, role, state, importing }: Server,
   ownerOf: OwnerOf,
@@ -36,8 +42,9 @@ export function strandedSlotsOf(
 }
 
 /**
- * M9. The slots that it imports from an owner with no mark in the text. Where marks follow a failover, the target's names the heir
- * of its source, so a move that has just begun looks like one that the heir has never heard of.
+ * Returns the slots that `target` imports from their owner, while the text shows no migrating mark on that
+ * owner (M9). In versions whose marks follow a failover, the target's mark names the source's successor. So a
+ * move that has just begun looks like one that the successor has never heard of.
  */
 function unansweredSlotsOf(target: Server, ownerOf: OwnerOf, { versionSign }: Topology): readonly number[] {
   if (target.role !== 'master' || target.state !== 'ok') return [];
@@ -50,7 +57,10 @@ function unansweredSlotsOf(target: Server, ownerOf: OwnerOf, { versionSign }: To
   });
 }
 
-/** M8. Whoever had the slots of this owner before it would have left it the mark of a move, as far as the versions tell. */
+/**
+ * Whether any earlier owner of this master's slots would have passed its migrating marks on to it, as far as
+ * the versions show (M8).
+ */
 function inheritsMarks(owner: Server | undefined, { servers }: Topology): boolean {
   const lacksMarks = ({ version }: Server): boolean =>
     version !== null && !traitsOf({ version: versionFor(version) }).replicatesOpenSlots;
@@ -62,7 +72,10 @@ function inheritsMarks(owner: Server | undefined, { servers }: Topology): boolea
     .some((one) => lacksMarks(one) || (one.version === null && (isMixed || one.state !== 'ok')));
 }
 
-/** `heard` are the ids of the nodes whose own line is in the text. Only that line shows a node's marks. */
+/**
+ * Returns the symptoms for slots whose keys are stranded, or may be. `heard` are the ids of the nodes whose
+ * own line is in the text, since only that line shows a node's open slots.
+ */
 export function strandedKeysIn(
   topology: Topology,
   lines: readonly Line[],
@@ -90,7 +103,7 @@ export function strandedKeysIn(
   });
 }
 
-/** The slots that the symptoms of a target name as stranded. */
+/** Returns the slots that the topology's symptoms report as stranded on the master `target`. */
 export const reportedSlotsOf = ({ symptoms }: Topology, target: string): readonly number[] =>
   symptoms
     .filter(({ kind, name }) => kind === 'strandedKeys' && name === target)

@@ -1,12 +1,14 @@
-// Finds the node of a cluster that has printed an INFO without a title: by its master, its replicas, its port, or as the one left.
-// Boundary: an answer only if exactly one node fits. owners.ts reads titles first, and symptoms.ts reports the rest.
+// Finds the cluster node that printed an INFO without a title: by its master, its replicas, its port, or as
+// the only one left.
+// Boundary: it answers only if exactly one node fits. owners.ts reads titles first, and read/symptoms.ts
+// reports the remaining INFOs.
 import { replicasIn } from '../parsers/info';
 import { isOfMaster, linkIn } from '../parsers/infoFacts';
 import type { Merged } from '../servers/merge';
 import { toPort } from '../sighting';
 import type { Info, HostAndPort, Sighting } from '../sighting';
 
-/** The listed server that a replica's INFO names as its master. */
+/** Returns the listed server that a replica's INFO names as its master. */
 export const namedMaster = ({ fields }: Info, { servers, find }: Merged): Sighting | undefined =>
   servers[find({ host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) }) ?? -1];
 
@@ -16,10 +18,16 @@ export const listedMaster = (seen: Sighting | undefined, { servers, find }: Merg
 const serverAt = ({ host, port }: HostAndPort, { servers, find }: Merged): Sighting | undefined =>
   servers[find({ host, port }) ?? -1];
 
-/** Beyond this, people use a script, which writes titles. Each INFO is compared with each node and each other INFO. */
+/**
+ * With more untitled INFOs, none is matched, since each is compared with each node and each other INFO. So
+ * many usually come from a script, which writes titles.
+ */
 const MOST_INFOS = 300;
 
-/** `titled`: the address of each INFO whose title has told it. */
+/**
+ * Returns the address of the node for each untitled INFO that fits exactly one. `titled` has the addresses of
+ * the INFOs that a title identifies.
+ */
 export function placesOfUntitled(
   infos: readonly Info[],
   titled: ReadonlyMap<Info, HostAndPort>,
@@ -41,7 +49,8 @@ export function placesOfUntitled(
     }
     for (const node of placed.values()) taken.add(node);
   }
-  // Two processes are not one node. In containers, each may have the port that one of them announces.
+  // Two run ids cannot be one node. In containers, every process may have the port that one of them
+  // announces.
   const runIdOf = ({ fields }: Info) => fields.get('run_id');
   const hasRival = (info: Info, node: Sighting): boolean =>
     [...placed].some(([other, its]) => its === node && runIdOf(other) && runIdOf(other) !== runIdOf(info));
@@ -64,7 +73,8 @@ function nodesFitting(info: Info, table: Merged, connected: ReadonlySet<Sighting
   );
   const port = toPort(info.fields.get('tcp_port'));
   const atPort = nodes.filter((node) => node.port === port);
-  // Where ports differ, a port outweighs a list that is from before a failover. 6379 may be the one inside any container.
+  // Where ports differ, the port counts more than a list that may be from before a failover. But 6379 may be
+  // the port inside any container.
   if (atPort.length === 1 && port !== 6379) return atPort;
   const isUnrelated = related.length === 0 && (role === 'replica' || above.size > 0);
   if (isUnrelated) return [];

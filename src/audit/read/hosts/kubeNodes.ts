@@ -1,15 +1,19 @@
-// kubectl get nodes, with -L topology.kubernetes.io/zone or --show-labels: the zone of each node, and whether it is ready.
-// Boundary: a node counts only through the pods on it.
+// Parses `kubectl get nodes`, with `-L topology.kubernetes.io/zone` or `--show-labels`, for the zone of each
+// node and whether it is ready.
+// Boundary: a node matters only through the pods on it.
 import type { Line } from '../text/lines';
 import type { KubeNode, Pod, Taken } from '../sighting';
 
 const LONGEST = 20_000;
 const header = /^NAME +STATUS +ROLES +AGE +VERSION\b/;
-/** name status roles age version */
+/** Matches a row with the columns NAME, STATUS, ROLES, AGE and VERSION. */
 const row = /^(\S+) +(Ready|NotReady|Unknown)(?:,SchedulingDisabled)? +\S+ +\S+ +v\d\S*/;
 const zoneLabel = /[ ,](?:topology|failure-domain\.beta)\.kubernetes\.io\/zone=([\w.-]+)/;
 
-/** A node without a label has an empty cell, and a cell of -o wide may have blanks. Then only its place in the line tells. */
+/**
+ * Returns a row's value in the ZONE column. If a cell is empty, or contains spaces as with `-o wide`, the
+ * value is found by its position under the header.
+ */
 function zoneCell(text: string, head: string): string | null {
   const columns = head.split(/ +/);
   const cells = text.split(/ +/);
@@ -38,7 +42,10 @@ export function readKubeNodes(lines: readonly Line[], at: number): Taken | null 
   return { next, found: [{ type: 'source', source: 'kubectl get nodes' }, ...found] };
 }
 
-/** A pod keeps the status Running for minutes after its node has fallen silent. */
+/**
+ * Gives each pod the zone of its Kubernetes node, and marks it as stopped if that node is not ready. A pod
+ * keeps the status Running for minutes after its node has fallen silent.
+ */
 export function onNodes(pods: readonly Pod[], nodes: readonly KubeNode[]): readonly Pod[] {
   const zones = new Map(nodes.flatMap(({ name, zone }) => (zone ? [[name, zone]] : [])));
   const isReady = new Map(nodes.map((node) => [node.name, node.isReady]));

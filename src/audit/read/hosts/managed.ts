@@ -1,10 +1,11 @@
-// Whether a provider runs the servers, by its domain, its bus port, or what its INFO says.
-// Boundary: evidence that self-hosted servers do not have. A virtual machine's name at the same provider is none.
+// Detects a managed service such as ElastiCache, by its domain, its bus port or its INFO.
+// Boundary: it uses only evidence that self-hosted servers cannot have. The name of a virtual machine at the
+// same provider is no evidence.
 import { allOf } from '../sighting';
 import type { Scanned, Sighting } from '../sighting';
 import type { ManagedService } from '../topology';
 
-/** ElastiCache and MemoryDB both use it. */
+/** The cluster bus port of both ElastiCache and MemoryDB. */
 const AMAZON_BUS_PORT = 1122;
 
 const signs: readonly (readonly [ManagedService, RegExp])[] = [

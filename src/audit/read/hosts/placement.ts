@@ -1,10 +1,13 @@
-// Finds the pod of each server and sentinel, which tells its host, a name, and whether it runs.
-// Boundary: by address, else by the first part of the host name. Pods that nothing matches are returned as ignored.
+// Matches servers and sentinels to their Kubernetes pods, which give their host, a name, and whether they
+// run.
+// Boundary: it matches by address, or else by the first label of the host name. Unmatched pods are listed as
+// ignored.
 import { firstLabel, isMask } from '../sighting';
 import type { Pod, Sighting } from '../sighting';
 import type { IgnoredFact, Sentinel } from '../topology';
 import type { ServerGroup } from '../sentinel/watched';
 
+/** Returns the pod for the first of these IP addresses or host names that has one. */
 export type FindPod = (...hosts: readonly (string | null)[]) => Pod | undefined;
 
 export function podFinder(pods: readonly Pod[]): FindPod {
@@ -21,22 +24,30 @@ export function podFinder(pods: readonly Pod[]): FindPod {
       .find((pod) => pod !== undefined);
 }
 
-/** A pod that is not ready still runs. For a replica the usual reason is that it loads or copies. */
+/**
+ * Applies a pod's state to its server. A stopped pod makes it unreachable. A pod that is not ready still
+ * runs, but a replica there counts as out of sync, since it usually loads or copies data.
+ */
 export function inPod(server: Sighting, pod: Pod | undefined): Sighting {
   if (pod?.state === 'stopped' && server.state === 'ok') return { ...server, state: 'unreachable' };
   const isBehind = pod?.state === 'notReady' && server.role === 'replica';
   return isBehind ? { ...server, link: server.link ?? 'down' } : server;
 }
 
-/** If the cluster sees the node as connected, the container that has failed may be a sidecar. */
+/**
+ * Treats a pod with one crashed container as merely not ready if its server is seen as connected, since the
+ * crashed container may be a sidecar.
+ */
 export const withSidecar = (pod: Pod | undefined, isConnected: boolean): Pod | undefined =>
   pod?.isPartlyUp && isConnected ? { ...pod, state: 'notReady' } : pod;
 
+/** Returns a pod's name without its last part, which is the name of its StatefulSet or ReplicaSet. */
 export const setOf = ({ name }: Pod): string => name.replace(/-[^-]*$/, '');
 
 /**
- * A sentinel that was asked has no address, but its prompt may name its pod. Or the others are in pods of one set, and one pod is
- * left: that is its pod.
+ * Returns the pod of each sentinel, where it is known. The sentinel that was asked has no address, but its
+ * prompt may name its pod. Failing that, if the others are in pods of one set and one pod is left, it gets
+ * that one.
  */
 export function podsOfSentinels(
   sentinels: readonly Sentinel[],

@@ -1,12 +1,13 @@
-// kubectl get pods -o wide: which pod has which address, on which node, and whether it runs.
-// Boundary: one line at a time, by the look of its columns, since people cut off the header. placement.ts uses the pods.
+// Parses `kubectl get pods -o wide`, for each pod's address, its node and whether it runs.
+// Boundary: each row is recognised by its columns alone, since the header is often cut off.
+// hosts/placement.ts uses the pods.
 import type { Line } from '../text/lines';
 import { isHost, isIp, isMask } from '../sighting';
 import type { Pod, Taken } from '../sighting';
 
 const LONGEST = 2000;
 const header = /^(?:NAMESPACE +)?NAME +(?:READY|STATUS|IP|NODE)\b/;
-/** [namespace] name ready status restarts [(3h ago)] age [ip node …] */
+/** Matches a row of the form `[namespace] name ready status restarts [(3h ago)] age [ip node …]`. */
 const row = /^(?:\S+ +)?(\S+) +(\d+)\/(\d+) +([A-Z]\S*) +\d+(?: \([^)]*\))? +\S+(?: +(\S+)(?: +(\S+))?)?/;
 
 const valueOf = (cell = '<none>'): string | null => (/^<(?:none|unknown)>$/.test(cell) ? null : cell);
@@ -26,7 +27,7 @@ function podIn(text: string, columns: readonly string[]): Pod | null {
       state === 'stopped' && status !== 'Terminating' && ready !== '0' && ready !== containers;
     return { ...podOf(name, ip, node), state, ...(isPartlyUp && { isPartlyUp }) };
   }
-  // -o custom-columns
+  // The output of `-o custom-columns` is read by its header.
   const cells = text.split(/ +/);
   if (!columns.includes('NODE') || cells.length !== columns.length || text.startsWith('$')) return null;
   const cell = (column: string): string | undefined => cells[columns.indexOf(column)];

@@ -1,8 +1,10 @@
-// Which server stands in which zone: read off host names and addresses with a pattern that people can edit, or set by hand.
-// Boundary: text in, names out. Patterns come from people and links, so they are kept short and simple enough to end soon.
+// Assigns servers to availability zones: by hand, or from their host names and addresses with a pattern that
+// the user can edit.
+// Boundary: patterns come from users and links, so their length and complexity are limited to prevent
+// catastrophic backtracking.
 import type { Topology } from '../topology';
 
-/** Name of a server -> name of its zone. Sentinels are here under their address, 10.0.0.7:26379. */
+/** The zone of each server, by the server's name. A sentinel's key is its address, such as 10.0.0.7:26379. */
 export type Zones = Readonly<Record<string, string>>;
 
 export const zoneOf = (zones: Zones, name: string): string | null =>
@@ -15,12 +17,16 @@ export function withZone(zones: Zones, server: string, zone: string | null): Zon
 
 const longestPattern = 100;
 const longestText = 64;
-/** Optional parts and alternatives. Each doubles the time of the worst case. */
+/**
+ * The limit for optional parts and alternatives in a pattern. Each one doubles the time of the worst case.
+ */
 const mostChoices = 8;
 
 /**
- * Every server whose host name, name or address (the first that matches) names a zone. Either a regular expression with one
- * group, or the name of one server with * for the zone; numbers in it then stand for any number: cache-*-0, 10.0.*.0.
+ * Returns the zones that a pattern finds in each server's host name, name or address (the first that
+ * matches). Null if the pattern is invalid or too complex.
+ * A pattern is a regular expression with one group, or one server's name with `*` for the zone, such as
+ * `cache-*-0` or `10.0.*.0`. Numbers in such a name match any number.
  */
 export function zonesByPattern(topology: Topology, pattern: string): Zones | null {
   const expression = expressionOf(pattern.trim(), topology.servers.length);
@@ -47,7 +53,10 @@ function expressionOf(pattern: string, servers: number): RegExp | null {
   return endsSoon(pattern, servers) && groups(pattern) === 1 ? compiled(pattern) : null;
 }
 
-/** Whole words of a name, or of an address: az-* finds a in cache-0.az-a.example. */
+/**
+ * Compiles a pattern with one `*` into a regular expression that matches whole words of a name or address:
+ * `az-*` finds `a` in cache-0.az-a.example.
+ */
 function wildcard(pattern: string): RegExp | null {
   const [before = '', after, ...more] = pattern.split('*');
   if (after === undefined || more.length > 0) return null;
@@ -64,12 +73,16 @@ function compiled(source: string): RegExp | null {
   }
 }
 
-/** An empty alternative always matches, so the answer has a place for each group. */
+/**
+ * Counts the capture groups of a regular expression. An added empty alternative always matches, so the result
+ * has an element for each group.
+ */
 const groups = (pattern: string): number => (compiled(`${pattern}|`)?.exec('')?.length ?? 0) - 1;
 
 /**
- * A repeated group can take 2^n steps for n letters, so there may be none. Each other repetition multiplies the worst case by
- * n, and so does a pattern that may begin anywhere. Within these limits, a thousand servers take less than a second.
+ * Whether a regular expression is simple enough to run quickly on this many servers. A repeated group can
+ * take 2^n steps for n letters, so none is allowed. Each other repetition multiplies the worst case by n, and
+ * so does a missing `^`. Within these limits, a thousand servers take less than a second.
  */
 function endsSoon(pattern: string, servers: number): boolean {
   const plain = pattern
@@ -82,7 +95,10 @@ function endsSoon(pattern: string, servers: number): boolean {
   return !/\)[*+{]/.test(plain) && choices <= mostChoices && factors <= (servers > 100 ? 3 : 4);
 }
 
-/** How host names say a zone: eu-west-1a, europe-west1-b, az-a, zone-b, rack3, dc2. */
+/**
+ * Patterns for the usual ways to name a zone in a host name: eu-west-1a, europe-west1-b, az-a, zone-b, rack3,
+ * dc2.
+ */
 const known: readonly string[] = [
   String.raw`([a-z][a-z]-[a-z]+-\d[a-z])\b`,
   String.raw`([a-z]+-[a-z]+\d-[a-z])\b`,
@@ -90,8 +106,9 @@ const known: readonly string[] = [
 ];
 
 /**
- * A pattern, if names plainly say the zone of each server, some zone is missing, and no text says another one. Subnets are no such
- * sign: Kubernetes gives each node its own, and all may be in one zone.
+ * Suggests a zone pattern if the names clearly show each server's zone, some zone is still unknown, and no
+ * output contradicts it. Subnets are not used: Kubernetes gives each node its own, and all may be in one
+ * zone.
  */
 export function suggestPattern(topology: Topology): string | null {
   const { servers } = topology;

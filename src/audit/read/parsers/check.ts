@@ -1,5 +1,7 @@
-// redis-cli --cluster check, create and info, and redis-trib.rb before them: M: and S: blocks between messages.
-// Source: clusterManagerShowNodes in redis-cli.c. Boundary: it lists only servers that answer; the others are inferred.
+// Parses the output of `redis-cli --cluster check`, `create` and `info`, and of the older redis-trib.rb: `M:`
+// and `S:` blocks between messages.
+// Source: clusterManagerShowNodes in redis-cli.c. Boundary: the output lists only servers that answer, so the
+// others are inferred.
 import type { Line } from '../text/lines';
 import { readAddress } from './nodeLine';
 import { isLocal, sighting, toRange } from '../sighting';
@@ -12,7 +14,10 @@ const summary = /^\S+:\d+ \([\da-f]{8}\.{3}\) -> \d+ keys\b/;
 const refused =
   /^(?:Could not connect to (?:Redis|Valkey) at|\[ERR\] Sorry, can't connect to node) (\S+:\d+)/;
 const open = /^\[WARNING\] Node (\S+) has slots in (migrating|importing) state:? \(?([\d,]+)/;
-/** lines.ts has taken >>> for the marks of a quoted mail. */
+/**
+ * Matches the progress messages between the blocks. Their `>>>` is gone, since text/lines.ts removes it as
+ * the marks of a quoted mail.
+ */
 const message = new RegExp(
   String.raw`^(?:\[(?:OK|ERR|WARNING)\] |\*\*\* WARNING|Performing (?:Cluster|hash)|Check (?:for|slots)|[\d.]+ keys per slot|` +
     String.raw`(?:Master|Primary)\[\d+\] ->|Adding (?:replica|extra)|Trying to optimize|Can I set the above|Nodes configuration|` +
@@ -47,7 +52,7 @@ export function readCheck(lines: readonly Line[], at: number): Taken | null {
       ],
     };
   }
-  // --cluster info counts slots and replicas, and does not say which they are.
+  // `--cluster info` only counts slots and replicas, and does not list them.
   const isInfo = block.some(({ text }) => summary.test(text));
   const lost = block
     .filter(({ text }) => text !== '')
@@ -70,7 +75,7 @@ function serversIn(block: readonly Line[]): { servers: readonly Sighting[]; unre
     if (id !== undefined) {
       const address = readAddress(word);
       if (!address) unread.push({ type: 'unread', line, why: 'address' });
-      // create prints its plan, and then a check that may be too early to show each replica as one.
+      // `create` prints its plan, and then a check that may be too early to show each replica as one.
       const isPlanned = servers.get(id)?.role === 'replica' && letter === 'M' && hasPlan;
       const role = letter === 'M' ? 'master' : 'replica';
       current = isPlanned ? '' : id;
@@ -96,7 +101,10 @@ function rangesIn(list: string): readonly Range[] | null {
   return ranges.every((range) => range !== null) ? ranges : null;
 }
 
-/** A warning names one end. The other is the slot's owner, or the server that imports it. */
+/**
+ * Adds the migrating and importing slots from the warnings to the servers. A warning names only one end, so
+ * the other is taken to be the slot's owner, or the server that imports it.
+ */
 function withOpenSlots(servers: readonly Sighting[], block: readonly Line[]): readonly Sighting[] {
   const marks = new Map<string, readonly number[]>();
   for (const { text } of block) {
@@ -119,7 +127,10 @@ function withOpenSlots(servers: readonly Sighting[], block: readonly Line[]): re
   }));
 }
 
-/** A master that does not answer is missing, with its slots. Its replicas still name its id. */
+/**
+ * Adds the servers that did not answer. Such a master is missing from the output with its slots, but its
+ * replicas still name its id. `unplaced` lists the refused addresses that could not be matched.
+ */
 function withSilent(servers: readonly Sighting[], block: readonly Line[]) {
   const ids = new Set(servers.map(({ id }) => id));
   const masters = new Map<string, Sighting>();

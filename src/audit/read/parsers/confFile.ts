@@ -1,5 +1,6 @@
-// redis.conf and sentinel.conf: a directive in each line, between comments.
-// Boundary: where a file begins and ends, and the settings of a redis.conf. sentinelConf.ts reads the other.
+// Parses redis.conf and sentinel.conf, which have one directive in each line, between comments.
+// Boundary: it finds where a file begins and ends, and reads the settings of a redis.conf. sentinelConf.ts
+// interprets a sentinel.conf.
 import { usualName } from './config';
 import type { Line } from '../text/lines';
 import { refusedLinesIn } from '../settings/refusedLines';
@@ -14,14 +15,20 @@ import { isSentinelOption, readSentinelConf } from '../sentinel/sentinelConf';
 import type { Directive, Scanned, Taken } from '../sighting';
 import { ownerIn } from '../text/title';
 
-/** `port` and `dir` may be of any program. One of the first directives has to be Redis's own. */
+/**
+ * A file is recognised only if one of its first so many directives is specific to Redis. `port` and `dir`
+ * could belong to any program.
+ */
 const FIRST_DIRECTIVES = 30;
 
-/** As secrets.ts leaves it. A sentence may begin with this word, too. */
+/**
+ * Whether this is an ACL `user` directive, in the masked form that secrets.ts leaves. A sentence may begin
+ * with that word, too.
+ */
 const isUser = ({ name, args }: Omit<Directive, 'line'>): boolean =>
   name === 'user' && args.length > 1 && args.includes('***');
 
-/** Each line adds to the earlier ones, and stays a line of the value. */
+/** The directives that may repeat. Each occurrence adds a line to the setting's value. */
 const lists: ReadonlySet<string> = new Set(['user', 'rename-command', 'loadmodule']);
 
 function directiveIn({ number: line, text }: Line): Directive | null {
@@ -30,7 +37,7 @@ function directiveIn({ number: line, text }: Line): Directive | null {
   if (name !== 'sentinel' && !mayBeParameter(name)) return null;
   const words: readonly string[] = rest.match(/"[^"]*"|'[^']*'|\S+/g) ?? [];
   const values = words.map((one) => one.replace(/^(["'])(.*)\1$/, '$2'));
-  // A new name of a command may begin with #.
+  // The new name of a command may begin with #.
   const first = name === 'rename-command' ? 2 : values[0] === 'rename-command' ? 4 : 1;
   const comment = words.findIndex((one, i) => i >= first && one.startsWith('#'));
   const args = comment < 0 ? values : values.slice(0, comment);
@@ -39,7 +46,10 @@ function directiveIn({ number: line, text }: Line): Directive | null {
   return fits ? { line, name, args, ...(comment >= 0 && { hasComment: true }) } : null;
 }
 
-/** redis-cli -3 --raw prints CONFIG GET like a file, and a name alone where the value is empty. */
+/**
+ * Reads a parameter's name alone as a directive with an empty value. `redis-cli -3 --raw` prints CONFIG GET
+ * like a file, and empty values in this way.
+ */
 function withoutValue({ number: line, text }: Line, next: Line | undefined): Directive | null {
   const isValue =
     next && !directiveIn(next) && (!mayBeParameter(next.text) || /\.|^(?:allkeys|volatile)-/.test(next.text));
@@ -55,7 +65,10 @@ const isTelling = ({ name, args }: Directive): boolean =>
   isRelevantParameter(name);
 const firstWord = (text = ''): string => /^[# ]*(\S*)/.exec(text)?.[1] ?? '';
 
-/** A file has each of these once, so the next file begins where one comes again. */
+/**
+ * Returns a key for a directive that a file has only once, and otherwise null. The next file begins where
+ * such a key repeats.
+ */
 function markOf({ name, args: [option, group] }: Directive): string | null {
   if (name === 'sentinel' && option === 'monitor') return `monitor ${group}`;
   return name === 'port' ? name : option === 'myid' ? option : null;
@@ -63,7 +76,7 @@ function markOf({ name, args: [option, group] }: Directive): string | null {
 
 export function readConfFile(lines: readonly Line[], at: number): Taken | null {
   const first = lines[at];
-  // Replies are pasted as names and values, too: slave-priority 100.
+  // Replies may also be pasted as names and values, such as `slave-priority 100`.
   if (!first || !directiveIn(first) || isRecordName(firstWord(lines[at - 1]?.text))) return null;
   const directives: Directive[] = [];
   const marks = new Set<string | null>();

@@ -1,22 +1,34 @@
-// CONFIG GET: names of parameters and their values, of which many are empty.
-// Boundary: from the words of a reply. Whose settings they are, headings.ts says.
+// Parses the reply to CONFIG GET: names of parameters and their values, many of which are empty.
+// Boundary: it works on the words of a reply. headings.ts finds the server that the settings belong to.
 import { readPairs } from '../text/pairs';
 import { isParameter, isRecordName, isRelevantParameter, mayBeParameter } from './replyNames';
 import type { Taken } from '../sighting';
 import type { Word } from '../text/words';
 
-/** CONFIG GET * has no order, so it may begin with names that only newer versions or modules have. */
+/**
+ * How many words are searched for a known parameter. CONFIG GET * has no order, so it may begin with names
+ * that only newer versions or modules have.
+ */
 const FIRST_WORDS = 60;
 
-/** Redis 5 renamed slave to replica, and Valkey master to primary. Both spellings still work. */
+/**
+ * Returns a parameter's name spelled with `replica` and `master`. Redis 5 renamed slave to replica, and
+ * Valkey master to primary, and both spellings still work.
+ */
 export const usualName = (name: string): string =>
   name.replace('slave', 'replica').replace('primary', 'master');
 
-/** In quotes, any word may be the name of a new parameter, unless another reply begins with it. */
+/**
+ * Whether a word may be a parameter's name. If it was quoted (`isSure`), any plain word may be a new
+ * parameter, unless another reply uses that name.
+ */
 const isName = (word: string, isSure: boolean): boolean =>
   mayBeParameter(word) || (isSure && /^[a-z]{2,40}$/.test(word) && !isRecordName(word));
 
-/** `isAsked`: the command above is CONFIG GET, so `port` and `hz` are parameters, too. */
+/**
+ * Parses a CONFIG GET reply that begins at the word `at`, or returns null. `isAsked` says that the command
+ * above is CONFIG GET, so generic names such as `port` and `hz` are enough.
+ */
 export function readConfig(words: readonly Word[], at: number, isAsked: boolean): Taken | null {
   if (!mayBeParameter(words[at]?.text ?? '')) return null;
   const first = readPairs(words.slice(at, at + FIRST_WORDS), 0, mayBeParameter, isParameter);

@@ -1,11 +1,12 @@
-// DBSIZE: a number below a prompt or a command line that asks for it. It counts the keys of one database.
-// Boundary: the count. headings.ts says whose it is, and lastCopy.ts compares the counts.
+// Parses the reply to DBSIZE: a number below a prompt or command line with that command. It counts the keys
+// of one database.
+// Boundary: headings.ts finds the server that it belongs to, and servers/lastCopy.ts compares the counts.
 import { isPrompt } from '../text/damage';
 import { isAside } from '../text/headings';
 import type { Line } from '../text/lines';
 import type { Taken } from '../sighting';
 
-/** Notices of redis-cli and kubectl may stand between the command and its reply. */
+/** How many lines, such as notices of redis-cli and kubectl, may be between the command and its reply. */
 const MOST_BETWEEN = 3;
 
 export function readDbsize(lines: readonly Line[], at: number): Taken | null {

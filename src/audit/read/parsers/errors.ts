@@ -1,24 +1,30 @@
-// Error replies, and the events of a log that mean trouble. Every error is a symptom, unless it only concerns its command.
-// Source: the replies and log messages of Redis 7.0.15. Boundary: a sign is in the words of Redis alone, since it is never hidden.
+// Finds error replies, and log events that mean trouble. Every error is a symptom, unless it concerns only
+// its own command.
+// Source: the replies and log messages of Redis 7.0.15. Boundary: a symptom's `sign` has only Redis's own
+// words, since it is shown even when names are hidden.
 import { isLogLine } from '../text/damage';
 import type { Line } from '../text/lines';
 import type { Scanned } from '../sighting';
-import type { Symptom, Watched } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Watched } from '../topology';
 
 const LOOKED_AT = 500;
 
-/** As client libraries quote them. With the first word of the message, since INFO counts old errors by their codes. */
+/**
+ * Matches an error code as client libraries quote it. The first word of the message is required, since INFO
+ * also lists old errors by their codes.
+ */
 const quoted =
   /\b(?:CLUSTERDOWN(?= The| Hash|$)|MISCONF(?= Redis| Valkey| Errors)|NOREPLICAS(?= Not)|OOM(?= command)|LOADING(?= Redis| Valkey)|MASTERDOWN(?= Link)|READONLY(?= You)|BUSY(?= Redis| Valkey)|NOGOOD(?:SLAVE|REPLICA)(?= No)|NOQUORUM(?= \d)|TRYAGAIN(?= Multiple)|NOMASTERLINK(?= Can)|INPROG(?= Failover)|DENIED(?= Redis| Valkey| Running)|ERR No such master|ERR max number of clients)/;
 
-/** As redis-cli prints any error in a terminal and in a pipe, and as it is sent. */
+/** Matches any error as redis-cli prints it in a terminal or a pipe, or as the server sends it. */
 const printed =
   /\(error\)(?: -?([A-Z]{2,20})\b)?|^-(?!INFO|CLUSTER\b|SENTINEL|CONFIG)([A-Z]{3,20})(?: |$)|^(ERR|NOAUTH|NOPERM|WRONGPASS) /;
 
 const harmless =
   /\b(?:NOAUTH|NOPERM|WRONGPASS|NOPROTO|WRONGTYPE|NOSCRIPT|CROSSSLOT|MOVED|ASK)\b|\bERR (?:[Uu]nknown (?:\w+ )?(?:sub)?command|[Ww]rong (?:number of arguments|CLUSTER subcommand)|[Ss]yntax error|This instance has cluster support disabled|AUTH |Client sent AUTH|invalid password|value is not|SELECT is not allowed|DB index|Unsupported CONFIG)/;
 
-/** Some libraries, such as redis-py, cut off the code. */
+/** The error codes by their messages, since some libraries, such as redis-py, cut off the code. */
 const messages = [
   ['READONLY', /You can['’]t write against a read only (?:replica|slave)/],
   ['OOM', /command not allowed when used memory/],
@@ -33,7 +39,9 @@ function errorIn(text: string): string | undefined {
 
 export const isErrorReply = (text: string): boolean => errorIn(text.slice(0, LOOKED_AT)) !== undefined;
 
-/** The other errors may come from a replica, or pass in a moment. */
+/**
+ * The kind of symptom for each serious error code. Other errors may come from a replica, or pass in a moment.
+ */
 const kinds: Readonly<Record<string, Symptom['kind']>> = {
   CLUSTERDOWN: 'clusterDown',
   MISCONF: 'writeRefused',
@@ -44,14 +52,17 @@ const kinds: Readonly<Record<string, Symptom['kind']>> = {
   NOGOODREPLICA: 'noGoodReplica',
 };
 
-/** The command above this reply names another master of the same sentinels. */
+/** Whether the command above this reply names another master than the one that is audited. */
 function isOfOtherMaster(lines: readonly Line[], at: number, watched: Watched | null): boolean {
   const above = lines[at - 1]?.text.slice(0, LOOKED_AT) ?? '';
   const name = /\bsentinel (?:ckquorum|failover) ["']?([^\s"']+)/i.exec(above)?.[1];
   return name !== undefined && watched !== null && name !== watched.name;
 }
 
-/** The lowest count of a CKQUORUM that has succeeded, or 0. */
+/**
+ * Returns the lowest number of usable sentinels that a successful SENTINEL CKQUORUM reports, or 0 if there is
+ * none.
+ */
 export function usableIn(lines: readonly Line[], watched: Watched | null): number {
   const counts = lines.flatMap(({ text }, at) => {
     const count = /^["+]?OK (\d{1,3}) usable Sentinels/.exec(text)?.[1];
@@ -70,20 +81,23 @@ export const errorReplies = (lines: readonly Line[], watched: Watched | null): r
     return [{ kind, line, sign, name: '' }];
   });
 
-/** An error reply that is a symptom has been read. */
+/** Removes the `unread` items of error replies that are reported as symptoms. */
 export function withoutReported(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
   const reported = new Set(errorReplies(lines, null).map(({ line }) => line));
   return found.filter((one) => one.type !== 'unread' || one.why !== 'error' || !reported.has(one.line));
 }
 
-/** The gravest first. */
+/** Patterns for the log events that mean trouble, the most serious first. */
 const events: readonly RegExp[] = [
   /-failover-abort-(?:no-good-slave|not-elected|slave-timeout)|\+failover-end-for-timeout|Currently unable to failover/,
   /\+odown|Cluster state changed: fail|Unable to AUTH to (?:MASTER|PRIMARY)|Background saving error|Error writing to the AOF|Out Of Memory|crashed by signal/,
   /\+(?:sdown|tilt|try-failover|switch-master)|FAIL message received|Marking node|Error condition on socket for SYNC|Connection with (?:master|primary) lost|(?:MASTER|PRIMARY) timeout|Timeout connecting to the (?:MASTER|PRIMARY)|Disconnecting timedout replica|overcoming of output buffer limits|Failed to resolve hostname/,
 ];
 
-/** One event stands for the log. Nothing says whether it is older than the other texts. */
+/**
+ * Returns one symptom for the most serious event in the log lines, or none. It is unknown whether that event
+ * is older than the other outputs.
+ */
 export function loggedTrouble(lines: readonly Line[]): readonly Symptom[] {
   const logged = lines.filter(({ text }) => isLogLine(text));
   for (const event of events)

@@ -1,11 +1,11 @@
-// INFO, INFO replication and CLUSTER INFO: lines such as role:master, in blocks of one server each.
-// Boundary: the fields. Which server that is, headings.ts and owners.ts find out.
+// Parses INFO and CLUSTER INFO: lines such as `role:master`, in one block for each server.
+// Boundary: it reads only the fields. headings.ts and owners.ts find the server that printed them.
 import type { Line } from '../text/lines';
 import { sighting, toCount, toPort } from '../sighting';
 import type { Scanned, Info, Taken } from '../sighting';
 import type { Server, Watched } from '../topology';
 
-/** The names without an underscore that a block may begin with. */
+/** Matches the field names without an underscore that may begin a block. */
 const shortNames = /^(?:role|os|hz|loading|maxmemory|(?:slave|replica|db|master|primary|listener)\d{1,5})$/;
 const field = /^([a-z][\w|.-]{0,80}) ?: ?(.*)$/;
 
@@ -18,11 +18,14 @@ function fieldOf(text: string, isFirst: boolean): readonly [name: string, value:
   return name !== '' && isName ? [usualField(name), value.trim()] : null;
 }
 
-/** Some versions and providers say primary and replica in these. */
+/**
+ * Returns a field's name spelled with `master` and `slave`. Some versions and providers write primary and
+ * replica.
+ */
 const usualField = (name: string): string =>
   name.replace(/^primary(?=_|\d)/, 'master').replace(/^replica(?=\d|_repl_offset)/, 'slave');
 
-/** The end of a replica's line that mail has broken: offset=14,lag=0 */
+/** Matches the end of a replica's line that a mail program has wrapped, such as `offset=14,lag=0`. */
 const isRest = /^[\w.:-]*[,=][\w.,:=-]*$/;
 
 export const isSection = (text: string): boolean =>
@@ -30,7 +33,7 @@ export const isSection = (text: string): boolean =>
 
 export function readInfo(lines: readonly Line[], at: number): Taken | null {
   if (!fieldOf(lines[at]?.text ?? '', true)) return null;
-  // A sentinel's reply may have redis_node:6379 in the line behind `name`.
+  // A sentinel's reply may have redis_node:6379 in the line after `name`.
   if (lines[at - 1]?.text === 'name') return null;
   const fields = new Map<string, string>();
   let next = at;
@@ -44,7 +47,7 @@ export function readInfo(lines: readonly Line[], at: number): Taken | null {
       next = i + 1;
       continue;
     }
-    // The next server's INFO begins with a name that this one has had.
+    // The next server's INFO begins where a field name repeats.
     if (read ? fields.has(read[0]) && read[0] !== 'module' : text !== '' && !isSection(text)) break;
     if (/^# ?Keyspace$/.test(text)) keyspace = { hasKeyspace: true };
     if (!read) continue;
@@ -69,7 +72,10 @@ function findingsIn(info: Info): readonly Scanned[] {
   return [...found, ...watchedIn(info), { type: 'info', info }];
 }
 
-/** A sentinel's own INFO: master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3 */
+/**
+ * Returns the masters that a sentinel's INFO lists, in fields such as
+ * `master0:name=mymaster,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3`.
+ */
 const watchedIn = ({ line, fields }: Info): readonly Scanned[] =>
   [...fields].flatMap(([field, value]): readonly Scanned[] => {
     if (!/^master\d+$/.test(field)) return [];
@@ -103,7 +109,7 @@ export const unknownWatch: Watched = {
   parallelSyncs: null,
 };
 
-/** ip=10.0.0.2,port=6379,state=online,offset=14,lag=0 */
+/** Splits a value such as `ip=10.0.0.2,port=6379,state=online` into its names and values. */
 const partsOf = (value = ''): ReadonlyMap<string, string> =>
   new Map(
     value.split(',').map((part): [string, string] => {
@@ -117,14 +123,20 @@ export interface Listed {
   readonly port: number;
   readonly offset: number | null;
   readonly link: Server['link'];
-  /** Online, and has stopped acknowledging. */
+  /** Whether the replica is online, but has stopped acknowledging. */
   readonly isLagging: boolean;
 }
 
-/** A replica acknowledges every second. This is the default of min-replicas-max-lag. */
+/**
+ * A replica with more lag counts as out of sync. It normally acknowledges every second, and this is the
+ * default of min-replicas-max-lag.
+ */
 const LONGEST_LAG_SECONDS = 10;
 
-/** The replicas that an INFO names. Redis 2.6 wrote slave0:10.0.0.2,6379,online */
+/**
+ * Returns the replicas that an INFO lists. It also reads the format of Redis 2.6,
+ * `slave0:10.0.0.2,6379,online`.
+ */
 export const replicasIn = ({ fields }: Info): readonly Listed[] =>
   [...fields].flatMap(([name, value]) => {
     if (!/^slave\d+$/.test(name)) return [];

@@ -1,5 +1,7 @@
-// What an INFO says about its own server beside role and replicas, and which of its fields are not used.
-// Source: INFO of Redis 2.6 to 8 and Valkey. Boundary: one INFO; facts.ts finds its server.
+// Reads what an INFO says about its own server, such as its version, settings, usage and link, and lists the
+// fields that are not used.
+// Source: INFO of Redis 2.6 to 8 and Valkey. Boundary: it looks at one INFO. servers/facts.ts finds its
+// server.
 import { evictsNothing, fullness } from '../settings/memory';
 import { toCount } from '../sighting';
 import type { Info } from '../sighting';
@@ -15,7 +17,10 @@ const settingNames: readonly (readonly [field: string, setting: string])[] = [
   ['aof_enabled', 'appendonly'],
 ];
 
-/** Valkey also prints redis_version:7.2.4, for old clients. Only it prints server_mode and server_name. */
+/**
+ * Returns the product and version, such as `Valkey 9.1.0`, or null. Valkey also prints redis_version:7.2.4
+ * for old clients, so it is recognised by its own fields, such as server_mode and server_name.
+ */
 export function versionIn({ fields }: Info): string | null {
   const valkey = fields.get('valkey_version');
   const redis = fields.get('redis_version');
@@ -55,7 +60,10 @@ export function usageIn({ fields }: Info): Usage {
   };
 }
 
-/** Replicas and the links of the cluster bus count towards maxclients, too. */
+/**
+ * Whether the server has as many connections as maxclients allows. Replicas and the links of the cluster bus
+ * count, too.
+ */
 function isAtMaxClients({ fields }: Info, settings: Settings): boolean {
   const connections = ['connected_clients', 'connected_slaves', 'cluster_connections'].reduce(
     (sum, name) => sum + (toCount(fields.get(name)) ?? 0),
@@ -64,7 +72,10 @@ function isAtMaxClients({ fields }: Info, settings: Settings): boolean {
   return connections >= (toCount(fields.get('maxclients') ?? settings['maxclients']) || Infinity);
 }
 
-/** A failed save comes last: where its settings are unknown, it is only a guess. */
+/**
+ * Returns why the server refuses writes according to its INFO, or null. A failed save is checked last, since
+ * it is only a guess where the settings are unknown.
+ */
 export function refusalIn(info: Info, settings: Settings): Refusal | null {
   const { fields } = info;
   const isReplica = /^(?:slave|replica)$/.test(fields.get('role') ?? '');
@@ -74,17 +85,21 @@ export function refusalIn(info: Info, settings: Settings): Refusal | null {
   if (fullness(info) > 1 && (evictsNothing(info) || settings['import-mode'] === 'yes')) return 'outOfMemory';
   if (/^(?:waiting-for-sync|failover-in-progress)$/.test(fields.get('master_failover_state') ?? ''))
     return 'handover';
-  // Only Valkey prints this. Redis shows no pause in INFO. That of a migration ends by itself, and must not be cut short.
+  // Only Valkey shows a pause in INFO. The pause of a slot migration ends by itself, and must not be cut
+  // short.
   const isPaused = /^(?:write|all)$/.test(fields.get('paused_actions') ?? '');
   if (isPaused && !fields.get('paused_reason')?.startsWith('slot_migration')) return 'paused';
   if (isAtMaxClients(info, settings)) return 'maxClients';
-  // The field is there only while at least one replica is needed.
+  // INFO has this field only while at least one replica is required.
   const good = toCount(fields.get('min_slaves_good_slaves')) ?? Infinity;
   if (!isReplica && good < Math.max(1, Number(settings['min-replicas-to-write'] ?? 1))) return 'noReplicas';
   const stops = settings['stop-writes-on-bgsave-error'] !== 'no' && settings['save'] !== '';
   return stops && fields.get('rdb_last_bgsave_status') === 'err' ? 'saveFailed' : null;
 }
 
+/**
+ * Returns the state of a replica's link to its master. It counts as down while the replica loads or syncs.
+ */
 export function linkIn({ fields }: Info): Server['link'] {
   if (fields.get('loading') === '1' || fields.get('master_sync_in_progress') === '1') return 'down';
   const status = fields.get('master_link_status');
@@ -112,7 +127,10 @@ const ownFields: ReadonlySet<string> = new Set([
 ]);
 const deploymentFields: ReadonlySet<string> = new Set(ofDeployment.split(' '));
 
-/** Of an unknown server, only the version, the link and the settings that all may share are used. */
+/**
+ * Returns the names of the fields in an INFO that the audit does not use. If its server is `unknown`, only
+ * the version, the link and the settings that all servers may share are used.
+ */
 export function unusedFields({ fields }: Info, whose: 'server' | 'sentinel' | 'unknown'): readonly string[] {
   const isOwnUsed = (name: string): boolean =>
     whose === 'server' ||

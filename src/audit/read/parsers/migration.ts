@@ -1,14 +1,15 @@
-// An atomic slot migration as the texts show it. Boundary: data only; read/parsers/migrations.ts finds them.
+// The type of an atomic slot migration, as the pasted outputs show it.
+// Boundary: read/parsers/migrations.ts finds them.
 
 export interface Migration {
-  /** Empty if only a field of INFO counts it. */
+  /** The ranges of slots that move. Empty if only a counter in INFO shows the migration. */
   readonly slots: readonly (readonly [first: number, last: number])[];
-  /** Names of servers, or null if no text tells. */
+  /** The name of the source server, or null if no output names it. The same holds for `to`, the target. */
   readonly from: string | null;
   readonly to: string | null;
-  /** The end that begins and cancels it: the source on Valkey, the target on Redis. */
+  /** The end that starts the migration and can cancel it: the source on Valkey, the target on Redis. */
   readonly starter: 'source' | 'target';
-  /** retrying: it has failed, and its target tries again until it is cancelled. */
+  /** The state. `retrying` means that it has failed, and its target tries again until it is cancelled. */
   readonly state: 'running' | 'retrying' | 'failed';
 }
 

@@ -1,5 +1,7 @@
-// Atomic slot migrations: CLUSTER GETSLOTMIGRATIONS of Valkey, CLUSTER MIGRATION STATUS of Redis, and the fields that count them.
-// Source: the replies of Valkey 9.1 and Redis 8.8. Boundary: which ones still matter; rules/migrations.ts says what follows.
+// Parses atomic slot migrations: Valkey's CLUSTER GETSLOTMIGRATIONS, Redis's CLUSTER MIGRATION STATUS, and
+// the INFO fields that count them.
+// Source: the replies of Valkey 9.1 and Redis 8.8. Boundary: it decides which ones still matter.
+// findings/migrations.ts says what follows.
 import type { Migration } from './migration';
 import type { Range, Server } from '../topology';
 import type { Line } from '../text/lines';
@@ -16,7 +18,10 @@ const names: ReadonlySet<string> = new Set(`${ofBoth} ${ofValkey} ${ofRedis}`.sp
 
 const sources = { source: 'CLUSTER GETSLOTMIGRATIONS', target: 'CLUSTER MIGRATION STATUS' } as const;
 
-/** A record has at most two lines for each of 12 names, and an error may have line breaks. */
+/**
+ * The most lines of one record. It has at most two for each of 12 names, and an error may contain line
+ * breaks.
+ */
 const MOST_LINES = 32;
 const LOOKED_AT = 400;
 const beginning = /^(?:\d{1,6}[)#]|[ [{"])*(?:name|id)\b/;
@@ -47,7 +52,10 @@ function emptyList(prompt: string, next: number): Taken | null {
   return asked && { next, found: [{ type: 'source', source: sources[asked[1] ? 'source' : 'target'] }] };
 }
 
-/** With RESP3 and --raw, a name and its value share a line. */
+/**
+ * Splits a word that holds a field's name and its value, as in RESP3 with `--raw`. Any other word is returned
+ * as it is.
+ */
 function inTwo(word: Word): readonly Word[] {
   const space = word.isSure ? -1 : word.text.indexOf(' ');
   const name = word.text.slice(0, Math.max(0, space));
@@ -101,7 +109,10 @@ function findingsOf(fields: ReadonlyMap<string, string>, line: number): readonly
   return [{ type: 'source', source: sources[starter] }, { type: 'cluster' }, { type: 'migration', task }];
 }
 
-/** The end that has begun a migration which this INFO or CLUSTER INFO counts. */
+/**
+ * Returns which end starts migrations, if this INFO or CLUSTER INFO shows that one is running, and otherwise
+ * null.
+ */
 function starterIn({ fields }: Info): Migration['starter'] | null {
   const counts = (name: string): boolean => (toCount(fields.get(name)) ?? 0) > 0;
   if (counts('cluster_slot_migration_active_tasks')) return 'target';
@@ -111,7 +122,10 @@ function starterIn({ fields }: Info): Migration['starter'] | null {
 
 type Task = Extract<Scanned, { type: 'migration' }>['task'];
 
-/** Both ends list a task. The one that has begun it decides whether it goes on, and of two texts the later one counts. */
+/**
+ * Returns one record for each migration, since both of its ends list it. The end that started it decides
+ * whether it goes on. Otherwise the later output counts.
+ */
 function latestOf(found: readonly Scanned[]): readonly Task[] {
   const tasks = new Map<string, Task>();
   for (const { task } of allOf(found, 'migration')) {
@@ -122,7 +136,10 @@ function latestOf(found: readonly Scanned[]): readonly Task[] {
   return [...tasks.values()];
 }
 
-/** Those that run, and those that have failed and were not made up for. */
+/**
+ * Returns the migrations that are running, and those that failed and were not repeated. The result is empty
+ * if there are none.
+ */
 export function migrationsIn(
   found: readonly Scanned[],
   servers: readonly Server[],

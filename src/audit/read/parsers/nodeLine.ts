@@ -1,11 +1,13 @@
-// One line of CLUSTER NODES: id address flags master ping-sent pong-received epoch link slots…
-// Source: redis-facts 1.11 and the lines of Redis 3 to 8. Boundary: a whole line; nodes.ts joins broken ones.
+// Parses one line of CLUSTER NODES: id, address, flags, master, ping-sent, pong-received, epoch, link and
+// slots.
+// Source: the lines that Redis 3 to 8 print. Boundary: it needs a whole line. parsers/nodes.ts joins wrapped
+// ones.
 import { withoutRepeats } from '../cluster/ranges';
 import { isHost, isId, isIp, isMask, sighting, toCount, toPort, toRange } from '../sighting';
 import type { SeenOpenSlot, Sighting } from '../sighting';
 import type { Range, Server, UnreadReason } from '../topology';
 
-/** How many words stand before the slots. */
+/** The number of words before the slots. */
 const HEAD = 8;
 
 const flagNames: ReadonlySet<string> = new Set(
@@ -26,7 +28,7 @@ const fields: readonly ((word: string) => boolean)[] = [
   isLink,
 ];
 
-/** Whether a word may stand at that place, counted from 0. */
+/** Whether a word is valid at this position of a CLUSTER NODES line, counted from 0. */
 export const fitsAt = (place: number, word: string): boolean =>
   fields[place]?.(word) ?? (readSlots(word) !== null || readOpenSlot(word) !== null);
 
@@ -40,7 +42,9 @@ const begins: readonly RegExp[] = [
   /^\d{1,15}$/,
 ];
 
-/** Whether a word may stand there that goes on in the next line. */
+/**
+ * Whether a word may be the start of the field at this position, with the rest wrapped into the next line.
+ */
 export function mayBeginAt(place: number, word: string): boolean {
   if (place === HEAD - 1) return ['connected', 'disconnected'].some((link) => link.startsWith(word));
   return (begins[place] ?? /^(?:\d{1,5}-?\d{0,5}|\[[\d<>a-f-]{0,60}\]?)$/).test(word);
@@ -54,7 +58,10 @@ interface Address {
   readonly zone: string | null;
 }
 
-/** ip:port@busPort,hostname,name=value… Redis 3 has no bus port, and the last colon of an IPv6 address ends it. */
+/**
+ * Parses an address of the form `ip:port@busPort,hostname,name=value…`, or returns null. Redis 3 has no bus
+ * port. In an IPv6 address, the last colon begins the port.
+ */
 export function readAddress(word: string): Address | null {
   const [place = '', hostname = '', ...others] = word.split(',');
   const [address = '', bus] = place.split('@');
@@ -78,7 +85,9 @@ export function readAddress(word: string): Address | null {
   };
 }
 
-/** The port is masked, too: <redacted>, x.x.x.x:xxxx. */
+/**
+ * Parses an address in which the port is masked, too, such as `<redacted>` or `x.x.x.x:xxxx`. Its port is 0.
+ */
 function maskedAddress(word: string): Address | null {
   const [host = ''] = word.split(':', 1);
   const isMasked = isHost(host) && isMask(host) && /[x*>\]]$/i.test(word);
@@ -90,14 +99,17 @@ function readSlots(word: string): Range | null {
   return toRange(first, last);
 }
 
-/** [93->-id] is given away, [93-<-id] is on its way here. */
+/** Parses an open slot: `[93->-id]` is migrating to that node, and `[93-<-id]` is being imported from it. */
 function readOpenSlot(word: string): (SeenOpenSlot & { readonly isLeaving: boolean }) | null {
   const [, number, arrow, id = ''] = /^\[(\d{1,5})-([<>])-([0-9a-f]{40})\]$/.exec(word) ?? [];
   const range = toRange(number, number);
   return range && { slot: range[0], id, isLeaving: arrow === '>' };
 }
 
-/** A line may have slots that cannot be read, and still say which server it is. */
+/**
+ * The server that a line describes, and why the line could not be fully read. Both are set if only its slots
+ * are unreadable.
+ */
 export interface ReadNode {
   readonly seen: Sighting | null;
   readonly why: UnreadReason | null;
@@ -139,7 +151,7 @@ function stateOf(flags: readonly string[], isConnected: boolean): Server['state'
   return state ?? (isConnected || flags.includes('myself') ? 'ok' : 'unreachable');
 }
 
-/** The first word that does not fit names the reason. */
+/** Returns why a line is unreadable, from the position of its first invalid word. */
 function reasonAt(place: number, words: readonly string[]): UnreadReason {
   if (place === 0) return 'id';
   if (place >= words.length - 1) return 'cut';

@@ -1,5 +1,6 @@
-// The lines of CLUSTER NODES or of nodes.conf, one after the other, and those that mail has broken in two or more.
-// Boundary: which lines belong together. What one line says is nodeLine.ts.
+// Parses the output of CLUSTER NODES and the file nodes.conf, and joins lines that a mail program has
+// wrapped.
+// Boundary: it decides which lines belong together. nodeLine.ts parses each line.
 import { damageIn, isLogLine } from '../text/damage';
 import { EMPTY_CELL } from '../text/lines';
 import type { Line } from '../text/lines';
@@ -7,10 +8,13 @@ import { fitsAt, mayBeginAt, readNodeLine } from './nodeLine';
 import { allOf } from '../sighting';
 import type { Scanned, SeenOpenSlot, Taken } from '../sighting';
 
-/** Logs put a time and a name in front, and some clients `txt:`. */
+/** The longest prefix before a node's id. Logs put a time and a name there, and some clients `txt:`. */
 const PREFIX = 300;
 const start = /(?:^|[^\da-z])(?=[\da-f]{40} (?:\S{0,600}:\d|\S{0,100}[x*>\]] (?:myself|master|slave)\b))/;
-/** A log's own messages name nodes by id and address, too, and then no flags follow. */
+/**
+ * Matches an id and an address that are followed by flags. Log messages name nodes by id and address, too,
+ * but without flags.
+ */
 const withFlags = /[\da-f]{40} [^\s(]\S{0,600} (?:myself|master|slave|handshake|noflags|noaddr)\b/;
 const isMessage = (text: string): boolean => isLogLine(text) && !withFlags.test(text.slice(0, PREFIX + 700));
 const isLastLine = (text: string): boolean => text.startsWith('vars currentEpoch');
@@ -39,7 +43,10 @@ export function readNodes(lines: readonly Line[], at: number): Taken | null {
   return { next, found: hasServer ? [{ type: 'source', source }, { type: 'cluster' }, ...all] : all };
 }
 
-/** M8. A Valkey replica prints its master's open slots on its own line. */
+/**
+ * Moves the open slots on a replica's line to its master. A Valkey replica prints its master's open slots as
+ * its own (M8).
+ */
 function withMarksAtMaster(found: readonly Scanned[]): readonly Scanned[] {
   const replica = allOf(found, 'server').find(
     ({ seen }) => seen.role === 'replica' && seen.migrating.length + seen.importing.length > 0,
@@ -58,7 +65,10 @@ function withMarksAtMaster(found: readonly Scanned[]): readonly Scanned[] {
   });
 }
 
-/** The file is written when roles or slots change, often before the links are up. So `disconnected` says nothing there. */
+/**
+ * Marks a server as read from nodes.conf, and ignores `disconnected`. The file is written when roles or slots
+ * change, often before the links are up.
+ */
 function asSaved(item: Scanned): Scanned {
   if (item.type !== 'server') return item;
   const { seen } = item;
@@ -68,16 +78,16 @@ function asSaved(item: Scanned): Scanned {
   };
 }
 
-/** CLUSTER REPLICAS has each line in quotes. */
+/** Removes a closing quote. CLUSTER REPLICAS prints each line in quotes. */
 const unquote = (text: string): string => text.replace(/["'],?$/, '');
 
-/** The text from the node's id on, or null if no node's line begins here. */
+/** Returns the text of a line from the node's id on, or null if no node's line begins there. */
 function startsAt(lines: readonly Line[], at: number): string | null {
   const text = lines[at]?.text ?? '';
   const found = start.exec(text.slice(0, PREFIX + 700));
   if (found && found.index < PREFIX)
     return isMessage(text) ? null : unquote(text.slice(found.index + found[0].length));
-  // Broken within the id, right behind it, or within the address.
+  // The line may be wrapped within the id, right after it, or within the address.
   if (!/^(?:[\da-f]{4,40}|[\da-f]{40} [\w.:[\]@-]{1,200})$/.test(text)) return null;
   const more = lines[at + 1]?.text.slice(0, PREFIX) ?? '';
   const whole = text.length === 40 ? `${text} ${more}` : text + more;
@@ -99,14 +109,17 @@ function takeNode(lines: readonly Line[], at: number, text: string): Taken {
   return { next, found };
 }
 
-/** CLUSTER SLOTS begins with two lines of a number each. */
+/** Whether a CLUSTER SLOTS reply begins here, with two lines of one number each. */
 const isSlotsReply = (lines: readonly Line[], at: number): boolean =>
   isLoneSlot(lines[at]?.text ?? '') && isLoneSlot(lines[at + 1]?.text ?? '');
 
 const wordsOf = (text: string): string[] =>
   text.split(' ').filter((word) => word !== '' && word !== EMPTY_CELL);
 
-/** Adds the words of the next line if they go on with the node. The line was broken at a blank, or inside a word. */
+/**
+ * Appends the words of the next line to `words` if they continue the node's line, and returns whether they
+ * do. The line may have been wrapped at a space or inside a word.
+ */
 function append(words: string[], more: readonly string[]): boolean {
   const place = words.length - 1;
   const last = words[place] ?? '';
@@ -125,5 +138,8 @@ function append(words: string[], more: readonly string[]): boolean {
 const goesOn = (words: readonly string[], from: number): boolean =>
   words.every((word, i) => fitsAt(from + i, word) || (i === words.length - 1 && mayBeginAt(from + i, word)));
 
-/** `0-54` and `60` are more likely 0-5460 than a range and a slot that stands alone. */
+/**
+ * Whether a word is a single number. At a line break, `0-54` and `60` are more likely 0-5460 than a range and
+ * a single slot.
+ */
 const isLoneSlot = (word: string): boolean => /^\d+$/.test(word);

@@ -1,5 +1,6 @@
-// Replies that are lists: SHARDS, SLOTS, ROLE, SENTINEL and CONFIG GET, one after the other in a run of lines.
-// Boundary: finds where each begins. Lines that belong to none are prose, or are returned as unread.
+// Finds the array replies in a sequence of lines (CLUSTER SHARDS and SLOTS, ROLE, SENTINEL, CONFIG GET), and
+// passes each to its parser.
+// Boundary: lines that belong to no reply count as prose, or are returned as unread.
 import { readConfig } from './config';
 import { damageIn, isProse } from '../text/damage';
 import { isErrorReply } from './errors';
@@ -12,6 +13,7 @@ import { ownerIn } from '../text/title';
 import { wordsIn } from '../text/words';
 import type { Word } from '../text/words';
 
+/** Parses all array replies in these lines. `prompt` is the command line above them, or empty. */
 export function readReplies(lines: readonly Line[], prompt: string): readonly Scanned[] {
   const words = wordsIn(lines);
   const found: Scanned[] = [];

@@ -1,5 +1,6 @@
-// The names in CLUSTER SHARDS, in SENTINEL's replies and in redis.conf, by which their values are found.
-// Source: the replies of Redis 2.8 to 8 and Valkey, CONFIG GET * of 7.0. Boundary: words only.
+// The known field names of CLUSTER SHARDS and SENTINEL replies, and the parameter names of redis.conf.
+// Parsers use them to tell names from values.
+// Source: the replies of Redis 2.8 to 8 and Valkey, and CONFIG GET * of 7.0.
 
 const ofShards =
   'slots nodes id port tls-port ip endpoint hostname role replication-offset health availability-zone';
@@ -16,7 +17,10 @@ export const isSentinelName = (word: string): boolean => sentinelNames.has(word)
 
 export const isRecordName = (word: string): boolean => recordNames.has(word);
 
-/** Newer sentinels have names that are not listed here. */
+/**
+ * Whether a word has the form of a field name, such as `last-ping-sent`. Newer sentinels have fields that are
+ * not listed here.
+ */
 export const isDashed = (word: string): boolean => /^[a-z]{1,40}(?:-[a-z\d]{1,40}){1,8}$/.test(word);
 
 const families =
@@ -38,17 +42,20 @@ const others: ReadonlySet<string> = new Set(
   ).split(' '),
 );
 
-/** A title such as replica-1 is no parameter. */
+/** Whether a word ends in a number, like the title `replica-1`, and so is not a parameter. */
 const isNumbered = (word: string): boolean => /-\d+$/.test(word);
 
-/** Whether a parameter's name is one that no other program has. `port` and `timeout` say nothing. */
+/** Whether a word is a parameter that only Redis has. `port` and `timeout` could belong to any program. */
 export const isRelevantParameter = (word: string): boolean =>
   relevant.has(word) ||
   (isDashed(word) && !isNumbered(word) && beginnings.some((beginning) => word.startsWith(beginning)));
 
 export const isParameter = (word: string): boolean => others.has(word) || isRelevantParameter(word);
 
-/** Newer versions and modules have names that are not listed here: search-_free-resource-on-thread, lua.enable-insecure-api. */
+/**
+ * Whether a word is a known parameter, or looks like one. Newer versions and modules have names that are not
+ * listed here, such as `search-_free-resource-on-thread` and `lua.enable-insecure-api`.
+ */
 export const mayBeParameter = (word: string): boolean =>
   isParameter(word) ||
   (word.length <= 80 && /^[a-z][a-z\d]*[._-][\w.-]*[a-z][a-z\d]*$/.test(word) && !isNumbered(word));

@@ -1,5 +1,6 @@
-// The short replies to ROLE and SENTINEL get-master-addr-by-name. Their values have no names, so the command above tells what they are.
-// Boundary: ROLE becomes the fields that INFO has for the same facts.
+// Parses the short replies to ROLE and SENTINEL get-master-addr-by-name. Their values have no names, so they
+// are recognised by the command above.
+// Boundary: ROLE is converted to the fields that INFO has for the same facts.
 import { unknownWatch } from './info';
 import { sighting, toCount, toPort } from '../sighting';
 import type { Taken } from '../sighting';

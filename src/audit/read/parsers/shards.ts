@@ -1,5 +1,5 @@
-// CLUSTER SHARDS and CLUSTER SLOTS: ranges of slots, each with the servers that have them.
-// Boundary: from the words of a reply; words.ts makes them.
+// Parses the replies to CLUSTER SHARDS and CLUSTER SLOTS: ranges of slots, each with its servers.
+// Boundary: it works on the words of a reply, which words.ts makes.
 import { afterGaps, readPairs } from '../text/pairs';
 import { withoutRepeats } from '../cluster/ranges';
 import { isRecordName, isRelevantParameter } from './replyNames';
@@ -13,7 +13,10 @@ const ofNode: ReadonlySet<string> = new Set(
 );
 const isNodeName = (word: string): boolean => ofNode.has(word);
 
-/** A text may begin in the middle of a shard, so its slots are not known. */
+/**
+ * Parses one shard of CLUSTER SHARDS at the word `at`, or returns null. If the text begins in the middle of a
+ * shard, its slots are unknown.
+ */
 export function readShard(words: readonly Word[], at: number): Taken | null {
   const hasSlots = words[at]?.text === 'slots';
   const numbers = hasSlots ? numbersFrom(words, at + 1) : { next: at, values: [] };
@@ -24,13 +27,13 @@ export function readShard(words: readonly Word[], at: number): Taken | null {
   if (!hasSlots && nodes.length === 0) return null;
   const ranges = rangesOf(numbers.values);
   const masters = nodes.filter(({ role }) => role === 'master');
-  // A replaced master stays online until it is marked as failed. Its successor has got at least as far.
+  // A replaced master stays online until it is marked as failed. Its successor's offset is at least as high.
   const online = masters.filter(({ state }) => state === 'ok');
   const owner = online.toSorted((a, b) => (b.offset ?? 0) - (a.offset ?? 0))[0] ?? masters[0];
   const found: Scanned[] = nodes.map((node) => {
     const master = node.role === 'replica' && owner?.id ? { id: owner.id } : null;
     const slots = hasSlots ? (node === owner ? (ranges ?? []) : []) : null;
-    // A replica with offset 0 is called loading, also if its master has never written anything.
+    // A replica with offset 0 is reported as loading, even if its master has never written anything.
     const link = owner?.offset === 0 && owner.state === 'ok' ? null : node.link;
     const mayBeLoading = link !== node.link && master !== null;
     const seen = { ...node, master, slots, link, ...(mayBeLoading && { mayBeLoading }) };
@@ -50,7 +53,7 @@ function numbersFrom(words: readonly Word[], at: number): { next: number; values
   return { next, values };
 }
 
-/** Null if one of them is no range. */
+/** Converts a flat list of first and last slots to ranges. Returns null if a pair is not a valid range. */
 function rangesOf(numbers: readonly string[]): readonly Range[] | null {
   const firsts = numbers.filter((_, i) => i % 2 === 0);
   const ranges = firsts
@@ -95,13 +98,16 @@ function nodeOf(line: number, fields: ReadonlyMap<string, string>): Sighting {
   });
 }
 
-/** The reply has an entry for each range, so it names a master with several ranges several times. */
+/**
+ * Parses a CLUSTER SLOTS reply at the word `at`, or returns null. The reply has an entry for each range, so
+ * the entries of one master are merged.
+ */
 export function readSlots(words: readonly Word[], at: number): Taken | null {
   const servers = new Map<string, { readonly seen: Sighting; readonly slots: Range[] }>();
   let next = at;
   for (let entry = slotsEntry(words, at); entry; entry = slotsEntry(words, afterValues(words, next))) {
     const { range, master, replicas } = entry;
-    // The same reply once more.
+    // A second entry for slot 0 begins another copy of the reply.
     if (range[0] === 0 && [...servers.values()].some(({ slots }) => slots.some(([first]) => first === 0)))
       break;
     const reference = master.id ? { id: master.id } : { host: master.host, port: master.port };
@@ -122,7 +128,10 @@ export function readSlots(words: readonly Word[], at: number): Taken | null {
   return { next, found: [{ type: 'source', source: 'CLUSTER SLOTS' }, { type: 'cluster' }, ...found] };
 }
 
-/** first last (host port id [name value…])… where Redis 3 has no id, and a host may be nil. */
+/**
+ * Parses one entry of CLUSTER SLOTS: `first last (host port id [name value…])…`. Redis 3 has no id, and a
+ * host may be nil.
+ */
 function slotsEntry(words: readonly Word[], at: number) {
   const second = afterGaps(words, at + 1);
   const range = toRange(words[at]?.text, words[second]?.text);
@@ -164,7 +173,7 @@ function slotsNode(words: readonly Word[], at: number): { seen: Sighting; next: 
   };
 }
 
-/** Empty lists and hosts are empty values here. */
+/** Returns the index of the next word that is not empty. Empty lists and nil hosts are empty words here. */
 function afterValues(words: readonly Word[], at: number): number {
   let next = at;
   while (words[next]?.text === '') next++;

@@ -1,4 +1,5 @@
-// The lines between the parts of a text that was pasted in parts. Boundary: supersede.ts writes them, and pastes.ts reads them.
+// The comment lines that separate the pastes in a text that was pasted in several steps.
+// Boundary: supersede.ts writes them, and pastes.ts reads them.
 
 export const LATER = '# Pasted later:';
 export const CHANGED = '# Pasted later, after a change:';

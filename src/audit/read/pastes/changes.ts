@@ -1,5 +1,5 @@
-// Where a later text says something else than an earlier one: about roles, masters, health or addresses.
-// Boundary: only what both state outright. supersede.ts decides what is taken out.
+// Detects where a later paste contradicts an earlier one about roles, masters, health or addresses.
+// Boundary: it compares only what both state outright. supersede.ts decides what is removed.
 import { withHeadings } from '../text/headings';
 import { merge } from '../servers/merge';
 import type { Merged } from '../servers/merge';
@@ -10,11 +10,11 @@ import type { Scanned, Sighting } from '../sighting';
 
 export interface Changes {
   readonly hasChanged: boolean;
-  /** Lines of the earlier text that give a server another role or master. */
+  /** The numbers of the earlier paste's lines that give a server another role or master. */
   readonly otherRoles: readonly number[];
 }
 
-/** `found` is of both texts, and the later one begins at `firstLine`. */
+/** Compares two pastes. `items` were scanned from both, and the later one begins at the line `firstLine`. */
 export function changesIn(items: readonly Scanned[], firstLine: number): Changes {
   const found = withHeadings(items);
   const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
@@ -23,7 +23,7 @@ export function changesIn(items: readonly Scanned[], firstLine: number): Changes
   const old = stated.filter(({ seen }) => seen.line < firstLine);
   const now = new Map(stated.flatMap(({ seen, index }) => (seen.line < firstLine ? [] : [[index, seen]])));
   const masterOf = ({ master }: Sighting): number | undefined => (master ? find(master) : undefined);
-  // Sentinels give a master's name to its successor.
+  // Sentinels watch a master's successor under the same name.
   const watched = new Map(
     [...now].flatMap(([index, { group, role }]) => (group && role === 'master' ? [[group, index]] : [])),
   );
@@ -62,7 +62,10 @@ export function changesIn(items: readonly Scanned[], firstLine: number): Changes
   };
 }
 
-/** A master that was none before, or a link that is newly down: its master may have died since. */
+/**
+ * Whether the later paste has a master that was none before, or a link that is newly down, whose master may
+ * have died since.
+ */
 function hasOtherMaster(
   old: Merged['sightings'],
   now: ReadonlyMap<number, Sighting>,
@@ -81,7 +84,7 @@ function hasOtherMaster(
   });
 }
 
-/** By CLUSTER INFO, or by a table of pods. */
+/** Whether the pastes differ in whether CLUSTER INFO has failed slots, or in whether a pod has stopped. */
 function hasOtherSummary(found: readonly Scanned[], firstLine: number, hasFailedOwner: boolean): boolean {
   const states = [
     ...allOf(found, 'info').map(({ info: { line, fields } }) => ({

@@ -1,5 +1,6 @@
 // Finds a second deployment in a text, which must not be merged with the first.
-// Boundary: only what nothing links. A lone second master may be a former one, and stays for the verdict to name.
+// Boundary: it reports only servers that nothing links to the first. A lone second master may be a former
+// one, and is left for the verdict.
 import { replicasIn } from '../parsers/info';
 import type { Merged } from '../servers/merge';
 import { markOf } from '../servers/owners';
@@ -25,7 +26,10 @@ export const secondDeploymentIn = (
       second('clusters', secondClusterLine(found)))
     : second('groups', secondGroupLine(found, merged));
 
-/** Finds the output of sentinels beside a cluster. Those that watch one of its nodes have been taken out before. */
+/**
+ * Returns the first line of sentinel output beside a cluster. Sentinels that watch one of its nodes have been
+ * removed before.
+ */
 function sentinelLine(found: readonly Scanned[]): number | undefined {
   const first = found.findIndex(
     (one) => one.type === 'watched' || (one.type === 'source' && /^sentinel/i.test(one.source)),
@@ -35,7 +39,10 @@ function sentinelLine(found: readonly Scanned[]): number | undefined {
   return next?.type === 'server' ? next.seen.line : next?.type === 'sentinel' ? next.line : undefined;
 }
 
-/** A node of the list may have been started without cluster-enabled. Providers hide their shards behind a 0. */
+/**
+ * Returns the line of an INFO with cluster_enabled:0 from a server outside the cluster. A listed node may
+ * just have been started without cluster-enabled, and providers that hide their shards print 0, too.
+ */
 function standaloneLine(found: readonly Scanned[], locate: Locate): number | undefined {
   const owners = allOf(found, 'server').filter(({ seen }) => seen.slots?.length);
   if (new Set(owners.map(({ seen }) => seen.id)).size < 2) return undefined;
@@ -47,12 +54,15 @@ function standaloneLine(found: readonly Scanned[], locate: Locate): number | und
 const slotsIn = ({ slots }: Sighting): number =>
   (slots ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-/** Outputs of any format, also with no line between them: each gives away all slots, and their masters have nothing in common. */
+/**
+ * Returns the line where a second cluster begins, in any format and even without a line between the two. Each
+ * cluster assigns all slots, and they have no node in common.
+ */
 function secondClusterLine(found: readonly Scanned[]): number | undefined {
   const nodes = allOf(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : seen));
   const ids = new Set(nodes.map(({ id }) => id));
   const addresses = new Set(nodes.map(({ host, port }) => `${host} ${port}`));
-  // Views of one cluster repeat their nodes. Of `myself` lines alone, two may claim the same slots.
+  // Views of one cluster repeat their nodes. If there are only `myself` lines, two may claim the same slots.
   if (ids.size < nodes.length || addresses.size < nodes.length || nodes.every(({ isOwn }) => isOwn))
     return undefined;
   const owners = nodes.filter((seen) => seen.state === 'ok' && slotsIn(seen) > 0);
@@ -62,7 +72,10 @@ function secondClusterLine(found: readonly Scanned[]): number | undefined {
   return outputs > 1 && sum >= 2 * SLOTS ? owners[sums.findIndex((each) => each > SLOTS)]?.line : undefined;
 }
 
-/** Two running masters, each with replicas, and no text names a server of both or a history that they share. */
+/**
+ * Returns the line of a second running master with replicas, if no output links it to the first by a server
+ * or a replication id.
+ */
 function secondGroupLine(
   found: readonly Scanned[],
   { servers, sightings, find }: Merged,
@@ -93,13 +106,15 @@ function secondGroupLine(
   return heads.find(([index]) => topOf(index) !== topOf(first))?.[1].line;
 }
 
-/** A promoted replica keeps the id of its old master as the second one. */
+/**
+ * Returns the replication ids in an INFO. A promoted replica keeps that of its old master as the second one.
+ */
 const historiesOf = ({ fields }: Info): readonly string[] =>
   ['master_replid', 'master_replid2']
     .flatMap((name) => fields.get(name) ?? [])
     .filter((id) => /[^0]/.test(id));
 
-/** The server that printed the INFO, or one of its group. */
+/** Returns the index of the server that printed the INFO, or else of its master or one of its replicas. */
 const serverOf = (info: Info, find: Merged['find']): number | undefined =>
   [
     { runId: markOf(info) },

@@ -1,5 +1,5 @@
-// The rows of a kubectl table that a later table replaces.
-// Boundary: finds their lines. supersede.ts takes them out.
+// Finds the rows of a kubectl table that a later table replaces.
+// Boundary: it only returns their line numbers. supersede.ts removes them.
 import type { LineBlock } from '../text/scan';
 import { allOf } from '../sighting';
 import type { Scanned } from '../sighting';
@@ -9,7 +9,10 @@ export const rowsIn = (found: readonly Scanned[]): readonly string[] => [
   ...allOf(found, 'kubeNode').map(({ node }) => node.name),
 ];
 
-/** A table may list only some pods or nodes, so it outdates rows. One without hosts or zones leaves those that have them. */
+/**
+ * Returns the line numbers of the rows that the `later` items replace. A later table may list only some pods
+ * or nodes, so rows are replaced one by one. A row without a host or zone does not replace one that has it.
+ */
 export function outdatedRows({ found, lines }: LineBlock, later: readonly Scanned[]): readonly number[] {
   const placedIn = (all: readonly Scanned[]) =>
     new Set(

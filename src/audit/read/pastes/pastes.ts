@@ -1,5 +1,5 @@
-// A text that was pasted in parts has a line between them. What stands above it may no longer be true.
-// Boundary: reads these lines. supersede.ts writes them, and audit/earlier.ts states what is assumed.
+// Handles a text that was pasted in several steps. What is above a separator line may no longer be true.
+// Boundary: supersede.ts writes these lines, and verdict/earlier.ts states what is assumed.
 import { CHANGED, isBreak } from './breaks';
 import type { Line } from '../text/lines';
 import { podFinder } from '../hosts/placement';
@@ -8,11 +8,13 @@ import { allOf, isIp } from '../sighting';
 import type { Scanned, Pod, Sighting } from '../sighting';
 import type { Earlier, SourceName } from '../topology';
 
-/** Settings and placement outlast a failover. */
+/** Whether this kind of output is still true after a failover. That holds for settings and placement. */
 export const isLasting = (source: SourceName): boolean =>
   source === 'CONFIG GET' || /^kubectl|\.conf$/.test(source);
 
-/** What later parts say about servers. */
+/**
+ * Creates a lookup that returns, for a line number, what the pastes after that line's own say about servers.
+ */
 function seenAfter(found: readonly Scanned[], lines: readonly Line[]): (line: number) => readonly Sighting[] {
   const breaks = lines.filter(({ text }) => isBreak(text)).map(({ number }) => number);
   const all = allOf(found, 'server').flatMap(({ seen }) => (seen.role === null || seen.isSaved ? [] : seen));
@@ -25,7 +27,10 @@ function seenAfter(found: readonly Scanned[], lines: readonly Line[]): (line: nu
   };
 }
 
-/** Pods and nodes that are down in a table, and whose servers run by a later output, count as ready. Their placement stays. */
+/**
+ * Marks pods and Kubernetes nodes as ready if a table shows them down, but a later paste shows their servers
+ * running. Their placement stays.
+ */
 export function withLaterHealth(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
   if (!lines.some(({ text }) => isBreak(text))) return found;
   const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
@@ -43,13 +48,16 @@ export function withLaterHealth(found: readonly Scanned[], lines: readonly Line[
       return runningAfter(one.line).some((pod) => pod?.node === one.node.name)
         ? { ...one, node: { ...one.node, isReady: true } }
         : one;
-    // A pod that only is not ready, or has a container left, is no contradiction to a server that runs.
+    // A pod that is merely not ready, or still has one container, does not contradict a running server.
     if (one.type !== 'pod' || one.pod.state !== 'stopped' || one.pod.isPartlyUp) return one;
     return runningAfter(one.line).includes(one.pod) ? { ...one, pod: { ...one.pod, state: 'ready' } } : one;
   });
 }
 
-/** Nothing if the text was pasted at once. `recalled`: outputs that are gone, and whose replicas still count. */
+/**
+ * Describes the outputs from earlier pastes that still count. The result is empty if the text was pasted at
+ * once. `recalled` are outputs that were removed, but whose replicas still count.
+ */
 export function earlierIn(
   found: readonly Scanned[],
   lines: readonly Line[],
@@ -81,7 +89,9 @@ export function earlierIn(
     : {};
 }
 
-/** Of lines between pastes that have nothing left between them, one stays. */
+/**
+ * Removes separator lines that have no output before them or between them. Of several in a row, one stays.
+ */
 export function withoutEmptyParts(lines: readonly string[]): readonly string[] {
   const kept: string[] = [];
   for (const line of lines) {

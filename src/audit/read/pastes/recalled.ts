@@ -1,5 +1,7 @@
-// A server's own settings outlast a change of roles, although the output that showed them is taken out. A comment line keeps them.
-// Boundary: writes and reads these lines. Any output of a running server counts before them; facts.ts sees to that.
+// Keeps a server's settings in a comment line when a later paste removes the output that showed them, since
+// they outlast a change of roles.
+// Boundary: it writes and reads these lines. servers/facts.ts lets any output of a running server override
+// them.
 import type { Line } from '../text/lines';
 import { merge } from '../servers/merge';
 import { allOf, sighting } from '../sighting';
@@ -7,22 +9,29 @@ import type { Scanned, HostAndPort } from '../sighting';
 import type { ServerGroup } from '../sentinel/watched';
 import type { Server, Settings, SourceName } from '../topology';
 
+/** A server's settings from an output that was removed, as a `# Known from an older …` line keeps them. */
 export interface Recalled {
   readonly line: number;
   readonly source: SourceName;
-  /** Null if no text had its address. */
+  /** The server's address, or null if no output had it. */
   readonly place: HostAndPort | null;
   readonly settings: Settings;
 }
 
-/** Those that INFO and SENTINEL replicas show. A newer CLUSTER NODES says anew who is flagged `nofailover`. */
+/**
+ * The settings to keep, which INFO and SENTINEL replicas show. `nofailover` is not among them, since a newer
+ * CLUSTER NODES has it again.
+ */
 const lasting = ['replica-priority', 'maxmemory', 'maxmemory-policy', 'appendonly'];
 const recalledLine = /^# Known from an older (INFO|SENTINEL replicas): (?:\?|(\S+):(\d{1,5})) (.+)$/;
 
 const addressOf = ({ ip, hostname, port }: Server): string =>
   ip || hostname ? `${ip || hostname}:${port}` : '?';
 
-/** Lines for the settings of `before` that are not the same in `left`, and that `later` does not give anew. */
+/**
+ * Returns the comment lines that keep the settings which would be lost: those in `before` that differ in what
+ * is `left` of the old text, and that the `later` paste does not have.
+ */
 export function recalledLines(
   source: SourceName,
   { before, left, later }: Readonly<Record<'before' | 'left' | 'later', readonly Server[]>>,
@@ -34,7 +43,7 @@ export function recalledLines(
   return before.flatMap((server) => {
     const address = addressOf(server);
     const { settings } = server;
-    // Without an address it may be the new master, unless it cannot be promoted.
+    // A server without an address may be the new master, unless it cannot be promoted.
     if (address === '?' && settings['replica-priority'] !== '0') return [];
     const lost = lasting.filter(
       (name) =>
@@ -57,7 +66,10 @@ export const recalledIn = (lines: readonly Line[]): readonly Recalled[] =>
     return [{ line, source, place, settings: Object.fromEntries(entries) }];
   });
 
-/** Sentinels keep their replicas through a failover. So those that they count, and that no text lists, are the recalled ones. */
+/**
+ * Returns sightings for the replicas that the sentinels count but no output lists, taken from the recalled
+ * servers. Sentinels keep their replicas through a failover.
+ */
 export function recalledReplicas(
   recalled: readonly Recalled[],
   found: readonly Scanned[],

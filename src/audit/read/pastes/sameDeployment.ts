@@ -1,5 +1,6 @@
-// Whether a later text is about the deployment of an earlier one, and which of their servers are the same.
-// Boundary: compares ids, addresses and names. supersede.ts joins the texts.
+// Decides whether a later paste is about the same deployment as an earlier one, and which of their servers
+// are the same.
+// Boundary: it compares ids, addresses and names. supersede.ts joins the texts.
 import { listensAt } from '../sentinel/watchedNodes';
 import { firstLabel, isLocal } from '../sighting';
 import type { Server, Topology } from '../topology';
@@ -16,11 +17,14 @@ const addressesOf = ({ ip, hostname, port }: Member): readonly string[] =>
 
 const hasAddress = (one: Member): boolean => hasIp(one) || hasName(one);
 
-/** A master and one of its replicas. A text with less may show another part of the same group. */
+/**
+ * Whether a topology has the addresses of a master and of a replica. One with less may show another part of
+ * the same group.
+ */
 const showsGroup = ({ servers }: Topology): boolean =>
   ['master', 'replica'].every((role) => servers.some((one) => one.role === role && hasAddress(one)));
 
-/** Whether texts without a common address would have one, if they were about the same servers. */
+/** Whether the two topologies would have to share an address if they were about the same servers. */
 function mustOverlap(earlier: Topology, later: Topology): boolean {
   if (earlier.deployment === 'cluster' || later.deployment === 'cluster')
     return [earlier, later].every(
@@ -40,7 +44,7 @@ function watchesNodeOf({ servers, watched }: Topology, cluster: Topology): boole
   return address !== undefined && cluster.servers.some((node) => listensAt(node, address));
 }
 
-/** False only if the texts prove it. */
+/** Whether two topologies may be the same deployment. It is false only if they prove otherwise. */
 export function isSameDeployment(earlier: Topology, later: Topology): boolean {
   const kinds = new Set([earlier.deployment, later.deployment]);
   if (kinds.has('cluster') && kinds.has('sentinel'))
@@ -64,7 +68,10 @@ export function isSameDeployment(earlier: Topology, later: Topology): boolean {
   return !isComparable || !mustOverlap(earlier, later);
 }
 
-/** The later name of each server by its earlier one. A table of pods, for one, gives them other names. */
+/**
+ * Maps each server's name in the earlier topology to its name in the later one. A table of pods, for example,
+ * changes the names.
+ */
 export function laterNames(earlier: Topology, later: Topology): ReadonlyMap<string, string> {
   const keysOf = (server: Server) => [...(server.id ? [server.id] : []), ...addressesOf(server)];
   const names = new Map(later.servers.flatMap((one) => keysOf(one).map((key) => [key, one.name] as const)));

@@ -1,5 +1,7 @@
-// Adds a later text to an earlier one about the same deployment, and takes out the outputs that it outdates.
-// Boundary: text in, text out. Within one text the order of outputs says little; between two pastes it is known.
+// Appends a later paste to an earlier one about the same deployment, and removes the outputs that it
+// supersedes.
+// Boundary: it takes and returns text. The order of outputs within one paste says little, but that of two
+// pastes is known.
 import { changesIn } from './changes';
 import { viewsIn } from '../cluster/clusterViews';
 import type { ClusterView } from '../cluster/clusterViews';
@@ -21,9 +23,12 @@ import type { Server, SourceName } from '../topology';
 
 interface Output extends LineBlock {
   readonly sources: readonly SourceName[];
-  /** The prompt or title above. */
+  /** The prompt or title above the output. */
   readonly heading: LineBlock | null;
-  /** The address in it; '' if it has none, or one that every server has. */
+  /**
+   * The address in that heading. Empty if it has none, or only one that every server has, such as
+   * 127.0.0.1:6379.
+   */
   readonly owner: string;
 }
 
@@ -53,7 +58,7 @@ function outputsIn(text: string): readonly Output[] {
     }
     const sources = allOf(found, 'source').map(({ source }) => source);
     if (sources.length === 0) continue;
-    // A second output below one heading may be of any server.
+    // A second output below one heading may be from any server.
     const owner = outputs.at(-1)?.heading === heading ? '' : addressIn(heading);
     outputs.push({ found, lines: [...asides, ...lines], sources, heading, owner });
     asides = [];
@@ -74,13 +79,20 @@ const slotsIn = (found: readonly Scanned[]): number =>
     0,
   );
 
-/** A script asks one node after the other within this time. */
+/**
+ * Views that are closer in time count as simultaneous. A script asks one node after the other within this
+ * time.
+ */
 const SAME_INSTANT_MS = 3000;
 
 const clockOf = (views: readonly ClusterView[]): number =>
   views.flatMap(({ nodes }) => nodes).reduce((most, { heardAtMs = 0 }) => Math.max(most, heardAtMs), 0);
 
-/** The view of another node at the same instant. Or one suspects the other, and both are needed to tell a partition from a death. */
+/**
+ * Whether a later cluster view complements the earlier one instead of replacing it. It does if it is another
+ * node's view at the same instant, shows a stale import, or if one node suspects the other: both are then
+ * needed to tell a partition from a death.
+ */
 function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[]): boolean {
   const before = viewsIn(earlier);
   const after = viewsIn(later);
@@ -92,7 +104,7 @@ function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[])
   return views.some(({ nodes }) => nodes.some(({ id, state }) => state === 'fail?' && asked.has(id)));
 }
 
-/** These fields come and go with the role and the link. */
+/** Matches the INFO fields that appear and disappear with the role and the link. */
 const ofReplication = /^(?:master_|slave|repl|second_|min_slaves)/;
 
 function outdatesInfo({ fields: later }: Info, { fields: earlier }: Info, isSameOwner: boolean): boolean {
@@ -104,14 +116,19 @@ function outdatesInfo({ fields: later }: Info, { fields: earlier }: Info, isSame
   );
 }
 
-/** The masters that a sentinel's reply lists, or else the one that it was asked about. */
+/**
+ * Returns the names of the masters that a sentinel's reply lists, or else of the one that it was asked about.
+ */
 function mastersIn({ found, heading }: Output): readonly string[] {
   const listed = allOf(found, 'watched').map(({ watched }) => watched.name);
   const asked = /sentinel (?:replicas|slaves|sentinels) "?([^\s"]+)/i.exec(heading?.lines[0]?.text ?? '');
   return listed.length > 0 ? listed : (asked?.slice(1) ?? []);
 }
 
-/** Sentinels may differ, so the reply of another one stays. So does one about another master. */
+/**
+ * Whether a later SENTINEL reply replaces an earlier one. It does not if it is from another sentinel, which
+ * may differ, or about another master.
+ */
 function outdatesReply(later: Output, earlier: Output): boolean {
   const masters = mastersIn(later);
   return (
@@ -156,7 +173,7 @@ function serversIn(text: string): readonly Server[] {
   return 'why' in topology ? [] : topology.servers;
 }
 
-/** Role, master and health of each server, by its address. */
+/** Returns the role, master and health of each server in a text as one string, by its address. */
 function statesIn(text: string): ReadonlyMap<string, string> {
   const servers = serversIn(text);
   const addresses = new Map(
@@ -170,7 +187,10 @@ function statesIn(text: string): ReadonlyMap<string, string> {
   );
 }
 
-/** After a failover or a repair, what servers said before it would outweigh the later list. */
+/**
+ * Returns those of the `others` that contradict the later paste, if that shows a change. After a failover or
+ * a repair, what servers said before would otherwise outweigh the later list.
+ */
 function contradicted(
   outdated: readonly Output[],
   others: readonly Output[],
@@ -190,7 +210,10 @@ function contradicted(
 const isList = ({ sources }: Output): boolean =>
   sources.some((source) => clusterLists.has(source) || source.startsWith('SENTINEL'));
 
-/** The first reply about a master names a former replica, which answers as a master. Beside another reply, it may be a second opinion. */
+/**
+ * Whether a first SENTINEL masters reply shows a failover: it names a former replica, which answers as a
+ * master. If there is an earlier reply, the new one may just be a second opinion.
+ */
 function showsFailover(old: readonly Output[], added: readonly Output[]): boolean {
   const found = foundIn(added.filter(({ sources }) => sources.includes('SENTINEL masters')));
   const watches = allOf(found, 'watched');
@@ -205,7 +228,10 @@ function showsFailover(old: readonly Output[], added: readonly Output[]): boolea
   );
 }
 
-/** The first list of a sentinel's replicas has the former master, and lacks a former replica that another one follows. */
+/**
+ * Whether a new SENTINEL replicas reply shows a failover: it lists the former master as a replica, and a
+ * former replica is now the master.
+ */
 function listsFormerMaster(old: readonly Output[], added: readonly Output[]): boolean {
   const now = serversIn(textOf(added.filter(({ sources }) => sources.includes('SENTINEL replicas'))));
   if (now.length === 0) return false;
@@ -217,11 +243,14 @@ function listsFormerMaster(old: readonly Output[], added: readonly Output[]): bo
   );
 }
 
-/** The outputs that a later one of their kind replaces, and with them those that contradict it. */
+/**
+ * Returns the old outputs to remove: those that a later output of the same kind replaces, and those that
+ * contradict it.
+ */
 function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
   const added = outputsIn(later);
   const outdated = old.filter((one) => one.sources.every((source) => isOutdated(one, source, added)));
-  // The INFO of one server cannot stand in for a list of all.
+  // The INFO of one server cannot replace a list of all.
   const others = old.filter((one) => !outdated.includes(one) && (!isList(one) || added.some(isList)));
   const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
   const isOvertaken =
@@ -230,7 +259,10 @@ function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<n
   return new Set([...outdated, ...overtaken, ...contradicted(outdated, others, later)]);
 }
 
-/** `hasSuperseded`: something of the earlier text has been taken out. */
+/**
+ * Appends a later paste to the earlier text, below a separator line, and removes what it supersedes.
+ * `hasSuperseded` says whether anything was removed.
+ */
 export function withLaterText(
   earlier: string,
   later: string,

@@ -1,5 +1,5 @@
-// Replicas that the sentinels only count, matched to addresses that have refused a connection.
-// Boundary: sightings. audit/members.ts lists the match as a guess.
+// Matches replicas that the sentinels count but do not list to addresses that have refused a connection.
+// Boundary: it only adds sightings. verdict/members.ts lists the match as a guess.
 import { directoryOf } from '../servers/directory';
 import type { Line } from '../text/lines';
 import { merge } from '../servers/merge';
@@ -24,7 +24,11 @@ export function mergeWithRefused(sightings: readonly Sighting[], known: Known): 
   return refused.length > 0 ? merge([...sightings, ...refused]) : merged;
 }
 
-/** None if an address may be something else: a sentinel, a server of another master, or a known one under another name. */
+/**
+ * Returns a sighting of an unreachable replica for each unknown address that refused a connection. Returns
+ * none if an address may be something else: a sentinel, a server of another master, or a known server under
+ * another name.
+ */
 function refusedReplicas(
   { lines, group, sentinels, findPod }: Known,
   { servers }: Merged,

@@ -1,5 +1,6 @@
-// SENTINEL masters, master, replicas, slaves and sentinels: records of names and values that begin with `name`.
-// Boundary: from the words of a reply. watched.ts chooses among several masters.
+// Parses the replies to SENTINEL masters, master, replicas, slaves and sentinels: records of names and values
+// that begin with `name`.
+// Boundary: it works on the words of a reply. watched.ts chooses among several masters.
 import { readPairs } from '../text/pairs';
 import { isDashed, isSentinelName, isRelevantParameter } from '../parsers/replyNames';
 import { isHost, sighting, toCount, toPort } from '../sighting';
@@ -7,7 +8,10 @@ import type { Scanned, Sighting, Taken } from '../sighting';
 import type { Server, Settings } from '../topology';
 import type { Word } from '../text/words';
 
-/** A sentinel sends a hello message every 2 s, and is pinged every second. */
+/**
+ * The age up to which a hello message counts as recent. A sentinel sends one every 2 s, and is pinged every
+ * second.
+ */
 const RECENT_HELLO_MS = 4000;
 const PING_GAP_MS = 1500;
 
@@ -93,7 +97,10 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Scann
   return master ? [...found, { type: 'server', seen: sighting(line, master) }] : found;
 }
 
-/** A sentinel pings once a second, and dates any reply apart from a valid one. */
+/**
+ * Sets `answersErrors` if the server answers the sentinel's pings, but with errors. A sentinel pings once a
+ * second, and reports the age of the last reply and of the last valid one.
+ */
 function errorsIn(fields: Record['fields']): Pick<Sighting, 'answersErrors'> {
   const anyMs = toCount(fields.get('last-ping-reply')) ?? Infinity;
   const validMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;

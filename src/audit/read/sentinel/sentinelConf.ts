@@ -1,5 +1,6 @@
-// sentinel.conf: the masters that it watches and, once the sentinel has rewritten it, the replicas and sentinels that it knows.
-// Source: sentinel.conf of Redis 2.8 to 8 and Valkey. Boundary: the file does not say who is down.
+// Interprets sentinel.conf: the masters that it watches and, once the sentinel has rewritten it, the replicas
+// and sentinels that it knows.
+// Source: sentinel.conf of Redis 2.8 to 8 and Valkey. Boundary: the file does not say which servers are down.
 import { unknownWatch } from '../parsers/info';
 import { isDashed } from '../parsers/replyNames';
 import { isHost, sighting, toCount, toPort } from '../sighting';
@@ -7,7 +8,10 @@ import type { Directive, Scanned, HostAndPort } from '../sighting';
 
 const SENTINEL_PORT = 26_379;
 
-/** `sentinel masters` and `sentinel replicas shop` are commands. */
+/**
+ * Whether the words after `sentinel` are a directive of sentinel.conf, and not a command such as `sentinel
+ * masters` or `sentinel replicas shop`.
+ */
 export const isSentinelOption = ([option = '', ...values]: readonly string[]): boolean =>
   option === 'monitor'
     ? values.length === 4
@@ -52,7 +56,7 @@ function findingsOf(
   const count = (option: string, at = 0) => toCount(all(option).at(-1)?.args[at]);
   const [monitor] = all('monitor');
   const master = monitor ? placeIn(monitor) : null;
-  // A file as a person wrote it says nothing about replicas and other sentinels.
+  // A file that the sentinel has not rewritten says nothing about replicas and other sentinels.
   const isRewritten = lines.some(({ name }) => name.startsWith('known-') || name === 'config-epoch');
   const watched = {
     ...unknownWatch,

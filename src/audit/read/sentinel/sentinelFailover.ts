@@ -1,8 +1,9 @@
-// The sentinel that leads a failover lists the old master until all replicas are reconfigured, and gives clients the new one.
-// Source: sentinel.c 7.0.15, sentinelGetCurrentMasterAddress. Boundary: findings in, findings out.
+// Handles replies from the middle of a Sentinel failover. The leader lists the old master until all replicas
+// are reconfigured, but already gives clients the new one.
+// Source: sentinelGetCurrentMasterAddress in sentinel.c 7.0.15.
 import { allOf } from '../sighting';
 import type { Scanned, HostAndPort, Sighting } from '../sighting';
-import type { Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
 
 type Watch = Extract<Scanned, { type: 'watched' }>;
 
@@ -12,7 +13,10 @@ const isAt = (one: Sighting['master'], place: HostAndPort | null): boolean =>
 const isOf = (seen: Sighting, { watched, master }: Watch): boolean =>
   seen.group === null ? isAt(seen.master, master) : seen.group === watched.name;
 
-/** The replies as they will be after +switch-master, where a running replica has been promoted. */
+/**
+ * Rewrites the sentinels' replies to what they will be after +switch-master, if a running replica has been
+ * promoted already.
+ */
 export function withPromotedMasters(found: readonly Scanned[]): readonly Scanned[] {
   let all = found;
   for (const watch of allOf(found, 'watched')) {
@@ -51,7 +55,10 @@ function switched(one: Scanned, leader: Watch, { host, port }: HostAndPort): Sca
   return isAttaching ? { ...one, seen: { ...seen, role: 'replica', master, link: 'down' } } : one;
 }
 
-/** A failover whose outcome the text does not show. In wait_start a sentinel only asks for votes, and may never get them. */
+/**
+ * Returns a symptom if a failover is in progress and the text does not show its outcome. `wait_start` does
+ * not count: the sentinel only asks for votes there, and may never get them.
+ */
 export function failoverIn({
   watches,
   sightings,

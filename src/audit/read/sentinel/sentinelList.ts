@@ -1,4 +1,5 @@
-// The sentinels of the chosen master: those that a text lists, and those that it only counts.
+// Builds the list of the sentinels that watch the chosen master: those that an output lists, and those that
+// it only counts.
 // Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
 import { usableIn } from '../parsers/errors';
 import type { Line } from '../text/lines';
@@ -6,7 +7,8 @@ import { sharingIn } from './sharedIds';
 import { allOf, firstLabel, isIp, isLocal, isMask, keyOf } from '../sighting';
 import type { Scanned, HostAndPort } from '../sighting';
 import { failedConnections } from '../symptoms';
-import type { Sentinel, Symptom, Topology } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Sentinel, Topology } from '../topology';
 import type { ServerGroup } from './watched';
 
 const MOST_UNLISTED = 99;
@@ -21,7 +23,7 @@ export function sentinelsOf(
     (one) => !watched || (one.group ?? watched.name) === watched.name,
   );
   const listed = eachOnce(all);
-  // Without a count, a list in which none comes twice is that of one sentinel.
+  // Without a count, a list with no repeats is from one sentinel, which is not in it.
   const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
   const sharing = sharingIn(found, lines).length;
   const printed = watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast;
@@ -52,7 +54,7 @@ export function sentinelsOf(
       .map((place) => [keyOf(place), place]),
   );
   const places = [...asked.values()];
-  // The one that a list leaves out has printed it, and so runs.
+  // The sentinel that a list leaves out has printed that list, and so runs.
   const silent = listed.size > 0 ? 0 : missing - Math.max(1, places.length, askedIn(group).length);
   const dead = refusingIn(lines, group)
     .filter(({ host }) => isAllLocal || !isLocal(host))
@@ -84,7 +86,7 @@ function eachOnce(all: readonly Extract<Scanned, { type: 'sentinel' }>[]) {
   return listed;
 }
 
-/** A shared myid whose effect the model does not have. */
+/** Returns a symptom if sentinels share a myid in a way whose effect the model does not cover. */
 export function sharedIds(
   found: readonly Scanned[],
   lines: readonly Line[],
@@ -98,7 +100,7 @@ export function sharedIds(
 const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;
 const LOOKED_AT = 500;
 
-/** The addresses that a command for sentinels could not connect to, and that have answered nothing. */
+/** Returns the addresses that a sentinel command could not connect to, and that have given no other reply. */
 function refusingIn(lines: readonly Line[], { watches }: ServerGroup): readonly HostAndPort[] {
   const hasAnswered = ({ host, port }: HostAndPort): boolean =>
     watches.some(({ owner }) => owner?.host === host && (owner.port ?? port) === port);
@@ -111,7 +113,10 @@ function refusingIn(lines: readonly Line[], { watches }: ServerGroup): readonly 
 
 type Watches = ServerGroup['watches'];
 
-/** One reply of each sentinel that a prompt tells from the others. A name, an IP and 127.0.0.1 may be the same one. */
+/**
+ * Returns one reply for each sentinel that its prompt distinguishes from the others. Only prompts of one kind
+ * are used, since a name, an IP address and 127.0.0.1 may be the same sentinel.
+ */
 function askedIn({ watches }: ServerGroup): Watches {
   const kinds = new Map<string, Map<string, Watches[number]>>();
   for (const watch of watches) {
@@ -128,19 +133,25 @@ function askedIn({ watches }: ServerGroup): Watches {
   );
 }
 
-/** The replies of sentinels that know no other one, although another one has answered. */
+/** Returns the replies of sentinels that know no other sentinel, although another one has answered. */
 export function loneIn(group: ServerGroup): Watches {
   const asked = askedIn(group);
   return asked.length > 1 ? asked.filter(({ sentinels }) => sentinels === 1) : [];
 }
 
-/** With a quorum of 1, each of them is its own majority, and may promote another replica. */
+/**
+ * Returns a symptom if sentinels that do not know each other have a quorum of 1. Each is then its own
+ * majority, and may promote a different replica.
+ */
 export const loneLeaders = (group: ServerGroup): readonly Symptom[] =>
   group.watched?.quorum === 1 && loneIn(group).length > 0
     ? [{ kind: 'loneSentinels', line: 1, sign: '', name: '' }]
     : [];
 
-/** A sentinel goes on counting dead ones, so its count alone does not show that the others run. Nor does an empty list. */
+/**
+ * Sets `areSentinelsHeard`: true if the outputs prove that all sentinels run, and false if their lists of
+ * sentinels are empty. A count alone proves nothing, since a sentinel keeps counting dead ones.
+ */
 export function whetherHeard(
   { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Scanned[] },
   group: ServerGroup,

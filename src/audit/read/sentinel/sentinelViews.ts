@@ -1,5 +1,7 @@
-// Each sentinel has its own settings and its own view. This keeps where they differ, and finds those that do not vote.
-// Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are; audit/verdict says what follows.
+// Records where the sentinels differ in their settings and views, and finds the sentinels that would not
+// vote.
+// Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are, and audit/verdict what
+// follows.
 import { isOfSentinel } from '../parsers/infoFacts';
 import type { Line } from '../text/lines';
 import type { Merged } from '../servers/merge';
@@ -12,10 +14,16 @@ import type { ServerGroup } from './watched';
 type Views = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
 type Watch = ServerGroup['watches'][number];
 
-/** Five of the hello messages that a sentinel sends every 2 s for each master that it watches. */
+/**
+ * A sentinel whose last hello message is older counts as silent. That is five of the messages that it sends
+ * every 2 s for each master.
+ */
 const SILENT_MS = 10_000;
 
-/** An empty reply to SENTINEL masters says the same as sentinel_masters:0, and one to SENTINEL sentinels as num-other-sentinels 0. */
+/**
+ * Parses an empty reply to SENTINEL masters, which means sentinel_masters:0, or to SENTINEL sentinels, which
+ * means num-other-sentinels 0.
+ */
 export function readEmptyList(lines: readonly Line[], at: number): Taken | null {
   const line = lines[at];
   if (!line || !/^\(empty (?:array|list or set)\)$/.test(line.text)) return null;
@@ -36,6 +44,10 @@ function knowsNoOther(name: string): readonly Scanned[] {
   ];
 }
 
+/**
+ * Adds each sentinel's own quorum, timeout and reason not to vote. A master that the sentinels flag, but that
+ * is known to run, gets the state `ok`.
+ */
 export function withViews(read: Views, found: readonly Scanned[], group: ServerGroup, merged: Merged): Views {
   const { servers, sentinels, watched } = read;
   if (!watched) return read;
@@ -90,7 +102,7 @@ export function withViews(read: Views, found: readonly Scanned[], group: ServerG
   };
 }
 
-/** -1 unless exactly one fits. */
+/** Returns the index of the sentinel at this address, or -1 unless exactly one fits. */
 function indexOf(sentinels: readonly Sentinel[], owner: Owner | null): number {
   const fitting = sentinels.flatMap(({ ip, port }, index) =>
     owner && ip !== '' && ip === owner.host && (owner.port ?? port) === port ? index : [],
@@ -98,7 +110,10 @@ function indexOf(sentinels: readonly Sentinel[], owner: Owner | null): number {
   return fitting.length === 1 ? (fitting[0] ?? -1) : -1;
 }
 
-/** Of one sentinel, only its latest word counts. */
+/**
+ * Collects one value from the sentinels' replies: `own` by the index of the sentinel, and `all` distinct
+ * values. Only the latest reply of each sentinel counts.
+ */
 function valuesOf<Value>(
   watches: readonly Watch[],
   whose: (watch: Watch) => number,
@@ -123,7 +138,10 @@ function abstentionIn({ fields }: Info, name: string): Abstention | null {
   return fields.get('sentinel_tilt') === '1' ? 'tilt' : null;
 }
 
-/** By the index of the sentinel. `watching` have printed this master. */
+/**
+ * Returns why each sentinel would not vote about the master `name`, by the sentinel's index. `watching` are
+ * the indexes of those whose output has this master.
+ */
 function abstentionsIn(
   found: readonly Scanned[],
   sentinels: readonly Sentinel[],
@@ -144,7 +162,7 @@ function abstentionsIn(
     const { owner } = info;
     const own = indexOf(sentinels, owner);
     const isStranger = owner && isIp(owner.host) && !isLocal(owner.host) && why === 'unaware';
-    // Without an address it is still one vote fewer. The sentinel that was asked for the lists comes last.
+    // An unidentified sentinel is still one vote fewer. The sentinel that was asked for the lists comes last.
     const likely =
       why === 'tilt'
         ? indexes.findLast((index) => !all.has(index))
@@ -156,7 +174,11 @@ function abstentionsIn(
   return all;
 }
 
-/** If all its replicas have lost it too, its INFO is from before its end, or it is cut off and will be replaced. */
+/**
+ * Whether the sentinels flag the master as down, although its own INFO or its error replies show that it
+ * runs. The INFO does not count if all replicas have lost the master, too: it is then from before the
+ * master's end, or the master is cut off and will be replaced.
+ */
 function isMasterUnreached({ servers, watched }: Views, { sightings }: Merged): boolean {
   const about = sightings.filter(({ index }) => servers[index]?.name === watched?.master);
   const views = about.flatMap(({ seen }) =>

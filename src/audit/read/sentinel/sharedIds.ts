@@ -1,18 +1,23 @@
-// Sentinels whose files have the same myid. Each takes the hello messages of the others for its own, and ignores them.
-// Source: sentinelReceiveHelloMessages of 7.0.15. Boundary: two versions of one sentinel's file are not two sentinels.
+// Finds sentinels whose files have the same myid. Each takes the hello messages of the others for its own,
+// and ignores them.
+// Source: sentinelReceiveHelloMessages of 7.0.15. Boundary: two versions of one sentinel's file are not two
+// sentinels.
 import type { Line } from '../text/lines';
 import { isBreak } from '../pastes/breaks';
 import { allOf } from '../sighting';
 import type { Scanned } from '../sighting';
 
-/** The first line of each sentinel's file, for the id that most of them have. Empty if no two share one. */
+/**
+ * Returns the first line number of each sentinel.conf that has the most common myid. Empty if no two share
+ * one.
+ */
 export function sharingIn(found: readonly Scanned[], lines: readonly Line[]): readonly number[] {
   const hasLaterText = lines.some(({ text }) => isBreak(text));
   const ids = new Map<string, Map<string, number>>();
   for (const { directives, owner } of allOf(found, 'sentinelFile')) {
     const valueOf = (wanted: string) => directives.find(({ name }) => name === wanted)?.args[0];
     const id = valueOf('myid') ?? '';
-    // A mask may be the same for all.
+    // A masked id may be the same in all files.
     if (!/^[\da-f]{40}$/.test(id) || /^(.)\1+$/.test(id)) continue;
     const line = directives[0]?.line ?? 1;
     const mayBeRepeated = hasLaterText || valueOf('known-sentinel') !== undefined;

@@ -1,27 +1,35 @@
-// Sentinels may watch many masters. This chooses the one that the texts say most about, and leaves out the others.
-// Boundary: findings in, findings out. sentinelList.ts counts the sentinels.
+// Chooses the master to audit. Sentinels may watch many, so it takes the one that the outputs say most about,
+// and lists the others as ignored.
+// Boundary: sentinelList.ts counts the sentinels.
 import { merge } from '../servers/merge';
 import type { Merged } from '../servers/merge';
 import { failoverIn } from './sentinelFailover';
 import { allOf } from '../sighting';
 import type { Scanned, HostAndPort, Sighting } from '../sighting';
-import type { IgnoredFact, Symptom, Topology, Watched } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { IgnoredFact, Topology, Watched } from '../topology';
 
 type Watch = Extract<Scanned, { type: 'watched' }>;
 
+/**
+ * The master that is audited, with all sightings of it and its replicas, and what the sentinels say about it.
+ */
 export interface ServerGroup {
-  /** Without the name of its master, which is not known yet. */
+  /**
+   * The sentinels' settings for this master. Its field `master` is still null, since the servers have no
+   * names yet.
+   */
   readonly watched: Watched | null;
   readonly master: HostAndPort | null;
-  /** What the sentinels say about this master, the latest word first. */
+  /** What the sentinels say about this master, the latest first. */
   readonly watches: readonly Watch[];
   readonly sightings: readonly Sighting[];
-  /** That master says that it is a replica. */
+  /** Set if the watched master reports that it is a replica. */
   readonly isReplica?: true;
   readonly ignored: readonly IgnoredFact[];
 }
 
-/** A reply is newer than a file, and of two replies the one with the greater epoch is. */
+/** Sorts the newest first: a reply before a file, and then the higher epoch. */
 const latestFirst = (one: Watch, other: Watch): number =>
   Number(one.self !== null) - Number(other.self !== null) || (other.epoch ?? 0) - (one.epoch ?? 0);
 
@@ -42,7 +50,7 @@ export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[])
       : seen,
   );
   const groups = masters.size > 1 ? groupsOf(sightings, masters) : [];
-  // Among equals, the one that is down is what the person asks about.
+  // In a tie, the user is probably asking about the master that is down.
   const down = new Set(
     all.filter(({ role, state }) => role === 'master' && state !== 'ok').map(({ group }) => group),
   );
@@ -70,7 +78,7 @@ export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[])
 
 const LONGEST_CHAIN = 10;
 
-/** For each sighting, the name under which the sentinels watch its server or that one's master. */
+/** Returns for each sighting the name under which the sentinels watch its server, or that server's master. */
 function groupsOf(
   all: readonly Sighting[],
   masters: ReadonlyMap<string, HostAndPort | null>,
@@ -102,7 +110,10 @@ function joinWatches(name: string, watches: readonly Watch[]): Watched {
   };
 }
 
-/** During a failover, a replica that has become a master is the work of the sentinels. */
+/**
+ * Returns the symptom of a failover in progress, or else those of replicas that have become masters. During a
+ * failover, the sentinels have made such a promotion.
+ */
 export function failoverOrPromotion(
   group: ServerGroup,
   known: Pick<Topology, 'servers' | 'watched'>,
@@ -112,7 +123,10 @@ export function failoverOrPromotion(
   return failover.length > 0 ? failover : promotedIn(known, merged);
 }
 
-/** The sentinels' master is dead, and one of its replicas, or a server that has replicas, says that it is a master. */
+/**
+ * If the sentinels' master is dead, returns a symptom for each server that reports itself as master, and was
+ * a replica or has replicas.
+ */
 function promotedIn(
   { servers, watched }: Pick<Topology, 'servers' | 'watched'>,
   { sightings }: Merged,

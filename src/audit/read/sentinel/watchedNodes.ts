@@ -1,5 +1,7 @@
-// Finds sentinels that watch a node of a cluster, and takes their output out, so that the cluster can be judged.
-// Boundary: only the same address or run id ties a watched master to a node. pastes/foreign.ts refuses other sentinels beside a cluster.
+// Finds sentinels that watch a node of a cluster, and removes their output, so that the cluster can be
+// judged.
+// Boundary: only the same address or run id ties a watched master to a node. pastes/foreign.ts refuses other
+// sentinels beside a cluster.
 import { isOfSentinel } from '../parsers/infoFacts';
 import { allOf } from '../sighting';
 import type { HostAndPort, Owner, Scanned } from '../sighting';
@@ -16,7 +18,7 @@ export const listensAt = ({ ip, hostname, port }: Server, address: HostAndPort):
 export interface WatchedNodes {
   /** The addresses under which sentinels watch cluster nodes. */
   readonly addresses: readonly HostAndPort[];
-  /** All that was scanned. If there are such addresses, it lacks what the sentinels said. */
+  /** All scanned items. If there are such addresses, the sentinels' output is removed. */
   readonly found: readonly Scanned[];
 }
 

@@ -1,10 +1,15 @@
-// Sentinels may watch a replica as their master. They flag it as down after a while, but it runs and answers READONLY.
-// Source: sentinelCheckSubjectivelyDown in sentinel.c 7.0.15. Boundary: only if all replies name that server.
+// Handles sentinels that watch a replica as their master. They flag it as down after a while, but it runs and
+// answers READONLY.
+// Source: sentinelCheckSubjectivelyDown in sentinel.c 7.0.15. Boundary: this applies only if all replies name
+// that server.
 import { merge } from '../servers/merge';
 import type { Topology } from '../topology';
 import type { ServerGroup } from './watched';
 
-/** The sentinels' word on its role and state gives way to its own. */
+/**
+ * Marks the watched master as a running replica if it reports that role. Its own report overrides the
+ * sentinels' view of its role and state.
+ */
 export function withReportedRole(group: ServerGroup): ServerGroup {
   const replies = group.watches.filter(({ self }) => self === null);
   if (!group.master || replies.length === 0) return group;
@@ -22,7 +27,10 @@ export function withReportedRole(group: ServerGroup): ServerGroup {
   };
 }
 
-/** A master in a FAILOVER is a replica only until that ends. */
+/**
+ * Marks the server `name` as refusing writes if the sentinels watch it although it is a replica. A master in
+ * a FAILOVER is exempt, since it is a replica only until that ends.
+ */
 export const withReadOnly = (
   servers: Topology['servers'],
   name: string | null,

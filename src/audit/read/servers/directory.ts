@@ -1,10 +1,11 @@
-// Finds the server that a prompt or title means: by its address, its host name or the first part of that, or its pod.
-// Boundary: an answer only if exactly one server fits.
+// Finds the server that a prompt or title refers to: by its address, its host name or the first label of
+// that, or its pod.
+// Boundary: it answers only if exactly one server fits.
 import type { FindPod } from '../hosts/placement';
 import { firstLabel, isLocal, isMask } from '../sighting';
 import type { Owner, Sighting } from '../sighting';
 
-/** The index of the server. */
+/** Returns the index of the server that a prompt or title refers to, or undefined unless exactly one fits. */
 export type Locate = (owner: Owner | null) => number | undefined;
 
 const keyOf = (host: string): string =>
@@ -32,7 +33,7 @@ export function directoryOf(servers: readonly Sighting[], findPod: FindPod): Loc
     if (!owner || isMask(owner.host)) return undefined;
     const { host, port } = owner;
     const named = only(`${keyOf(host)} ${port ?? ''}`) ?? only(`${keyOf(firstLabel(host))} ${port ?? ''}`);
-    // 127.0.0.1:7003> on the machine of the only server with that port.
+    // A prompt such as 127.0.0.1:7003> means the only server with that port.
     const isByPort = isLocal(host) && port !== 6379 && servers.length > 1;
     return named ?? (isByPort ? only(`port ${port}`) : undefined);
   };

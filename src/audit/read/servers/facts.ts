@@ -1,5 +1,7 @@
-// Gives the settings, versions and zones of INFO, CONFIG GET and redis.conf to the servers that they are of.
-// Boundary: makes no server. Settings whose server no text tells are those of all, and other such facts are ignored.
+// Assigns the settings, versions and zones from INFO, CONFIG GET and redis.conf to the servers that they
+// belong to.
+// Boundary: it adds no server. Settings whose server is unknown apply to all servers, and other such facts
+// are ignored.
 import type { Locate } from './directory';
 import { factsIn, isOfMaster, isOfSentinel, unusedFields } from '../parsers/infoFacts';
 import type { OwnFacts } from '../parsers/infoFacts';
@@ -12,15 +14,16 @@ import type { IgnoredFact, Settings } from '../topology';
 import { listedMaster, namedMaster } from '../cluster/untitled';
 
 export interface ServerFacts {
-  /** The server behind a prompt, also where only its other outputs tell. */
+  /** Finds the server of a prompt, also where only the other outputs under the same prompt identify it. */
   readonly ofOwner: Locate;
-  /** In the order of the servers. */
+  /** The facts about each server, in the order of the servers. */
   readonly own: readonly OwnFacts[];
+  /** The settings whose server is unknown, which apply to all. */
   readonly shared: Settings;
-  /** The index of the server of each INFO whose server is known. */
+  /** The index of the server that printed each INFO, where that is known. */
   readonly infos: ReadonlyMap<Info, number>;
   readonly ignored: readonly IgnoredFact[];
-  /** Lines that give a setting another value than an earlier one. */
+  /** The numbers of the lines that give a setting another value than an earlier line. */
   readonly contrary: readonly number[];
 }
 
@@ -86,7 +89,10 @@ const joinFacts = (known: OwnFacts, seen: OwnFacts): OwnFacts => ({
   linkDownSeconds: seen.link ? seen.linkDownSeconds : known.linkDownSeconds,
 });
 
-/** By `file` or `reply`, and the index of the server or `all`. */
+/**
+ * Groups the pasted settings under keys such as `file 2` or `reply all`: their origin, and the index of their
+ * server if it is known. Also returns the lines that contradict earlier ones.
+ */
 function printedSettings(found: readonly Scanned[], locate: Locate) {
   const printed = new Map<string, Record<string, string>>();
   const contrary: number[] = [];
@@ -105,7 +111,8 @@ const promptOf = (owner: Owner | null): string => (owner ? `${owner.host} ${owne
 
 function serversOf(infos: readonly Info[], merged: Merged, locate: Locate) {
   const ofInfo = new Map<Info, number>();
-  // `myself` or an INFO shows which server is behind 127.0.0.1:6379>. Null if several are.
+  // A `myself` line or an INFO shows which server a prompt such as 127.0.0.1:6379> belongs to. It is null if
+  // several do.
   const behind = new Map<string, number | null>();
   const note = (owner: Owner | null, index: number | null): void => {
     const earlier = behind.get(promptOf(owner));
@@ -134,7 +141,7 @@ function serversOf(infos: readonly Info[], merged: Merged, locate: Locate) {
   return { ofInfo, ofOwner };
 }
 
-/** INFO server alone has only its port to tell whose it is. */
+/** Returns the port as the only clue to the server of an INFO that has no role, such as INFO server. */
 function portIn({ fields }: Info): Owner | null {
   const port = fields.has('role') ? null : toPort(fields.get('tcp_port'));
   return port === null ? null : { host: 'localhost', port };
@@ -152,7 +159,10 @@ const fits = (info: Info, server: Sighting | undefined, merged: Merged): boolean
   isOfMaster(info) === (server.role === 'master') &&
   (info.fields.get('tcp_port') ?? String(server.port)) === String(server.port);
 
-/** If each replica that is left has an INFO without a title, and all say the same, it does not matter which is whose. */
+/**
+ * Pairs the remaining untitled INFOs with the remaining replicas in any order, if there are equally many and
+ * all INFOs say the same.
+ */
 function alikeReplicas(
   infos: readonly Info[],
   placed: ReadonlyMap<Info, number>,

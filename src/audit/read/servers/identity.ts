@@ -1,5 +1,7 @@
-// Outside a cluster servers have no lasting id, and one text may name a master where another has its IP or an older address.
-// Boundary: joins two masters only on evidence, and says which are neither proven the same nor different. merge.ts joins the rest.
+// Merges masters that appear under two names. Outside a cluster, servers have no lasting id, and one output
+// may have a master's host name where another has its IP or an older address.
+// Boundary: it merges only on evidence, and reports pairs that are proven neither the same nor different.
+// merge.ts joins the rest.
 import { replicasIn } from '../parsers/info';
 import { isOfMaster } from '../parsers/infoFacts';
 import { merge } from './merge';
@@ -7,20 +9,20 @@ import type { Merged } from './merge';
 import { markOf } from './owners';
 import { allOf, firstLabel, isIp, isSame, toCount } from '../sighting';
 import type { Scanned, Info, Sighting } from '../sighting';
-import type { Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
 import type { ServerGroup } from '../sentinel/watched';
 
-/** A server that the texts take for a master. */
+/** A server that the outputs take for a master, with the evidence about its identity. */
 interface Master {
   readonly index: number;
   readonly server: Sighting;
   readonly sightings: readonly Sighting[];
-  /** What is said about the replicas that copy it. */
+  /** The sightings of the replicas that copy it. */
   readonly followers: readonly Sighting[];
-  /** The servers of these. */
+  /** The indexes of those replicas among the servers. */
   readonly replicas: ReadonlySet<number>;
   readonly own: Info | undefined;
-  /** master_replid, by its own INFO or that of a replica in sync. */
+  /** Its master_replid, from its own INFO or from that of a replica in sync. */
   readonly history: string | undefined;
 }
 
@@ -31,13 +33,13 @@ const runs = ({ server }: Master): boolean => server.state === 'ok';
 const differ = <Value>(one: Value | undefined, other: Value | undefined): boolean =>
   one !== undefined && other !== undefined && one !== other;
 
-/** The group with one address for each master. */
+/** Returns the group with each master's aliases replaced by one address. */
 export function withOneAddress(found: readonly Scanned[], read: ServerGroup): ServerGroup {
   let group = withSidesJoined(found, withoutOldMaster(read));
   for (let left = MOST_MASTERS; left > 0; left--) {
     const merged = merge(group.sightings);
     const pairs = pairsOf(found, merged).filter(([one, other]) => isAlias(one, other, group));
-    // A name that fits two addresses is neither of them.
+    // A name that fits two addresses is merged with neither.
     const pair = pairs.find(([one]) => pairs.filter(([alias]) => alias === one).length === 1);
     if (!pair) break;
     group = { ...group, sightings: renamed(merged, ...pair) };
@@ -45,7 +47,10 @@ export function withOneAddress(found: readonly Scanned[], read: ServerGroup): Se
   return group;
 }
 
-/** Two machines each run a master and a sentinel, and these sentinels name different addresses: each that of its own side. */
+/**
+ * Merges each master's name with its IP after a split, in which two machines each run a master and a
+ * sentinel, and each sentinel names the master on its own machine.
+ */
 function withSidesJoined(found: readonly Scanned[], group: ServerGroup): ServerGroup {
   const sidesIn = (merged: Merged) =>
     pairsOf(found, merged).filter(
@@ -70,7 +75,7 @@ function withSidesJoined(found: readonly Scanned[], group: ServerGroup): ServerG
   }, group);
 }
 
-/** A running master that may be one of the others. */
+/** Returns a symptom if several masters seem to run, and no output proves that they are different servers. */
 export function unprovenMasters(found: readonly Scanned[], merged: Merged): readonly Symptom[] {
   const pairs = pairsOf(found, merged).filter(([one, other]) => runs(one) && runs(other));
   const isProven = ([one, other]: readonly [Master, Master]): boolean =>
@@ -81,7 +86,10 @@ export function unprovenMasters(found: readonly Scanned[], merged: Merged): read
     : [];
 }
 
-/** A reply counts before a file: sentinel.conf may have the master of before a failover, or the name that was typed into it. */
+/**
+ * Removes what sentinel.conf says about the master, if a sentinel's reply names another one. The file may be
+ * from before a failover, or have the name that was typed into it.
+ */
 function withoutOldMaster(group: ServerGroup): ServerGroup {
   const { master, watches, sightings } = group;
   if (!master || watches.every(({ self }) => self !== null)) return group;
@@ -95,7 +103,7 @@ function withoutOldMaster(group: ServerGroup): ServerGroup {
   };
 }
 
-/** Each two masters, in both orders. */
+/** Returns every pair of masters, in both orders. There are none in a cluster, or with too many masters. */
 function pairsOf(
   found: readonly Scanned[],
   { servers, sightings, find }: Merged,
@@ -143,13 +151,13 @@ function areDifferent(one: Master, other: Master): boolean {
     return true;
   if (differ(one.server.port || undefined, other.server.port || undefined)) return true;
   if (one.own && other.own) return !shareReplica(one, other);
-  // Pods of one set. Other names may be a service or an alias.
+  // Names that differ only in their number are pods of one set. Other names may be a service or an alias.
   const label = labelOf(one);
   const otherLabel = labelOf(other);
   return differ(label, otherLabel) && label?.replace(/\d+$/, '') === otherLabel?.replace(/\d+$/, '');
 }
 
-/** `one` is `other` under a name, or without an address. */
+/** Whether `one`, which has a host name or no address, is the same server as `other`. */
 function isAlias(one: Master, other: Master, group: ServerGroup): boolean {
   if (ipOf(one) || other.server.host === '' || areDifferent(one, other)) return false;
   const isSameName = labelOf(one) !== undefined && labelOf(one) === labelOf(other);

@@ -1,12 +1,17 @@
-// Replicas that hold the last copy of the data: their link is down, and their master runs without it. A full sync would delete it.
-// Boundary: only by the key counts of both servers, from INFO keyspace or DBSIZE.
+// Finds replicas that hold the last copy of the data: their link is down, and their master runs without the
+// data. A full sync would delete it.
+// Boundary: it judges only by the key counts of both servers, from INFO keyspace or DBSIZE.
 import type { ServerFacts } from './facts';
 import { keysIn } from '../settings/memory';
 import { allOf, toCount } from '../sighting';
 import type { Scanned, Info } from '../sighting';
-import type { Server, Symptom, Topology } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Server, Topology } from '../topology';
 
-/** The master may have been asked this much later than its replica. */
+/**
+ * The tolerance when a master's uptime is compared with its replica's downtime. The master may have been
+ * asked this much later.
+ */
 const SLACK_SECONDS = 60;
 
 const promotions = {
@@ -15,19 +20,22 @@ const promotions = {
   replication: 'REPLICAOF NO ONE',
 } as const;
 
-/** What a server says about its data. */
+/** What a server's INFO and DBSIZE replies say about its data. */
 interface Data {
   readonly line: number;
   readonly fields: Info['fields'];
-  /** By database. */
+  /** The number of keys in each database. */
   readonly keys: ReadonlyMap<number, number>;
-  /** The other databases are empty. DBSIZE does not tell that. */
+  /** Whether all other databases are known to be empty. INFO shows that, and DBSIZE does not. */
   readonly isWhole: boolean;
 }
 
 type Placed = Pick<ServerFacts, 'infos' | 'ofOwner'>;
 
-/** One symptom names them all. Its sign is the command that promotes one. */
+/**
+ * Returns one symptom that names all replicas with the last copy of the data, or none. Its `sign` is the
+ * command that promotes one.
+ */
 export function lastCopiesIn(
   { deployment, servers, watched }: Pick<Topology, 'deployment' | 'servers' | 'watched'>,
   placed: Placed,
@@ -35,7 +43,7 @@ export function lastCopiesIn(
 ): readonly Symptom[] {
   const data = dataIn(placed, found);
   const own = new Map(servers.map(({ name }, index) => [name, data.get(index)]));
-  // A master that has answered may be unreachable for its replicas alone.
+  // A master that has answered may be unreachable only for its replicas.
   const runs = ({ state, role }: Server): boolean =>
     role === 'master' && (state === 'ok' || state === 'unreachable' || watched?.isUnreached === true);
   const masters = new Map(servers.filter(runs).map(({ name }) => [name, own.get(name)]));
@@ -50,7 +58,10 @@ export function lastCopiesIn(
   return [{ kind: 'lastCopy', line, sign: promotions[deployment], name }];
 }
 
-/** Outside a cluster, a DBSIZE of 0 says nothing of the other databases. */
+/**
+ * Adds the number of keys to the `usage` of the servers where it is known and needed. Outside a cluster, a
+ * DBSIZE of 0 does not count, since other databases may have keys.
+ */
 export function withKeyCounts(
   { deployment, servers }: Pick<Topology, 'deployment' | 'servers'>,
   placed: Placed,
@@ -68,7 +79,10 @@ export function withKeyCounts(
   });
 }
 
-/** By the index of the server. Of two counts, the later one holds. */
+/**
+ * Returns what each server reports about its data, by the server's index. Of two counts, the later one is
+ * kept.
+ */
 function dataIn({ infos, ofOwner }: Placed, found: readonly Scanned[]): ReadonlyMap<number, Data> {
   const data = new Map<number, Data>();
   const outputs = [...allOf(found, 'info').map(({ info }) => info), ...allOf(found, 'keyCount')];
@@ -95,7 +109,7 @@ function hasLostData(master: Data, replica: Data, { linkDownSeconds }: Server): 
   const held = sumOf(replica);
   if (held === 0 || master.fields.get('loading') === '1') return false;
   if (left === 0) return true;
-  // INFO replication has no uptime. There, another history alone shows the restart.
+  // INFO replication has no uptime. Then another replication id alone shows the restart.
   const uptime = toCount(master.fields.get('uptime_in_seconds')) ?? 0;
   const downFor = linkDownSeconds ?? -1;
   const hasRestarted = downFor >= 0 && uptime <= downFor + SLACK_SECONDS;

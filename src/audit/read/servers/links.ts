@@ -1,12 +1,16 @@
-// A master's INFO lists every replica that is connected. One that another text gives it, and that is missing there, is not.
-// Boundary: only the link of replicas. They may be listed under other addresses, so the count decides whether any is missing.
+// Finds broken replication links from a master's INFO. It lists every connected replica, so a replica that is
+// missing there is not connected.
+// Boundary: replicas may be listed under other addresses, so their count decides whether any is missing.
 import { replicasIn } from '../parsers/info';
 import { isOfMaster } from '../parsers/infoFacts';
 import { toCount } from '../sighting';
 import type { Info } from '../sighting';
 import type { Server } from '../topology';
 
-/** `infos`: the index of the server of each. */
+/**
+ * Marks the link as down for each replica that its master's INFO lacks, or lists as lagging. `infos` maps
+ * each INFO to the index of its server.
+ */
 export function withMissingLinks(
   servers: readonly Server[],
   infos: ReadonlyMap<Info, number>,
@@ -21,7 +25,8 @@ export function withMissingLinks(
     const isListed = ({ ip, hostname, port }: Server, among = listed): boolean =>
       among.some((one) => one.port === port && (one.host === ip || one.host === hostname));
     if (replicas.length > connected) for (const one of replicas) if (!isListed(one)) missing.add(one);
-    // A replica's own INFO may still call the link up. Under another address, it is known only if all of them lag.
+    // A lagging replica's own INFO may still report the link as up. If it is listed under another address,
+    // its lag is known only if all replicas lag.
     const lagging = listed.filter(({ isLagging }) => isLagging);
     const doAllLag = lagging.length > 0 && lagging.length === connected;
     for (const one of replicas) if (doAllLag || isListed(one, lagging)) missing.add(one);

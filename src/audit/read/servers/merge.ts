@@ -1,17 +1,20 @@
-// Puts together what several texts say about the same server. It is known by its id, else by its address.
-// Boundary: no names yet, and masters are still references. topology.ts makes the servers of it.
+// Merges what several outputs say about the same server. A server is recognised by its id, or else by its
+// address.
+// Boundary: servers have no names yet, and their masters are still references. readTopology.ts makes the
+// final servers.
 import { isIp } from '../sighting';
 import type { Reference, SeenOpenSlot, Sighting } from '../sighting';
 import { settleSlots } from '../cluster/slotOwners';
 import type { Server } from '../topology';
 
+/** The result of merging sightings: one combined sighting for each server. */
 export interface Merged {
   readonly servers: readonly Sighting[];
-  /** Each with the index of its server. */
+  /** The original sightings, each with the index of its server. */
   readonly sightings: readonly { readonly seen: Sighting; readonly index: number }[];
-  /** Lines that say something else than an earlier one. */
+  /** The numbers of the lines that contradict an earlier one. */
   readonly contrary: readonly number[];
-  /** The index of a server. */
+  /** Returns the index of the server with this id, run id or address. */
   readonly find: (reference: Reference) => number | undefined;
 }
 
@@ -27,7 +30,7 @@ export function merge(sightings: readonly Sighting[]): Merged {
     servers[index] = known ? join(known, seen) : seen;
     for (const reference of referencesTo(seen)) {
       const key = keyOf(reference);
-      // A new server may have the address of one that failed. Who names the address means the one that runs.
+      // A new server may have the address of one that failed. The address then refers to the one that runs.
       const other = servers[indexes.get(key) ?? index];
       if (!indexes.has(key) || (other && seen.id !== null && isGone(other) && !isGone(seen)))
         indexes.set(key, index);
@@ -89,7 +92,7 @@ function join(known: Sighting, seen: Sighting): Sighting {
     slots: first.slots ?? second.slots,
     ...((first.slots ? first : second).isOwnerGuessed && { isOwnerGuessed: true }),
     epoch: first.epoch ?? second.epoch,
-    // A server that has printed one of the texts runs, whoever cannot reach it.
+    // A server that has printed one of the outputs runs, even if others cannot reach it.
     state: hasAnswered && (worse === 'unreachable' || worse === 'fail?') ? 'ok' : worse,
     ...((known.hasNoAddress ?? seen.hasNoAddress) && { hasNoAddress: true }),
     ...((known.isMasterForgotten ?? seen.isMasterForgotten) && { isMasterForgotten: true }),
@@ -106,14 +109,17 @@ function join(known: Sighting, seen: Sighting): Sighting {
   };
 }
 
-/** A reply is newer than a file, and a server knows best about itself. Of others, the one with the later epoch is right. */
+/**
+ * Whether a new sighting overrides the known one. A reply overrides a file, and a server's report about
+ * itself overrides those of others. Otherwise the higher epoch wins.
+ */
 function outweighs(seen: Sighting, known: Sighting): boolean {
   if (seen.isSaved !== known.isSaved) return known.isSaved;
   if (seen.isOwn === known.isOwn && seen.isOwnerGuessed !== known.isOwnerGuessed) return !seen.isOwnerGuessed;
   return seen.isOwn === known.isOwn ? (seen.epoch ?? 0) > (known.epoch ?? Infinity) : seen.isOwn;
 }
 
-/** A master's own mark counts before its replica's. */
+/** Merges two lists of open slots. For the same slot, a master's own mark overrides that of its replica. */
 function union(known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): readonly SeenOpenSlot[] {
   if (seen.length === 0) return known;
   const all = [...seen, ...known];
@@ -130,6 +136,6 @@ function isContrary(known: Sighting, seen: Sighting): boolean {
   const other = seen.master;
   const isOtherMaster = one !== null && other !== null && 'id' in one && 'id' in other && one.id !== other.id;
   const isSuspected = (known.isOwn && seen.state === 'fail?') || (seen.isOwn && known.state === 'fail?');
-  // Between two replies, a suspicion is no contradiction: partition.ts reads it.
+  // Between two replies, a suspicion is not a contradiction. cluster/partition.ts interprets it.
   return (isSuspected && (known.isSaved || seen.isSaved)) || isOtherRole || isOtherRange || isOtherMaster;
 }

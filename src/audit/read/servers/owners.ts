@@ -1,5 +1,6 @@
-// Turns each INFO into what it says about its server, the replicas that it lists and the master that it names.
-// Boundary: says whose an INFO is only if a title or the other texts tell. Otherwise its server has no address.
+// Turns each INFO into sightings: of its own server, of the replicas that it lists, and of the master that it
+// names.
+// Boundary: an INFO's server gets an address only if a title or the other outputs give one.
 import { directoryOf } from './directory';
 import { replicasIn } from '../parsers/info';
 import { isOfMaster, linkIn } from '../parsers/infoFacts';
@@ -10,7 +11,10 @@ import type { Scanned, Info, HostAndPort, Reference, Sighting } from '../sightin
 import type { IgnoredFact } from '../topology';
 import { placesOfUntitled } from '../cluster/untitled';
 
-/** All sightings. `strangers`: addresses in an INFO that the table of its cluster does not have. */
+/**
+ * Returns all sightings in the scanned items, including those from INFO. `strangers` are addresses in an INFO
+ * that the node list of its cluster does not have.
+ */
 export function withInfos(
   found: readonly Scanned[],
   findPod: FindPod,
@@ -40,7 +44,10 @@ export function withInfos(
   };
 }
 
-/** A title with the IP address of another machine counts even if no node has it. */
+/**
+ * Returns the address of each INFO that its title identifies. A title with a remote IP address counts even if
+ * no node has that address.
+ */
 const titledIn = (infos: readonly Info[], known: Known): ReadonlyMap<Info, HostAndPort> =>
   new Map(
     infos.flatMap((info) => {
@@ -81,7 +88,7 @@ function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: F
   };
 }
 
-/** What the INFOs of one replication history name: a master and its replicas share master_replid. */
+/** The addresses that the INFOs with one master_replid name. A master and its replicas share that id. */
 interface History {
   readonly masters: HostAndPort[];
   replicas: readonly HostAndPort[];
@@ -89,7 +96,8 @@ interface History {
 
 function historiesOf(infos: readonly Info[]): ReadonlyMap<string, History> {
   const histories = new Map<string, History>();
-  // Redis 3 has no such id, and people cut it off. With one master, those without it belong together.
+  // Redis 3 has no such id, and it is often cut off. If there is one master, the INFOs without it belong
+  // together.
   const hasOneMaster = infos.filter(isOfMaster).length === 1;
   for (const info of infos) {
     const id = info.fields.get('master_replid') ?? '';
@@ -104,20 +112,24 @@ function historiesOf(infos: readonly Info[]): ReadonlyMap<string, History> {
 
 const MOST_MASTERS = 10;
 
+/** What all outputs together reveal, as far as it helps to find the server of an INFO. */
 interface Known {
   readonly histories: ReadonlyMap<string, History>;
-  /** By the address of a replica that another text lists. */
+  /** The master of each replica that another output lists, by the replica's address. */
   readonly mastersOf: ReadonlyMap<string, HostAndPort>;
   readonly onlyMaster: HostAndPort | null;
-  /** Addresses of masters that a sentinel or a replica reaches. */
+  /** The addresses of the masters that a sentinel or a replica reaches. */
   readonly running: ReadonlySet<string>;
-  /** Of the replicas that other texts list. */
+  /** The link states of the replicas that other outputs list. */
   readonly links: ReadonlySet<Sighting['link']>;
   readonly hasSyncedIp: boolean;
   readonly hasIds: boolean;
-  /** The address under which other texts know the server of a title. */
+  /** Returns the address under which other outputs know the server in an INFO's title. */
   readonly placeOf: (info: Info) => HostAndPort | null;
-  /** Every address is of this machine. If not, a prompt such as 127.0.0.1:6379> may be anywhere. */
+  /**
+   * Whether every address is a loopback address. If not, a prompt such as 127.0.0.1:6379> may be on any
+   * machine.
+   */
   readonly isAllLocal: boolean;
 }
 
@@ -154,7 +166,10 @@ function ofServer(info: Info, known: Known): readonly Sighting[] {
   ];
 }
 
-/** Two masters never share a history, so the same one is the same server. Of a replica nothing is known. */
+/**
+ * Returns a key that identifies the process of an INFO: its run_id, or else a master's replication id, which
+ * no two masters share. Without either, the key is made from the line number.
+ */
 export function markOf(info: Info): string {
   const { line, fields } = info;
   const runId = fields.get('run_id');
@@ -174,7 +189,10 @@ function titleOf({ owner, fields }: Info, { isAllLocal }: Known): HostAndPort | 
   return { host: owner.host, port: owner.port ?? toPort(fields.get('tcp_port')) ?? 6379 };
 }
 
-/** A master's replicas name it: in an INFO of the same history, or in another text about a replica that it lists. */
+/**
+ * Infers the address of the master that printed an INFO from its replicas: from an INFO with the same
+ * replication id, or from another output about a replica that it lists.
+ */
 function placeOfMaster(
   info: Info,
   { histories, mastersOf, onlyMaster, hasSyncedIp }: Known,
@@ -183,13 +201,16 @@ function placeOfMaster(
   const listed = replicasIn(info);
   const named = history?.masters.find((place) => !listed.some((replica) => isSame(replica, place)));
   const [told] = listed.flatMap((replica) => mastersOf.get(keyOf(replica)) ?? []);
-  // A sentinel's only master has replicas. One without any may be a second master.
-  // So is one that lists other addresses than those of the replicas in sync.
+  // The sentinels' only master has replicas, so one without any may be a second master. So may one that lists
+  // other addresses than those of the replicas in sync.
   const isForeign = hasSyncedIp && listed.every(({ host }) => isIp(host));
   return named ?? told ?? (listed.length > 0 && !isForeign ? onlyMaster : null);
 }
 
-/** The master of its history lists one replica with its port, so this is it. */
+/**
+ * Infers the address of the replica that printed an INFO, if the master with the same replication id lists
+ * only one replica, or only one with its port.
+ */
 function placeOfReplica({ fields }: Info, { histories }: Known): HostAndPort | null {
   const all = histories.get(fields.get('master_replid') ?? '')?.replicas ?? [];
   const listed = all.length > 1 ? all.filter(({ port }) => port === toPort(fields.get('tcp_port'))) : all;
@@ -197,7 +218,10 @@ function placeOfReplica({ fields }: Info, { histories }: Known): HostAndPort | n
   return only ? { host: only.host, port: only.port } : null;
 }
 
-/** Another text lists the server already, by its address. This one would double it. */
+/**
+ * Whether another output already lists this INFO's server by its address, so that a sighting without an
+ * address would count it twice.
+ */
 function isKnownElsewhere(info: Info, { histories, links, hasIds }: Known): boolean {
   if (hasIds) return true;
   if (isOfMaster(info)) return false;

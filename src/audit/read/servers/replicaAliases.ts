@@ -1,12 +1,14 @@
-// Outside a cluster, one text may name a replica where another has its IP address. Counted twice, it would be a spare copy.
-// Boundary: where the texts do not prove two servers, it takes them for one and says that this is a guess. identity.ts has the masters.
+// Merges replicas that appear under a host name in one output and under an IP address in another, outside a
+// cluster. Counted twice, a replica would look like a spare copy.
+// Boundary: unless the outputs prove two servers, it assumes one and reports the guess. identity.ts does this
+// for masters.
 import { replicasIn } from '../parsers/info';
 import { merge } from './merge';
 import type { Merged } from './merge';
 import type { FindPod } from '../hosts/placement';
 import { allOf, firstLabel, isIp, isMask } from '../sighting';
 import type { Scanned, Sighting } from '../sighting';
-import type { Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
 import type { ServerGroup } from '../sentinel/watched';
 
 interface Replica {
@@ -16,15 +18,19 @@ interface Replica {
   /** The replica's own IP, or that of its pod. */
   readonly ip: string | undefined;
   readonly runId: string | undefined;
-  /** The INFOs that have it, by their first line, and the sentinels' list. No list has a server twice. */
+  /**
+   * The lists that contain it: INFOs by their first line, and the sentinels' list. No list has a server
+   * twice.
+   */
   readonly lists: readonly (number | 'sentinels')[];
 }
 
 type Pair = readonly [alias: Replica, other: Replica];
 
-/** More are not compared, since each is compared with all others. */
+/** Further replicas are not compared, since each is compared with all others. */
 const MOST_REPLICAS = 100;
 
+/** Returns the group with each replica's aliases merged, and a symptom if that involved a guess. */
 export function withReplicasOnce(
   found: readonly Scanned[],
   group: ServerGroup,
@@ -88,13 +94,16 @@ const mayBeOne = (alias: Replica, other: Replica): boolean =>
   !differ(alias.ip, other.ip) &&
   !differ(alias.runId, other.runId);
 
-/** By its pod, or as a short and a long name. */
+/** Whether the two are certainly one server: by its pod, or as the short and the long form of a name. */
 const isProven = ([alias, other]: Pair): boolean =>
   isIp(other.server.host) ? alias.ip === other.ip : alias.server.host === firstLabel(other.server.host);
 
 const isFit = ({ server: { state, link } }: Replica): boolean => state === 'ok' && link !== 'down';
 
-/** One that is down and one that runs are left as two, which adds no copy. */
+/**
+ * Whether a name and an IP address may be guessed to be one replica. One that is down and one that runs are
+ * left as two, which adds no working copy.
+ */
 const isOpen = ([alias, other]: Pair): boolean =>
   isIp(other.server.host) &&
   other.server.hostname === null &&
@@ -106,7 +115,7 @@ function disjoint(pairs: readonly Pair[]): readonly Pair[] {
   return pairs.filter(([one, other]) => !taken.has(one) && !taken.has(other) && taken.add(one).add(other));
 }
 
-/** The most replicas that one text counts. */
+/** Returns the highest number of replicas that one output counts, or null if none counts any. */
 function countIn(found: readonly Scanned[], { watched }: ServerGroup): number | null {
   const listed = allOf(found, 'info').map(({ info }) => replicasIn(info).length);
   return listed.reduce((most, count) => Math.max(most, count), watched?.replicas ?? 0) || null;

@@ -1,5 +1,7 @@
-// Short names for the servers: from host names, ports or addresses, by what tells them apart.
-// Boundary: [A-Za-z0-9._-], at most 40 characters, unique, and none that the simulation gives to something else.
+// Chooses short names for the servers, from whatever distinguishes them in their pods, host names, addresses
+// or ports.
+// Boundary: a name is unique, has at most 40 characters of [A-Za-z0-9._-], and is not one that the simulation
+// uses for something else.
 import { isIp } from '../sighting';
 import type { Pod, Sighting } from '../sighting';
 
@@ -7,7 +9,10 @@ const LONGEST = 40;
 const USUAL_PORT = 6379;
 const isTaken = (name: string): boolean => /^(?:[cpswz]\d+|op|clients|outside)$/.test(name);
 
-/** `pods`: that of each server, if it is known. */
+/**
+ * Returns a short unique name for each server, in their order. `pods` has each server's pod, where it is
+ * known.
+ */
 export function nameServers(
   servers: readonly Sighting[],
   pods: readonly (Pod | undefined)[],
@@ -18,7 +23,7 @@ export function nameServers(
   const byPod = isUnique(running) ? pods.map((pod) => pod?.name) : [];
   const used = new Set<string>();
   const names = servers.map(() => '');
-  // Of two with one address, the one that runs has the plain name.
+  // Of two servers with one address, the one that runs gets the plain name.
   const inOrder = [...servers.entries()].toSorted(
     ([, a], [, b]) => Number(b.state === 'ok') - Number(a.state === 'ok'),
   );
@@ -51,8 +56,9 @@ const isSame = (values: readonly unknown[]): boolean => new Set(values).size <= 
 const isUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
 
 /**
- * The first part of the host names if that tells them apart: cache-0 of cache-0.cache-headless.shop.svc. Otherwise all parts that
- * differ. '' where there is none.
+ * Returns a name for each server from its host name: the first label if that is unique, such as cache-0 of
+ * cache-0.cache-headless.shop.svc, and otherwise all labels that differ. It is empty for a server without a
+ * host name.
  */
 function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
   const names = servers.map(({ host, hostname }) => hostname ?? (isIp(host) ? '' : host));
@@ -71,7 +77,7 @@ function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
       .slice(first, last > 0 ? -last : undefined)
       .join('.'),
   );
-  // Several servers of one machine: the port tells them apart.
+  // These servers are on one machine, so their ports distinguish them.
   if (isSame(names)) return names.map((name) => (names.length === 1 ? (name.split('.')[0] ?? '') : ''));
   return short.map((name, i) => {
     const isAlone = short.filter((other) => other === name).length === 1;
@@ -79,7 +85,7 @@ function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
   });
 }
 
-/** '' where neither ip nor port is known. */
+/** Returns a name for each server from its IP address and port. It is empty where neither is known. */
 function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
   const placed = servers.filter(({ host }) => isIp(host));
   const hosts = [...new Set(placed.map(({ host }) => host))];
@@ -98,14 +104,17 @@ function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
   });
 }
 
-/** 10.0.0.1 ends with 1, 0.1, 0.0.1 and itself. In names a colon is written as a dash. */
+/**
+ * Returns the suffixes of an IP address, the shortest first: 1, 0.1, 0.0.1 and 10.0.0.1. The colons of IPv6
+ * become dashes.
+ */
 function endsOf(host: string): readonly string[] {
   const parts = host.split(/[:.]/).filter((part) => part !== '');
   const sign = host.includes(':') ? '-' : '.';
   return parts.map((_, i) => parts.slice(-1 - i).join(sign));
 }
 
-/** By address: its shortest end that no other one has. */
+/** Maps each IP address to its shortest suffix that no other address has. */
 function shortEnds(hosts: readonly string[]): ReadonlyMap<string, string> {
   const uses = new Map<string, number>();
   for (const end of hosts.flatMap(endsOf)) uses.set(end, (uses.get(end) ?? 0) + 1);

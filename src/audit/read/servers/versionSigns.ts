@@ -1,5 +1,7 @@
-// What tells the version where no INFO does: an image, a program's own line, Valkey's words, newer parameters and fields, shard ids.
-// Source: the images of Docker Hub and Bitnami, `--version` and the first lines of a log. Boundary: audit/versions.ts picks the rules.
+// Infers the servers' version where no INFO gives it: from a container image, `--version`, Valkey's wording,
+// newer parameters and fields, or shard ids.
+// Source: the images of Docker Hub and Bitnami, `--version` and the first lines of a log. Boundary:
+// verdict/versions.ts chooses the rules.
 import { versionsWith } from '../../../engine';
 import { DEFAULT_VERSION, traitsOf } from '../../../engine/versions';
 import type { Locate } from './directory';
@@ -11,20 +13,25 @@ import type { Server, SourceName, Topology, UnreadLine, VersionSign } from '../t
 
 const LONGEST = 400;
 const MOST = 1000;
-/** redis:7.4-alpine, valkey/valkey:8, docker.io/bitnami/redis-cluster:7.2.4-debian-12. Not redis:6379, which is an address. */
+/**
+ * Matches an image with a version, such as redis:7.4-alpine, valkey/valkey:8 or
+ * docker.io/bitnami/redis-cluster:7.2.4-debian-12. It does not match the address redis:6379.
+ */
 const tagged =
   /(?:^|[\s"'/=])(redis|valkey)(?:-cluster|-sentinel|-bundle|-stack|-stack-server)?:v?(\d{1,2}(?:\.\d{1,3}){0,2})(?![\d.])/;
 const untagged = /\bimage: *["']?(?:\S*\/)?(redis|valkey)(?:-cluster|-sentinel)?(?::[a-z][\w.-]*)?["']?$/i;
 const program = /\b(Redis|Valkey) (?:server v|version)=(\d{1,2}\.\d{1,3}\.\d{1,3})\b/;
 const valkeyWords = /\bvalkey|,availability-zone=|^\[OK\] \d+ keys in \d+ primaries/i;
-/** Fields of CLUSTER INFO, and open slots on a replica's own line (M8). */
+/**
+ * Matches what only Valkey prints: some fields of CLUSTER INFO, and open slots on a replica's own line (M8).
+ */
 const valkeyFields = /^cluster_voting_nodes_p?fail:| myself,slave\b.* \[\d{1,5}-[<>]-/;
 const redisFields = /^cluster_slot_migration_\w+:/;
 const unreadable = /Can't handle RDB format version (\d{1,3})\b/;
 
 interface Named extends VersionSign {
   readonly line: number;
-  /** The index of its server, if the service of a compose file is named like one. */
+  /** The index of its server, if it is the image of a Compose service that is named like one. */
   readonly server: number | undefined;
 }
 
@@ -59,7 +66,10 @@ export const withImages = (servers: readonly Server[], named: readonly Named[]):
 export const isUsed = ({ line, why }: UnreadLine, named: readonly Named[]): boolean =>
   why === 'unknown' && named.some((one) => one.line === line);
 
-/** A parameter that 7.0 lacks. Its product is known if only one has it. */
+/**
+ * Returns a version sign if the settings have a parameter that Redis 7.0 lacks. It names the product if only
+ * one has that parameter.
+ */
 function signOfSettings(found: readonly Scanned[]): VersionSign | null {
   const names = new Set(allOf(found, 'settings').flatMap(({ settings }) => Object.keys(settings)));
   const newer = [...names]
@@ -70,7 +80,10 @@ function signOfSettings(found: readonly Scanned[]): VersionSign | null {
   return newer.length > 0 ? { by: 'settings', release: '' } : null;
 }
 
-/** INFOs that neither a run id nor a prompt tells apart count as one. */
+/**
+ * Returns the release of each sentinel whose INFO is there. INFOs that neither a run id nor a prompt
+ * distinguishes count as one.
+ */
 function releasesOfSentinels(found: readonly Scanned[]): readonly string[] {
   const told = allOf(found, 'info').flatMap(({ info }) => {
     const release = isOfSentinel(info) && versionIn(info);
@@ -81,7 +94,10 @@ function releasesOfSentinels(found: readonly Scanned[]): readonly string[] {
   return [...new Map(told).values()];
 }
 
-/** For the servers whose own version is unknown. The surest sign wins, and of several images the first. */
+/**
+ * Returns the best evidence of a version, for the servers whose own is unknown, with the sentinels' releases
+ * and any unreadable RDB format. The most reliable sign wins, and of several images the first.
+ */
 export function versionSignIn(
   lines: readonly Line[],
   found: readonly Scanned[],

@@ -1,5 +1,6 @@
-// The rules of an ACL user: which of them may be kept, and which commands they allow.
-// Source: acl.c and COMMAND INFO of Redis 7.0.15. Boundary: only the commands that replication and failover need; no key patterns.
+// Evaluates the rules of an ACL user: which of them are safe to keep, and which commands they allow.
+// Source: acl.c and COMMAND INFO of Redis 7.0.15. Boundary: it covers only the commands that replication and
+// failover need, and no key patterns.
 
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
@@ -23,7 +24,10 @@ const categories: Readonly<Record<string, readonly string[]>> = {
   'cluster|failover': admin,
 };
 
-/** What may follow + or - in a rule about this command. */
+/**
+ * Returns the names that cover this command after `+` or `-` in a rule: itself, its parent command and its
+ * categories.
+ */
 const namesOf = (command: string): readonly string[] => [
   command,
   command.split('|', 1)[0] ?? '',
@@ -36,7 +40,10 @@ const synonyms: ReadonlyMap<string, string> = new Map([
   ['allchannels', '&*'],
 ]);
 
-/** Any other word may be a password, or the name of a key or channel. */
+/**
+ * Returns the ACL rules that matter for a failover, in a normal form. Any other word is dropped, since it may
+ * be a password, or the name of a key or channel.
+ */
 export function publicRules(rules: string): readonly string[] {
   return rules.split(' ').flatMap((word) => {
     const rule = synonyms.get(word.toLowerCase()) ?? word.toLowerCase();
@@ -54,7 +61,10 @@ const lastOf = (rules: readonly string[], isAbout: (rule: string) => boolean): s
 export const isEnabled = (rules: readonly string[]): boolean =>
   lastOf(rules, (rule) => rule === 'on' || rule === 'off') === 'on';
 
-/** `command` may be the hello channel. A user without a rule about channels has all of them before Redis 7. */
+/**
+ * Whether a user with these rules may run a command, or use the sentinels' hello channel if `command` is
+ * that. Without a rule about channels, all are allowed, as before Redis 7.
+ */
 export function allows(rules: readonly string[], command: string): boolean {
   if (!isEnabled(rules)) return false;
   if (command === HELLO_CHANNEL)

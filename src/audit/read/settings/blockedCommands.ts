@@ -1,16 +1,24 @@
-// Commands that replication or a failover needs, and that rename-command or an ACL takes away.
-// Source: sentinelSendSlaveOf and syncWithMaster of Redis 7.0.15. Boundary: a sign never has a new name, which may be a secret.
+// Finds commands that replication or a failover needs, and that rename-command or an ACL blocks.
+// Source: sentinelSendSlaveOf and syncWithMaster of Redis 7.0.15. Boundary: a symptom never contains a
+// command's new name, which may be a secret.
 import { allows, HELLO_CHANNEL, isEnabled } from './acl';
 import type { Configured } from './ownSettings';
 import type { Directive } from '../sighting';
-import type { Symptom, Topology } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Topology } from '../topology';
 
-/** Sentinels send these in one MULTI, so one that is refused aborts all. Without MULTI they run one by one. */
+/**
+ * The commands with which a sentinel promotes a replica. It sends them in one MULTI, so one that is refused
+ * aborts all. Without MULTI they run one by one.
+ */
 const promotion = ['slaveof', 'config|rewrite', 'client|kill', 'exec'];
 const watching = ['ping', 'info', 'publish', 'subscribe', HELLO_CHANNEL];
 const copying = ['psync', 'replconf'];
 
-/** sure: by the text · likely: unless a text that is missing makes up for it · possible: only under an unusual setup. */
+/**
+ * How certain it is that a command is blocked: `sure` by the text, `likely` unless a missing file makes up
+ * for it, or `possible` only under an unusual setup.
+ */
 type Certainty = 'sure' | 'likely' | 'possible';
 
 interface Block {
@@ -19,7 +27,7 @@ interface Block {
 }
 
 export interface Access extends Configured {
-  /** In lower case: the commands that it has called unknown. */
+  /** The commands that the server has rejected as unknown, in lower case. */
   readonly unknown: readonly string[];
 }
 
@@ -28,7 +36,11 @@ type Files = readonly (readonly Directive[])[];
 const linesOf = (value = ''): readonly (readonly string[])[] =>
   value.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]));
 
-/** `files` are those of the sentinels, or null if something else sends the command, which cannot be told a new name. */
+/**
+ * Returns how rename-command blocks a command on this server, or null. `files` are the sentinels' files,
+ * which may give them the new name. It is null if the sender is not a sentinel, and so cannot learn that
+ * name.
+ */
 function byName({ settings, unknown }: Access, command: string, files: Files | null): Block | null {
   const [name = ''] = command.split('|');
   const isAbout = ([first]: readonly string[]): boolean => first?.toLowerCase() === name;
@@ -45,7 +57,10 @@ function byName({ settings, unknown }: Access, command: string, files: Files | n
   return { certainty: isSure ? 'sure' : 'likely', sign };
 }
 
-/** The names of users are hidden, so any user but `default` may be the one that logs in. */
+/**
+ * Returns how the server's ACL blocks a command for this login, or null. User names are hidden, so any user
+ * except `default` may be the one that logs in.
+ */
 function byUser({ settings }: Access, command: string, login: 'default' | 'other' | 'unknown'): Block | null {
   const users = linesOf(settings['user']);
   const usual = users.find(([name]) => name === 'default');
@@ -76,7 +91,9 @@ function againstPromotion(one: Access, files: Files): readonly Block[] {
   return forSentinels(one, hasMulti ? promotion : ['slaveof'], files);
 }
 
-/** The sentinels would choose this replica, and could not promote it. */
+/**
+ * Whether this server is a replica that certainly refuses the commands with which sentinels would promote it.
+ */
 export const isUnpromotable = (one: Access, files: Files): boolean =>
   one.server.role === 'replica' && againstPromotion(one, files).some(({ certainty }) => certainty === 'sure');
 
@@ -98,7 +115,7 @@ export function blockedCommands(
         sign,
         name: one.server.name,
       }));
-    // A master is not promoted now, but replicas whose file is not shown probably have the same.
+    // A master needs no promotion now, but replicas whose file is not shown probably have the same settings.
     const mayDecide =
       one.server.role === 'replica' ? one.settings['replica-priority'] !== '0' : all.some(isSilent);
     const login = hasMasterUser ? 'other' : isUsualLogin ? 'default' : 'unknown';

@@ -1,5 +1,7 @@
-// What the settings outside the model mean for a topology: replicas that cannot be promoted, and symptoms.
-// Boundary: puts blockedCommands.ts and riskySettings.ts together. verdict/symptoms.ts says what each kind does to the verdict.
+// Applies the settings that the simulation does not model to a topology: it marks replicas that cannot be
+// promoted, and adds symptoms.
+// Boundary: it combines blockedCommands.ts and riskySettings.ts. verdict/symptoms.ts decides what each kind
+// means for the verdict.
 import { blockedCommands, isUnpromotable } from './blockedCommands';
 import type { Access } from './blockedCommands';
 import type { Locate } from '../servers/directory';
@@ -8,20 +10,21 @@ import { configuredIn, isOfSentinelPort, sentinelFilesIn } from './ownSettings';
 import { riskySentinelSettings, riskyServerSettings } from './riskySettings';
 import { allOf } from '../sighting';
 import type { Scanned, Info } from '../sighting';
-import type { Symptom, Topology } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Topology } from '../topology';
 
 interface Evidence {
   readonly lines: readonly Line[];
   readonly found: readonly Scanned[];
   readonly locate: Locate;
-  /** The index of the server of each INFO. */
+  /** The index of the server that printed each INFO. */
   readonly infos: ReadonlyMap<Info, number>;
 }
 
 export function withHazards(topology: Topology, evidence: Evidence): Topology {
   const { deployment, managed } = topology;
   const { found, locate } = evidence;
-  // Providers rename commands, and do not need them.
+  // Managed services rename commands, and do not need them for a failover.
   if (managed) return topology;
   const refused = allOf(found, 'unknownCommand').map((one) => ({ ...one, index: locate(one.owner) }));
   const all = configuredIn(topology, found, locate).map((one, index): Access => {
@@ -46,7 +49,7 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
     }));
   const symptoms = [
     ...endpoints(topology, all, evidence.lines),
-    // A doubt would take the headline from the failure that is proven.
+    // A mere doubt would replace the proven failure in the headline.
     ...blockedCommands(deployment, all, files).filter(({ kind }) => !isProven || kind !== 'blockedCommand'),
     ...riskyServerSettings(deployment, all),
     ...files.flatMap((file) => riskySentinelSettings(file, all)),
@@ -63,7 +66,9 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
   };
 }
 
-/** The running replicas with the lowest priority above 0. */
+/**
+ * Returns the replicas that sentinels would choose first: the healthy ones with the lowest priority above 0.
+ */
 function firstChoices(all: readonly Access[]): readonly Access[] {
   const rankOf = ({ settings }: Access): number => Number(settings['replica-priority'] ?? 100);
   const able = all.filter(
@@ -77,7 +82,10 @@ function firstChoices(all: readonly Access[]): readonly Access[] {
   return able.filter((one) => rankOf(one) === best);
 }
 
-/** A client that writes to a replica in a MULTI counts here, too. */
+/**
+ * Returns a symptom for each replica whose INFO counts EXECABORT errors, which may be refused promotions. A
+ * client that writes to a replica in a MULTI causes them, too.
+ */
 const abortedTransactions = ({ servers }: Topology, { infos }: Evidence): readonly Symptom[] =>
   [...infos].flatMap(([{ line, fields }, index]): readonly Symptom[] =>
     servers[index]?.role === 'replica' && fields.has('errorstat_EXECABORT')
@@ -87,7 +95,10 @@ const abortedTransactions = ({ servers }: Topology, { infos }: Evidence): readon
 
 const ENDPOINT = 'cluster-preferred-endpoint-type';
 
-/** A node that prefers host names gives `?` as the address of each node that announces none. */
+/**
+ * Returns a symptom if clients are sent to the address `?`, or could be. A node that prefers host names gives
+ * that address for each node that announces none.
+ */
 function endpoints(
   { deployment, read }: Topology,
   all: readonly Access[],

@@ -1,14 +1,19 @@
-// Whether a server at maxmemory can evict. A volatile policy evicts only keys with a TTL, and only INFO keyspace counts those.
-// Source: evict.c 7.0.15. Boundary: infoFacts.ts says which servers refuse writes; this finds those that may.
+// Decides whether a server at maxmemory can evict keys. A volatile policy evicts only keys with a TTL, and
+// only INFO keyspace counts those.
+// Source: evict.c 7.0.15. Boundary: infoFacts.ts says which servers refuse writes, and this finds those that
+// may.
 import { toCount } from '../sighting';
 import type { Info } from '../sighting';
 
-/** A server that evicts, or is about to refuse, stays just below its limit. */
+/**
+ * The share of maxmemory from which a server counts as full. One that evicts, or is about to refuse writes,
+ * stays just below its limit.
+ */
 const FULL = 0.99;
 
 const databasesIn = (fields: Info['fields']) => [...fields].filter(([name]) => /^db\d+$/.test(name));
 
-/** By the number of each database that has any. Null if the text does not show them. */
+/** Returns the number of keys in each database that has any. Null if the INFO does not show the keyspace. */
 export function keysIn({ fields, hasKeyspace }: Info): ReadonlyMap<number, number> | null {
   const counts = new Map<number, number>();
   for (const [name, text] of databasesIn(fields)) {
@@ -19,7 +24,7 @@ export function keysIn({ fields, hasKeyspace }: Info): ReadonlyMap<number, numbe
   return counts.size > 0 || hasKeyspace ? counts : null;
 }
 
-/** The share of maxmemory that is used; 0 without a limit. */
+/** Returns the share of maxmemory that is used, or 0 if there is no limit. */
 export function fullness({ fields }: Info): number {
   const count = (name: string): number => toCount(fields.get(name)) ?? 0;
   return (
@@ -30,7 +35,10 @@ export function fullness({ fields }: Info): number {
 const isVolatile = ({ fields }: Info): boolean =>
   fields.get('maxmemory_policy')?.startsWith('volatile-') === true;
 
-/** Without a line of a database, the keyspace may be empty or not pasted. */
+/**
+ * Whether the server certainly cannot evict any key. An INFO without a database line does not prove that,
+ * since its keyspace may not have been pasted.
+ */
 export function evictsNothing(info: Info): boolean {
   const { fields } = info;
   if (!isVolatile(info)) return fields.get('maxmemory_policy') === 'noeviction';
@@ -40,13 +48,19 @@ export function evictsNothing(info: Info): boolean {
     : Number(fields.get('current_eviction_exceeded_time')) > 0;
 }
 
-/** The server is full, does not refuse writes for sure, and no text shows a key that it could evict. */
+/**
+ * Whether a full server with a volatile policy may have nothing to evict: no output shows a key with a TTL,
+ * but it is not certain that it refuses writes.
+ */
 export const mayEvictNothing = (info: Info): boolean =>
   isVolatile(info) &&
   fullness(info) >= FULL &&
   (evictsNothing(info) ? fullness(info) <= 1 : databasesIn(info.fields).length === 0);
 
-/** Adds to an INFO the keyspace that was pasted apart from it: under the same prompt, or anywhere if only one INFO has a memory. */
+/**
+ * Creates a function that adds to an INFO the keyspace section that was pasted apart from it: under the same
+ * prompt, or anywhere if only one INFO has a memory section.
+ */
 export function keyspaceJoiner(infos: readonly Info[]): (info: Info) => Info {
   const keyOf = ({ owner }: Info): string => `${owner?.host} ${owner?.port}`;
   const memories = infos.filter(({ fields }) => fields.has('used_memory'));

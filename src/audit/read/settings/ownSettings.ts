@@ -1,5 +1,7 @@
-// The settings of each server for the checks that compare them with its address, its master or its sentinels.
-// Boundary: facts.ts gives the model its settings. Here a file without a title is also placed by its `port` and `bind`.
+// Collects each server's settings for the checks that compare them with its address, its master or its
+// sentinels.
+// Boundary: servers/facts.ts gives the model its settings. Unlike there, a file without a title is also
+// matched by its `port` and `bind`.
 import type { Locate } from '../servers/directory';
 import { allOf, toPort } from '../sighting';
 import type { Directive, Scanned, Owner } from '../sighting';
@@ -7,12 +9,12 @@ import type { Server, Settings, Topology } from '../topology';
 
 export interface Configured {
   readonly server: Server;
-  /** The server's own settings, above those of which no text says whose they are. */
+  /** The server's own settings, on top of those whose server is unknown. */
   readonly settings: Settings;
   readonly own: Settings;
-  /** A redis.conf is known to be its own. */
+  /** Whether a redis.conf is known to be this server's. */
   readonly hasFile: boolean;
-  /** The first line of its settings. */
+  /** The number of the first line of its settings. */
   readonly line: number;
 }
 
@@ -57,7 +59,10 @@ export function configuredIn(
 
 const ofOneMaster = /^(?:monitor|auth-|rename-command|client-reconfig-script|master-reboot|primary-reboot)/;
 
-/** The master's name is hidden with the password. One of the lines is for this master if each has one, or if the sentinels reach it. */
+/**
+ * Whether a sentinel.conf has an auth-pass for the audited master. The master's name is hidden with the
+ * password, so this is assumed if every master has one, or if the sentinels reach it.
+ */
 function hasOwnPassword(
   file: readonly Directive[],
   watched: Members['watched'],
@@ -72,7 +77,10 @@ function hasOwnPassword(
   return isReached || count('auth-pass') >= count('monitor');
 }
 
-/** For each sentinel.conf, its directives without those about other masters, and without the master's name. */
+/**
+ * Returns the directives of each sentinel.conf, without those about other masters, and with the master's name
+ * removed from the arguments.
+ */
 export const sentinelFilesIn = ({ watched }: Members, found: readonly Scanned[]) =>
   allOf(found, 'sentinelFile').map(({ directives }) =>
     directives.flatMap(({ line, name, args }): readonly Directive[] => {

@@ -1,5 +1,7 @@
-// Which servers refuse writes, and which replicas would once they are promoted and get the clients of their master.
-// Boundary: infoFacts.ts reads one INFO; here it meets the server's settings, and those of its master.
+// Finds the servers that refuse writes, and the replicas that would refuse them once they are promoted and
+// get their master's clients.
+// Boundary: infoFacts.ts reads one INFO. This file combines that with the settings of the server and of its
+// master.
 import type { ServerFacts } from '../servers/facts';
 import { refusalIn, usageIn } from '../parsers/infoFacts';
 import { keyspaceJoiner } from './memory';
@@ -23,13 +25,16 @@ export function withRefusals(
   const byName = new Map(all.map((server) => [server.name, server]));
   return all.map((server) => {
     const master = byName.get(server.master ?? '');
-    // A failed save may be only a guess, so it gives way.
+    // A failed save may be only a guess, so another reason overrides it.
     const isOpen = master && (server.refusal === null || server.refusal === 'saveFailed');
     return isOpen ? { ...server, refusal: asHeir(server, master) ?? server.refusal } : server;
   });
 }
 
-/** Only by the replica's own settings: those that all may share cannot differ from its master's. */
+/**
+ * Returns why a replica would refuse its master's clients after a promotion, or null. Only its own settings
+ * are used, since shared ones cannot differ from its master's.
+ */
 function asHeir({ settings, usage, ip }: Server, master: Server): Refusal | null {
   const limit = (name: string): number => toCount(settings[name]) || Infinity;
   const memory = usage?.memory ?? master.usage?.memory ?? 0;
@@ -42,6 +47,9 @@ function asHeir({ settings, usage, ip }: Server, master: Server): Refusal | null
   return own !== usual || (!own && isShut && !isLocal(ip)) ? 'login' : null;
 }
 
-/** Passwords are hidden before they are read, so two of them cannot be compared. */
+/**
+ * Whether requirepass is set, or undefined if that is unknown. Passwords are hidden before they are read, so
+ * two cannot be compared.
+ */
 const hasPassword = ({ requirepass }: Settings): boolean | undefined =>
   requirepass === undefined ? undefined : requirepass !== '';

@@ -1,16 +1,20 @@
-// Lines of redis.conf and sentinel.conf with which no server starts.
-// Source: Redis 7.0.15, Redis 8.8 and Valkey 9.1, started with each. Boundary: only what an excerpt or a mask cannot cause.
+// Finds lines in redis.conf and sentinel.conf that keep a server from starting.
+// Source: Redis 7.0.15, Redis 8.8 and Valkey 9.1 were started with each. Boundary: it reports only errors
+// that an excerpt or a mask cannot cause.
 import { isParameter } from '../parsers/replyNames';
 import type { Directive } from '../sighting';
-import type { Symptom } from '../topology';
+import type { Symptom } from '../symptomTypes';
 
-/** These take any number of words, so `#` is one more. */
+/** Matches the directives that take any number of words, so that a trailing `#` comment is no error. */
 const takesComment = /^(?:bind|user|loadmodule)$/;
 const yesOrNo =
   /^(?:appendonly|daemonize|protected-mode|cluster-enabled|cluster-require-full-coverage|sentinel (?:resolve|announce)-hostnames)$/;
 const ofMaster = /^sentinel (?:down-after-milliseconds|failover-timeout|parallel-syncs)$/;
 
-/** The sign is the directive, with `#` or with the error of the server. */
+/**
+ * Returns a symptom for each directive with which the server would not start. Its `sign` is the directive,
+ * followed by `#` or by the server's error.
+ */
 export function refusedLinesIn(file: readonly Directive[]): readonly Symptom[] {
   // CONFIG GET can look like a file, but has names without a value.
   if (file.some(({ args }) => args.length === 0)) return [];

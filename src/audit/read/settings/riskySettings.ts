@@ -1,13 +1,15 @@
-// The settings that the model does not use, and that can decide service or a failover.
-// Source: CONFIG GET * of Redis 7.0, Redis 8.8 and Valkey 9.1, and sentinel.conf. Boundary: a sign is a name, never a value.
+// Checks the settings that the simulation does not model, but that can affect service or a failover.
+// Source: CONFIG GET * of Redis 7.0, Redis 8.8 and Valkey 9.1, and sentinel.conf. Boundary: a symptom has a
+// setting's name, and never its value.
 import type { Configured } from './ownSettings';
 import { isIp, isLocal, isMask } from '../sighting';
 import type { Directive } from '../sighting';
-import type { Server, Symptom, Topology } from '../topology';
+import type { Symptom } from '../symptomTypes';
+import type { Server, Topology } from '../topology';
 
 interface Context extends Configured {
   readonly master: Configured | undefined;
-  /** The servers that the value may be of: this one, or all if no text says whose it is. */
+  /** The servers that the value may belong to: this one, or all if its server is unknown. */
   readonly among: readonly Server[];
 }
 
@@ -35,7 +37,10 @@ const isBelowMaster =
   (value, { master }) =>
     amountOf(value) < amountOf(master?.settings[name]);
 
-/** A full sync fails again and again if the writes of that time do not fit. The default is 256 MB, or 64 MB for a minute. */
+/**
+ * Whether the output buffer limit for replicas is below 8 MB. A full sync fails again and again if the writes
+ * during it do not fit. The default is 256 MB, or 64 MB for a minute.
+ */
 const hasSmallReplicaBuffer: Test = (value) =>
   (/(?:replica|slave) (\S+) (\S+)/.exec(value) ?? [])
     .slice(1)
@@ -44,10 +49,13 @@ const hasSmallReplicaBuffer: Test = (value) =>
 const modulesOf = (value = ''): readonly string[] =>
   value.split('\n').flatMap((line) => line.split(' ', 1)[0]?.split('/').at(-1) || []);
 
-/** `badSetting` contradicts what the other texts show, if it is known to be this server's. `riskySetting` only may do harm. */
+/**
+ * The checks of a server's settings. A `badSetting` contradicts the other outputs, and counts as such only if
+ * it is known to be this server's. A `riskySetting` only may do harm.
+ */
 // prettier-ignore
 const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetting' | 'riskySetting', test: Test])[] = [
-  // Who can connect.
+  // Settings that decide which clients can connect.
   ['bind', 'any', 'badSetting', (value, { among }) => isLoopbackOnly(value) && among.every(isRemote)],
   ['port', 'any', 'badSetting', (value, { settings }) => value === '0' && settings['tls-port'] === '0'],
   ['port', 'any', 'riskySetting', (value, { settings }) => value === '0' && !('tls-port' in settings)],
@@ -57,7 +65,7 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
   ['include', 'sentinel', 'riskySetting', isSet],
   ['cluster-enabled', 'cluster', 'riskySetting', is(/^no$/)],
   ['tls-cluster', 'cluster', 'badSetting', (value, { master }) => value !== (master?.settings['tls-cluster'] ?? value)],
-  // Where others are sent.
+  // Settings that decide which address is announced.
   ['replica-announced', 'sentinel', 'riskySetting', is(/^no$/)],
   ['replica-announce-ip', 'sentinel', 'riskySetting', isOtherIp],
   ['replica-announce-port', 'sentinel', 'riskySetting', isOtherPort],
@@ -69,7 +77,7 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
   ['cluster-announce-client-ipv4', 'cluster', 'riskySetting', (value, { among }) => isLocal(value) && among.every(isRemote)],
   ['cluster-announce-client-ipv6', 'cluster', 'riskySetting', (value, { among }) => isLocal(value) && among.every(isRemote)],
   ['cluster-preferred-endpoint-type', 'cluster', 'riskySetting', is(/^unknown-endpoint$/)],
-  // Whether a replica stays in sync, and has the data of its master.
+  // Settings that decide whether a replica stays in sync, and has its master's data.
   ['repl-timeout', 'any', 'riskySetting', (value, { settings, master }) =>
     Number(value) <= Number((master?.settings ?? settings)['repl-ping-replica-period'] ?? 10)],
   ['repl-ping-replica-period', 'any', 'riskySetting', (value, { settings }) => !('repl-timeout' in settings) && Number(value) >= 60],
@@ -83,7 +91,7 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
   ['replica-ignore-maxmemory', 'any', 'riskySetting', is(/^no$/)],
   ['propagation-error-behavior', 'any', 'riskySetting', is(/^panic/)],
   ['import-mode', 'any', 'riskySetting', is(/^yes$/)],
-  // Whether connections last, and whether a server comes back.
+  // Settings that decide whether connections last, and whether a server restarts.
   ['maxmemory-clients', 'any', 'riskySetting', (value) => !value.endsWith('%') && isTiny(value)],
   ['cluster-link-sendbuf-limit', 'cluster', 'riskySetting', (value) => isTiny(value)],
   ['cluster-config-save-behavior', 'cluster', 'riskySetting', is(/^best-effort$/)],
@@ -91,7 +99,10 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
   ['aof-load-truncated', 'any', 'riskySetting', (value, { settings }) => value === 'no' && settings['appendonly'] === 'yes'],
 ];
 
-/** A replica cannot load a snapshot with the types of a module that it lacks. */
+/**
+ * Whether a replica's file lacks a module that its master loads. It then cannot load a snapshot with that
+ * module's types.
+ */
 const lacksModule = ({ hasFile, own }: Configured, master: Configured | undefined): boolean =>
   hasFile &&
   modulesOf(master?.own['loadmodule']).some((name) => !modulesOf(own['loadmodule']).includes(name));

@@ -1,8 +1,12 @@
-// Whether a text that somebody pastes is one of these outputs, by its beginning.
-// Boundary: a transcript may quote such outputs. Its first line is its world, and then it is none.
+// Detects from its beginning whether a pasted text is output of real servers.
+// Boundary: a transcript may quote such output, but is recognised by its first line, which describes its
+// world.
 import { readTopology } from '../readTopology';
 
-/** The redis.conf that comes with Redis has a hundred lines of comments before its first directive. */
+/**
+ * How many characters are examined to detect the kind of a text. The redis.conf that comes with Redis has a
+ * hundred lines of comments before its first directive.
+ */
 export const BEGINNING = 50_000;
 const world = /^(?:cluster|sentinel|replication|standalone|lab)(?: +[\w-]+=\S+)*$/;
 
@@ -11,7 +15,10 @@ export function isTranscript(beginning: string): boolean {
   return world.test(lines.find((line) => line !== '' && !line.startsWith('#')) ?? '');
 }
 
-/** A log counts, too. */
+/**
+ * Whether a text is something that the audit can answer: output of real servers, a log, or a format that it
+ * recognises and refuses.
+ */
 export function isTopology(text: string): boolean {
   const beginning = text.slice(0, BEGINNING);
   if (isTranscript(beginning)) return false;

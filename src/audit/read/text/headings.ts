@@ -1,5 +1,7 @@
-// Gives each output the prompt, command line or title above it: whose it is, and which master a sentinel was asked about.
-// Boundary: the order of the findings. title.ts reads one such line, and directory.ts finds the server that it names.
+// Applies each prompt, command line or title to the output below it. It says which server printed that
+// output, and which master a sentinel was asked about.
+// Boundary: it relies on the order of the items. title.ts parses one such line, and directory.ts finds the
+// server that it names.
 import { isPrompt } from './damage';
 import { isSection } from '../parsers/info';
 import { isOfSentinel } from '../parsers/infoFacts';
@@ -8,10 +10,13 @@ import type { Scanned, Owner } from '../sighting';
 import { ownerIn } from './title';
 
 interface Heading {
-  /** Of a title, or of a command line that opens a session. It lasts over prompts that name no server. */
+  /**
+   * The server that a title names, or a command line that opens a session. It stays in force across prompts
+   * that name no server.
+   */
   readonly title: Owner | null;
   readonly owner: Owner | null;
-  /** Empty below a title. */
+  /** The command that was typed. Empty below a title. */
   readonly command: string;
 }
 
@@ -19,10 +24,13 @@ const none: Heading = { title: null, owner: null, command: '' };
 const LOOKED_AT = 1000;
 const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|dbsize$|cat .*)/i;
 
-/** What redis-cli and kubectl print between a command line and its output. */
+/** Matches what redis-cli and kubectl print between a command line and its output. */
 const notice = /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
 
-/** Such a line stands between a heading and its output. */
+/**
+ * Whether a line is a tool's notice or an INFO section heading. Either may come between a prompt or title and
+ * its output.
+ */
 export const isAside = (text: string): boolean => isSection(text) || notice.test(text);
 
 function headingOf(text: string, above: Heading): Heading {
@@ -37,6 +45,10 @@ function headingOf(text: string, above: Heading): Heading {
   return { title, owner: title && isSamePort ? title : owner, command };
 }
 
+/**
+ * Gives each item the server and the watched master that the heading above it names, and removes the
+ * headings.
+ */
 export function withHeadings(items: readonly Scanned[]): readonly Scanned[] {
   let heading = none;
   let hasRole = false;

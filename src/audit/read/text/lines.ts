@@ -1,5 +1,6 @@
-// The lines of a paste without what mail, tickets, terminals and logs put around them.
-// Boundary: no line is judged here, and each keeps the number that it had in the text.
+// Splits a pasted text into lines, and strips what mail programs, tickets, chats, terminals and logs put
+// around them.
+// Boundary: it does not interpret the lines, and each keeps its original number.
 
 const LOOKED_AT = 10_000;
 
@@ -8,10 +9,16 @@ export interface Line {
   readonly text: string;
 }
 
-/** CLUSTER SHARDS of a thousand servers has 25,000 lines, and CONFIG GET * of one server 800. */
+/**
+ * The most lines that are read. CLUSTER SHARDS of a thousand servers has 25,000, and CONFIG GET * of one
+ * server 800.
+ */
 export const MOST_LINES = 500_000;
 
-/** Null if there are too many. */
+/**
+ * Splits a text into numbered lines without quote marks, markup or prefixes. Returns null if there are too
+ * many lines, and none for binary data.
+ */
 export function cleanLines(text: string): readonly Line[] | null {
   if (isBinary(text.slice(0, LOOKED_AT))) return [];
   const lines = split(text);
@@ -29,14 +36,20 @@ const nodeStart =
   /(?<=[\w\]]) ?(?=[\da-f]{40} \S{0,300}:\d\S{0,300} (?:myself|master|slave|handshake|noflags))/;
 const joinedInfo = /^(?:# \w+ )?(?:role|[a-z]+_\w+):\S+ [a-z]+_\w+:\S/;
 
-/** Forms and chats turn line breaks into blanks, or drop them. */
+/**
+ * Splits a line that holds a whole INFO, or several lines of CLUSTER NODES. Web forms and chats turn line
+ * breaks into spaces, or drop them.
+ */
 function unjoin(text: string): readonly string[] {
   if (joinedInfo.test(text)) return text.split(/ (?=# |[a-z]\w{0,80}:)/, MOST_LINES + 1);
   const hasSeveralNodes = text.indexOf('connected') !== text.lastIndexOf('connected');
   return hasSeveralNodes ? text.split(nodeStart, MOST_LINES + 1) : [text];
 }
 
-/** redis-cli --cluster call puts each server's address in front of its reply. It becomes a prompt of its own. */
+/**
+ * Turns the address that `redis-cli --cluster call` prints before each server's reply into a prompt line of
+ * its own.
+ */
 function withPrompts(lines: readonly Line[]): readonly Line[] {
   let command: string | null = null;
   return lines.flatMap((line) => {
@@ -57,7 +70,10 @@ const prefixed = /^(\w[\w.-]{1,254}):(?: +(.*))?$/;
 const knownOutput =
   /^(?:# (?:Server|Replication|Sentinel)$|role:\w|cluster_state:\w|[\da-f]{40} \S+ myself,)/;
 
-/** pdsh and clush put the host before each line, and mix the lines of several hosts. Each host gets a prompt and its lines. */
+/**
+ * Regroups the output of pdsh and clush, which prefix each line with its host and mix the hosts. Each host
+ * gets a prompt, followed by its lines.
+ */
 function withoutHostPrefixes(lines: readonly Line[]): readonly Line[] {
   const parts = lines.map(({ text }) => prefixed.exec(text));
   const hosts = new Set(parts.flatMap((part) => (part && knownOutput.test(part[2] ?? '') ? part[1] : [])));
@@ -67,7 +83,7 @@ function withoutHostPrefixes(lines: readonly Line[]): readonly Line[] {
   for (const [at, line] of lines.entries()) {
     const { number } = line;
     const [, host = '', text = ''] = parts[at] ?? [];
-    // One line alone is a reply behind a label.
+    // A single prefixed line is just a reply after a label.
     if (hosts.has(host) && (open.has(host) || hosts.has(parts[at + 1]?.[1]))) {
       const block = open.get(host) ?? [{ number, text: `$ redis-cli -h ${host}` }];
       if (!open.has(host)) blocks.push(block);
@@ -81,10 +97,15 @@ function withoutHostPrefixes(lines: readonly Line[]): readonly Line[] {
   return blocks.flat();
 }
 
-/** A program or a picture has many of these characters, a text by mistake has one. */
+/**
+ * Whether a text has so many NUL characters that it is a binary file. A real text may have one by mistake.
+ */
 const isBinary = (beginning: string): boolean => beginning.split('\0', 10).length > 5;
 
-/** Windows ends lines with CR and LF, old Macs did with CR alone. */
+/**
+ * Splits a text into numbered lines at LF, or at CR if it has no LF, as on old Macs. Escaped line breaks also
+ * split a line.
+ */
 function split(text: string): readonly Line[] {
   const end = text.includes('\n') ? '\n' : '\r';
   const lines: Line[] = [];
@@ -101,7 +122,10 @@ function split(text: string): readonly Line[] {
   return lines;
 }
 
-/** Logs and redis-cli in a terminal print a reply of several lines as one string with \n in it. */
+/**
+ * Splits a line at each escaped `\n`, into at most `most` lines. Logs and redis-cli in a terminal print
+ * a reply of several lines in this way.
+ */
 const unescapeLines = (line: string, most: number): readonly string[] =>
   line.split(/(?:\\r)?\\n/, most).map((part) => part.trim().replace(/^"(?=\S)|"$/g, ''));
 
@@ -113,13 +137,16 @@ const entities: ReadonlyMap<string, string> = new Map([
   ['&nbsp;', ' '],
 ]);
 
-/** Other words in angle brackets stand for an address, or are kubectl's <none>. */
+/** Matches common HTML tags. Other words in angle brackets are masked addresses, or kubectl's `<none>`. */
 const tag =
   /<\/?(?:a|b|i|p|br|hr|em|tt|td|th|tr|li|ul|ol|div|pre|code|span|font|html|head|body|table|tbody|thead|strong|blockquote|h\d)(?: [^<>]{0,200}|\/)?>(?!:\d)/gi;
 const withoutTags = (text: string): string =>
   text.replace(tag, ' ').replace(/<[\w -]{1,40}>(?=:\d)/g, (mask) => mask.replaceAll(' ', '-'));
 
-/** Chats take addresses for links: <mailto:ip:port@bus|ip:port@bus> and <http://host|host>, or [host](http://host). */
+/**
+ * Undoes the links that chats make of addresses: `<mailto:ip:port@bus|ip:port@bus>`, `<http://host|host>` and
+ * `[host](http://host)`.
+ */
 const withoutLinks = (text: string): string =>
   text
     .replace(/<(?:mailto:|tel:|https?:\/\/)(?:[^<>|\s]{1,600}\|)?([^<>|]{1,600})>/g, '$1')
@@ -138,7 +165,10 @@ function strip(text: string): string {
   return withoutFrame(withoutCodeMarks(unquoted.trim()));
 }
 
-/** Blanks, quotes and dashes of word processors as redis-cli prints them, and no colours of a terminal. */
+/**
+ * Replaces the spaces, quotes and dashes of word processors with ASCII ones, and removes ANSI colours and
+ * invisible characters.
+ */
 const toPlain = (text: string): string =>
   text
     .replace(/\p{Cc}(?:\[[\d;?]{0,20}[A-Za-z]|\(B)/gu, '')
@@ -150,7 +180,10 @@ const toPlain = (text: string): string =>
 
 const codeMark = /```|\{(?:code|noformat|quote)(?::[^}]{0,50})?\}|\[\/?(?:code|quote)\]/g;
 
-/** In chats and tickets they may touch the first and the last line. One word behind a fence names a language. */
+/**
+ * Removes the code fences and code tags of chats and tickets, which may share the first and last line with
+ * the output. A single word after a fence names a language.
+ */
 const withoutCodeMarks = (text: string): string =>
   /^```[\w+-]{0,20}$/.test(text)
     ? ''
@@ -162,7 +195,10 @@ const withoutCodeMarks = (text: string): string =>
 const fence = /^(?:~~~|[{[]\/?(?:code|noformat|quote)\b[^\]}]{0,50}[\]}]$)/;
 const bar = /[|\u2502\u2503\u2551]/;
 
-/** A row of a table, in which the cells stand between bars. Its rules, and the fences of code, are empty lines. */
+/**
+ * Turns a table row with bars between its cells into words. The table's horizontal rules and code fences
+ * become empty lines.
+ */
 function withoutFrame(text: string): string {
   if (fence.test(text) || /^[-+|=: \u2500-\u257f]*$/.test(text)) return '';
   if (!bar.test(text[0] ?? '') && !text.includes(' | ')) return text;
@@ -173,7 +209,7 @@ function withoutFrame(text: string): string {
 
 export const EMPTY_CELL = '""';
 
-/** Some programs put an empty line after each line. */
+/** Whether every line is followed by an empty one, as some programs paste text. */
 function isDoubleSpaced(lines: readonly Line[]): boolean {
   const isFull = ({ text }: Line): boolean => text !== '';
   return (

@@ -1,24 +1,28 @@
-// Whether a text is a log, and the text of a file that may be one. Boundary: audit/logs reads it, and loads on demand.
+// Detects whether a text is a log, and decodes a file that may be one.
+// Boundary: audit/logs parses the log, and is loaded on demand.
 import { readText, unfenced } from '../../../runs/transcript';
 import { BEGINNING, isTranscript } from './beginning';
 
 export const MOST_LOG_BYTES = 200 * 1024 * 1024;
 
-/** Its groups: pid and role, or the pid of Windows and Redis 2; time; mark; or else the pid of a signal handler. */
+/**
+ * Matches the stamp that begins a Redis log line. Its groups are: pid, role, the pid on Windows and in Redis
+ * 2, time, level mark, and the pid of a signal handler.
+ */
 export const STAMP =
   /(?:(?:(\d{1,10}):([MSCX])|\[(\d{1,10})\]) (\d\d? \w{3} (?:\d{4} )?[\d:.]{8,12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) ([.*#-])|\[?(\d{1,10})(?::signal-handler| \| signal handler\]) \(\d{1,12}\))(?: |$)/;
 const ANY_STAMP = new RegExp(
   `${STAMP.source}|\\{[\\\\"]{1,4}pid[\\\\"]{1,4}:\\d+,[\\\\"]{1,4}role|pid=\\d+ role=\\S{1,10} timestamp=`,
 );
 
-/** Where Redis's or Valkey's own line begins, or -1. */
+/** Returns the index at which Redis's or Valkey's own log line begins in the text, or -1. */
 export const stampIn = (text: string): number => text.search(ANY_STAMP);
 export const hasStamp = (text: string): boolean => ANY_STAMP.test(text);
 
-/** The names under which it writes to syslog. */
+/** Matches the program names under which Redis writes to syslog. */
 export const REDIS_PROGRAM =
   /^(?!.*(?:export|cli|insight|commander|proxy|operator|agent|backup))(?:.*(?:redis|valkey)|sentinel\b)/i;
-/** How messages begin that no other program writes. */
+/** The source of a regular expression for the beginnings of messages that only Redis logs. */
 export const REDIS_WORDS =
   'oO0OoO0OoO0Oo|(?:MASTER|PRIMARY) <-> |Connection with (?:master|primary|replica|slave) |Cluster state changed|Background saving |[+-](?:sdown|switch-master|tilt) ';
 const WITHOUT_STAMP = new RegExp(
@@ -26,7 +30,7 @@ const WITHOUT_STAMP = new RegExp(
 );
 const SAVED_RUN = /^\s*\{[^]*"format": ?"hashslot /;
 
-/** Whether audit/logs is worth loading for this text. */
+/** Whether a text seems to contain a log, so that audit/logs is worth loading. */
 export function isLog(text: string): boolean {
   const beginning = text.slice(0, BEGINNING);
   if (SAVED_RUN.test(beginning) || isTranscript(unfenced(beginning))) return false;
@@ -37,13 +41,19 @@ export function isLog(text: string): boolean {
 
 export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
-/** tar, bzip2, xz and zstd. */
+/** Matches the first bytes of a tar, bzip2, xz or zstd file. */
 // oxlint-disable-next-line no-control-regex -- the first bytes of files
 const ARCHIVE = /^(?:[^]{257}ustar[\0 ]|BZh\d1AY|\xfd7zXZ|\(\xb5\/\xfd)/;
-/** Guessing the encoding of more takes too much memory, and only a log may be larger. */
+/**
+ * A larger file is read as UTF-8. Guessing its encoding would take too much memory, and only a log may be so
+ * large.
+ */
 const MOST_GUESSED = 16 * 1024 * 1024;
 
-/** A log is read even if some of its bytes are no UTF-8, as after a crash. */
+/**
+ * Decodes a file as text, or returns why it cannot. A log is decoded even if some of its bytes are not UTF-8,
+ * as after a crash.
+ */
 export function readLogOrText(
   bytes: Uint8Array,
   encoding: string | null = null,

@@ -1,12 +1,16 @@
-// Addresses that a person has masked. <host-0> and x.x.x.11 still tell machines apart, and become host names.
-// Boundary: where one mask stands for several servers, each gets a mask of its own. No Topology shows a mask.
+// Resolves addresses that the user has masked. Masks such as `<host-0>` and `x.x.x.11` still distinguish
+// machines, and become host names.
+// Boundary: where several servers share one mask, each gets a mask of its own. No topology shows a mask.
 import { isMask } from '../sighting';
 import type { Scanned, Info, HostAndPort, Sighting } from '../sighting';
 
 const listedHost = /(?<=^ip=|^(?!ip=))[^,]*/;
 const isListing = (name: string): boolean => /^slave\d+$/.test(name);
 
-/** Something that two servers at one address cannot have in common. */
+/**
+ * An attribute of the server at an address, such as its id or role. Two different values show that several
+ * servers share a mask.
+ */
 type Claim = readonly [place: HostAndPort, kind: string, value: string | null];
 
 function claimsIn(item: Scanned): readonly Claim[] {
@@ -37,7 +41,10 @@ function claimsIn(item: Scanned): readonly Claim[] {
   return [[master, 'role', 'master'], ...listed];
 }
 
-/** The host to use for a mask. `who` tells its server from the others, should the mask not. */
+/**
+ * Returns the host to use for a mask. `who` distinguishes its server from the others, in case the mask does
+ * not.
+ */
 type Rename = (host: string, who: string) => string;
 
 function renamerOf(claims: readonly Claim[]): Rename {

@@ -1,5 +1,7 @@
-// Texts that people paste in place of a server's output: Compose files, Helm values, Kubernetes manifests and stack traces.
-// Boundary: names the format and the command that gets the output there. Nothing in them is judged.
+// Detects texts that users paste in place of a server's output: Compose files, Helm values, Kubernetes
+// manifests and stack traces.
+// Boundary: it names the format, and the command that gets the right output there. Nothing in these texts is
+// judged.
 import type { Line } from './lines';
 import { allOf } from '../sighting';
 import type { Scanned } from '../sighting';
@@ -25,11 +27,17 @@ const signs: readonly (readonly [OtherFormat['format'], RegExp])[] = [
   ],
 ];
 
-/** YAML has lines that look like these. INFO has no blank after its colons. */
+/**
+ * The kinds of output that lines of YAML can be mistaken for. A real INFO differs in that it has no space
+ * after its colons.
+ */
 const lookalikes: ReadonlySet<SourceName> = new Set(['INFO', 'CONFIG GET', 'redis.conf', 'sentinel.conf']);
 const infoField = /^(?:role|redis_version|used_memory|sentinel_masters|master0):\S/;
 
-/** Null if the text also has the output of a server. */
+/**
+ * Returns the format of such a text, and the command to run instead. Null if it is none of them, or also has
+ * real output of a server.
+ */
 export function otherFormatIn(
   text: string,
   lines: readonly Line[],
@@ -44,7 +52,8 @@ export function otherFormatIn(
     .join('\n');
   const [format] = signs.find(([, sign]) => sign.test(beginning)) ?? [];
   if (!format || found.some(({ type }) => type === 'log')) return null;
-  // A file is still read beside a trace, and so is a ConfigMap that is no more than a sentinel.conf.
+  // A configuration file is still read beside a stack trace, and so is a ConfigMap that only holds a
+  // sentinel.conf.
   const isFile = format === 'kubernetes' && !/^kind: (?!ConfigMap)/m.test(beginning);
   if (
     format === 'trace' ? sources.some((one) => one !== 'INFO') : isFile && sources.includes('sentinel.conf')
@@ -73,7 +82,9 @@ function commandFor(format: OtherFormat['format'], beginning: string, text: stri
   return `${where} ${cli}${port ? ` -p ${port}` : ''} ${question}`;
 }
 
-/** The lines of the first service that runs a sentinel, or a server. */
+/**
+ * Returns the lines of the first Compose service that runs a sentinel if `isSentinel`, or otherwise a server.
+ */
 function serviceIn(text: string, isSentinel: boolean): string | undefined {
   const lines = text.split(/\r\n?|\n/, MOST_LINES).filter((line) => !/^\s*(?:#|$)/.test(line));
   const first = lines.findIndex((line) => /^\s*services:/.test(line));

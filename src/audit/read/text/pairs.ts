@@ -1,5 +1,5 @@
-// Names and values that follow each other in a reply, where an empty value may be an empty line or missing.
-// Boundary: says where a record ends, not what its names mean.
+// Parses alternating names and values in a reply, where an empty value may be an empty line or missing.
+// Boundary: it finds where a record ends, and does not interpret its names.
 import type { Word } from './words';
 
 export interface Pairs {
@@ -10,7 +10,10 @@ export interface Pairs {
 
 type IsName = (word: string, isSure: boolean) => boolean;
 
-/** Reads from the name at `at` until a name comes again, or a word that is none. No value looks like a known name. */
+/**
+ * Reads names and values from the word `at` until a name repeats, or a word is not a name. An unquoted word
+ * that passes `isKnown` is taken as the next name, and never as a value.
+ */
 export function readPairs(words: readonly Word[], at: number, isName: IsName, isKnown = isName): Pairs {
   const fields = new Map<string, string>();
   let next = at;
@@ -31,7 +34,10 @@ export function afterGaps(words: readonly Word[], at: number): number {
   return next;
 }
 
-/** The value is empty if a bare name follows at once, or an empty line and then no plain value. */
+/**
+ * Returns the value of the name at `at`, and the index after it. The value is empty if an unquoted name
+ * follows at once, or an empty line and then no plain value.
+ */
 function valueAfter(
   words: readonly Word[],
   at: number,

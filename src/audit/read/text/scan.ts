@@ -1,5 +1,5 @@
-// Goes through the lines once, and lets each reader take the output that it knows.
-// Boundary: findings in the order of the text. topology.ts puts them together.
+// Scans the pasted lines once, and lets each parser take the output that it recognises.
+// Boundary: items keep the order of the text. readTopology.ts combines them.
 import { readCheck } from '../parsers/check';
 import { withLatestViews } from '../cluster/clusterViews';
 import { readConfFile } from '../parsers/confFile';
@@ -19,12 +19,16 @@ import { readEmptyList } from '../sentinel/sentinelViews';
 import type { Scanned, Taken } from '../sighting';
 import { withSilentMasters } from '../cluster/silentMasters';
 
-/** Lines that one reader has taken together. */
+/** Consecutive lines that one parser has read, with the items that it found. */
 export interface LineBlock {
   readonly lines: readonly Line[];
   readonly found: readonly Scanned[];
 }
 
+/**
+ * Parses all lines into items, applies their headings, and resolves masks, outdated views and failovers in
+ * progress.
+ */
 export function scanLines(lines: readonly Line[]): readonly Scanned[] {
   const found = blocksIn(lines).flatMap((block) => block.found);
   return withPromotedMasters(withoutMasks(withLatestViews(withSilentMasters(withHeadings(found)))));

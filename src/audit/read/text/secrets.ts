@@ -1,5 +1,6 @@
-// Takes passwords out of the lines before anything reads them, since what is read may be shown and shared.
-// Boundary: by the name of the setting or option in front. A password that stands alone cannot be known.
+// Redacts passwords before anything parses the lines, since what is read may be shown and shared.
+// Boundary: a password is recognised by the setting or option before it. One without such a name cannot be
+// detected.
 import { publicRules } from '../settings/acl';
 import { cleanLines } from './lines';
 import type { Line } from './lines';
@@ -7,13 +8,16 @@ import { mayBeParameter } from '../parsers/replyNames';
 
 const HIDDEN = '***';
 const hint = /pass|auth|user|:\/\/| -a/i;
-/** No more than these: a master or a pod may be called user-token. */
+/**
+ * The pattern for the names of settings that hold a password. It is narrow on purpose, since a master or a
+ * pod may be called user-token.
+ */
 const names = String.raw`(?:requirepass|(?:master|primary)auth|(?:auth|sentinel|file)-pass|[._-]password)`;
 const nameAlone = new RegExp(String.raw`^(?:\d{1,6}\) ){0,3}["']?[\w.-]{0,60}${names}["']?[,:]?$`, 'i');
 const quoted = String.raw`"(?:[^"\\]|\\.){1,2000}"|'[^']{1,2000}'`;
 
 const inline: readonly (readonly [secret: RegExp, shown: string])[] = [
-  // The sign of a comment stays, since no server starts with it.
+  // The `#` of a trailing comment is kept, so that the audit can report that no server starts with it.
   [
     new RegExp(
       String.raw`^(?:(requirepass|masterauth|primaryauth)|(sentinel auth-pass) \S+) +(?:${quoted}|[^\s"']\S*) +#.*`,
@@ -41,14 +45,20 @@ const inline: readonly (readonly [secret: RegExp, shown: string])[] = [
 
 const userLine = /^(?:\d{1,6}\) )?["']?user (\S+) ((?:.{0,200} )?(?:on\b|off\b|[>#~+]).*)/;
 
-/** A line of a file or of ACL LIST keeps only the rules that decide a failover. What selectors allow is not worked out. */
+/**
+ * Redacts a `user` line of a file or of ACL LIST, and keeps only the rules that decide a failover. A user
+ * with selectors is assumed to be allowed everything.
+ */
 const hideUser = (text: string): string =>
   text.replace(userLine, (_, name: string, rules: string) => {
     const kept = / \(/.test(rules) ? ['on', '+@all'] : publicRules(rules.replace(/["'],?$/, ''));
     return ['user', ...(name === 'default' ? [name] : []), HIDDEN, ...kept].join(' ');
   });
 
-/** Where an empty value has no line, the next name follows at once, with its own value beside or below it. */
+/**
+ * Whether the line after a password's name is the next setting, with its own value beside or below it. That
+ * happens where an empty value has no line.
+ */
 function isNextSetting(text: string, below: string): boolean {
   const [name = '', value] = text.split(' ', 2);
   return mayBeParameter(name) && (value !== undefined || /^(?:yes|no|\d+)$/.test(below));
@@ -70,7 +80,7 @@ export function hideSecrets(lines: readonly Line[]): readonly Line[] {
   });
 }
 
-/** A text that reads as the same deployment, to be stored. */
+/** Returns the cleaned text with its passwords redacted, for storing. It reads as the same deployment. */
 export const withoutSecrets = (text: string): string =>
   hideSecrets(cleanLines(text) ?? [])
     .map((line) => line.text)

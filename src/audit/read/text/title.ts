@@ -1,5 +1,6 @@
-// Whose output follows: a prompt, a command line or a title such as "=== cache-0 (10.0.0.1:6379) ===" may say it.
-// Boundary: one line. A sentence that mentions a server is a title only if it ends with a colon.
+// Finds the server that a prompt, a command line or a title such as "=== cache-0 (10.0.0.1:6379) ===" names
+// as the source of the output below.
+// Boundary: it looks at one line. A sentence that mentions a server is a title only if it ends with a colon.
 import { isPrompt } from './damage';
 import { isHost, isIp, isLocal, toPort } from '../sighting';
 import type { Owner } from '../sighting';
@@ -26,7 +27,10 @@ export function ownerIn(text: string): Owner | null {
     : null;
 }
 
-/** `redis-cli -h 10.0.0.1 -p 7000 info`, `kubectl exec -it cache-0 -- redis-cli info`. */
+/**
+ * Returns the server that a command line connects to, as in `redis-cli -h 10.0.0.1 -p 7000 info` or `kubectl
+ * exec -it cache-0 -- redis-cli info`.
+ */
 function ownerOfCommand(text: string): Owner | null {
   const port = toPort(option(text, 'p'));
   const url = /:\/\/(?:\S*@)?([\w.-]+)(?::(\d+))?/.exec(text);
@@ -35,7 +39,7 @@ function ownerOfCommand(text: string): Owner | null {
     /\bexec (?:(?:-[nc]|--namespace|--container) [^\s-]\S* |-\S+ )*(?:pods?\/)?(\w[\w.-]{0,100})/.exec(
       text,
     )?.[1];
-  // Without -h it is the machine of the prompt: [root@cache-0 ~]# redis-cli info
+  // Without -h, it is the machine in the shell's prompt: [root@cache-0 ~]# redis-cli info
   const machine = /^\[?[\w.-]{1,64}@([\w.-]{1,100})/.exec(text)?.[1];
   const named = option(text, 'h');
   const host = named === undefined || isLocal(named) ? (pod ?? named ?? machine) : named;
@@ -43,7 +47,7 @@ function ownerOfCommand(text: string): Owner | null {
   return port === null ? addressIn(text) : { host: '127.0.0.1', port };
 }
 
-/** The first address, if no other one stands beside it. */
+/** Returns the host:port in a line, or null if it has none or several different ones. */
 function addressIn(text: string): Owner | null {
   const found = (text.replace(/[[\]](?=[\da-f]*:)/gi, '').match(/[\w.:-]+/g) ?? []).flatMap(
     (word) => /^.*\w:\d{1,5}(?!\w)/.exec(word)?.[0] ?? [],

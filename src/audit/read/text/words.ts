@@ -1,16 +1,18 @@
-// The values of a nested reply in their order, whatever the form: numbered, bare, JSON, CSV, a table.
-// Boundary: the nesting is dropped, since --raw has none. The names tell where a record begins.
+// A tokeniser that flattens a nested reply into its values, in any format: numbered, raw, JSON, CSV or a
+// table.
+// Boundary: the nesting is dropped, since `--raw` has none. Parsers find the records by their field names.
 import type { Line } from './lines';
 import { hasSeveralValues, isParameter, isRecordName } from '../parsers/replyNames';
 
+/** One value of a reply, such as a field's name or its value. It may contain spaces. */
 export interface Word {
   readonly text: string;
   readonly line: number;
-  /** The whole of that line. */
+  /** The line that it comes from. */
   readonly source: Line;
-  /** An empty line: an empty value, or nothing. */
+  /** Whether it comes from an empty line, which may be an empty value or just spacing. */
   readonly isGap: boolean;
-  /** In quotes, or numbered, so it is exactly what the server sent. */
+  /** Whether it was quoted or numbered, and so is exactly what the server sent. */
   readonly isSure: boolean;
 }
 
@@ -38,7 +40,10 @@ const LONGEST_ROW = 4000;
 const valuesIn = (text: string, isSure: boolean): readonly string[] =>
   isSure ? markedValuesIn(text) : bareValuesIn(text);
 
-/** A line of its own, or a name and its value: `port 6379`, `port: 6379`, `nodes id 1454…`. */
+/**
+ * Splits an unquoted line into a name and its value if it has both, as in `port 6379`, `port: 6379` or `nodes
+ * id 1454…`. Any other line is one value.
+ */
 function bareValuesIn(text: string): readonly string[] {
   const [, name = '', value = ''] = /^([\w-]{1,80})(?: ?[:=]>? ?| )(.*)$/.exec(text) ?? [];
   if (name === 'nodes' && value.startsWith('id ')) return [name, 'id', value.slice(3)];
@@ -54,7 +59,10 @@ const isMarked = (text: string): boolean =>
     text,
   );
 
-/** By hand, since the text may be one line of megabytes: each character is looked at once. */
+/**
+ * Returns the values in a quoted, numbered or JSON line. It scans each character once without a regular
+ * expression, since the line may have megabytes.
+ */
 function markedValuesIn(text: string): readonly string[] {
   const values: string[] = [];
   const isNumbered = /^\d{1,6}[)#~]/.test(text);
@@ -79,12 +87,15 @@ function markedValuesIn(text: string): readonly string[] {
       at = end;
     }
   }
-  // `8)` with nothing behind it: some programs print no quotes.
+  // `8)` with nothing after it is an empty value, since some programs print no quotes.
   if (values.length === 0 && /^\d{1,6}[)#]$/.test(text)) values.push('');
   return values;
 }
 
-/** `12)` and `3#` number an element, `(integer)` and `(empty array)` say what it is. */
+/**
+ * Returns the marker of redis-cli at this position, or an empty string: an index such as `12)` and `3#`, or a
+ * type such as `(integer)` and `(empty array)`.
+ */
 function markAt(text: string, at: number): string {
   const near = text.slice(at, at + 40);
   return /^(?:\d{1,6}[)#~](?= |$)|\([a-z][a-z ]{0,30}\))/.exec(near)?.[0] ?? '';
@@ -100,7 +111,10 @@ function endOfString(text: string, at: number): number {
 const withoutEscapes = (text: string): string =>
   text.includes('\\') ? text.replace(/\\(["'\\/])/g, '$1') : text;
 
-/** A value without quotes is the rest of a numbered line. In JSON it ends with a comma or bracket. */
+/**
+ * Returns where an unquoted value ends: at the end of a numbered line, or in JSON at a space, comma or
+ * bracket.
+ */
 function endOfWord(text: string, at: number, isNumbered: boolean): number {
   if (isNumbered) return text.length;
   let end = at + 1;

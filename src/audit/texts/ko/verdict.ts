@@ -4,7 +4,7 @@ import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
 import { extentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
-import { isStaleView } from '../../read/topology';
+import { isStaleView } from '../../read/symptomTypes';
 import { josa } from '../../../i18n/josa';
 import { areNumbers, withDataLoss, withTroubleFirst } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
