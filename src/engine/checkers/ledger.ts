@@ -1,36 +1,30 @@
 // Acknowledged writes for as long as they can be lost: which are remembered, and where they are in which history.
-// Source: SPEC W1, W2, W5, W6; the write safety section of the cluster specification. Boundary: losses.ts decides what is lost.
-import type { Asked } from '../client/sockets';
-import { isWorkloadName } from '../names';
-import { keySlot } from '../server/keyspace/slot';
-import { databaseAt, findEntry } from '../server/keyspace/dataset';
-import type { Change, Extent, Mark } from '../server/persistence/shapes';
-import type { WriteAside } from '../server/messages';
+// Source: SPEC W1, W2, W5, W6; the write safety section of the cluster specification.
+// Boundary: acknowledge.ts enters new writes, and losses.ts decides what is lost.
+import type { Extent, Mark } from '../server/persistence/shapes';
 import { isLocalMark } from '../server/replication/localWrites';
 import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
 import { rememberDrained } from './drained';
 import type { Drained } from './drained';
-import { addEarlier, allEarlier, createEarlier, dropEarlier, foldEarlier } from './earlier';
+import { addEarlier, allEarlier, createEarlier, dropEarlier } from './earlier';
 import type { Earlier } from './earlier';
 import type { Evicted } from './evicted';
 import { createFailures } from './failures';
 import type { Failures } from './failures';
-import { createHistories, holds, includes, reaches } from './histories';
+import { createHistories, holds } from './histories';
 import type { Histories } from './histories';
 import type { Past } from './causes';
 import { noPreloaded } from './preloaded';
 import type { Preloaded } from './preloaded';
 import { createRecoveries } from './missingWrites';
 import type { Recoveries } from './missingWrites';
-import { followRenamings, movesValue } from './renamed';
-import { addRow, createRows } from './rows';
+import { createRows } from './rows';
 import type { Why } from './row';
 import type { Rows } from './rows';
-import { senderOf } from './sender';
-import { byPlace, isDeletion, overwrites, placeOf, rankOf, replaces, versionOf } from './write';
+import { byPlace, isDeletion, overwrites, placeOf, rankOf, replaces } from './write';
 import type { LostWrite, Write } from './write';
-import { mastersIn, ownersIn, serverNamed, serversOf, unixMsIn } from './world';
+import { mastersIn, ownersIn, serversOf } from './world';
 import type { Observed, SeenServer } from './world';
 
 export interface Ledger {
@@ -77,9 +71,6 @@ export interface Ledger {
 
 export type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
 
-/** W5. The most pending writes. If there are more, the oldest are settled unseen. */
-const MOST_PENDING = 10_000;
-
 export const createLedger = (): Ledger => ({
   acknowledged: 0,
   lost: 0,
@@ -122,132 +113,6 @@ export const createLedger = (): Ledger => ({
   adrift: new Map(),
 });
 
-interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
-  readonly write: WriteAside;
-  readonly asked?: Asked | null;
-}
-
-/**
- * W1. Records a write whose acknowledgement has reached its client. Returns the write for each of its keys;
- * the first is its row.
- */
-export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Acknowledged): readonly Write[] {
-  ledger.acknowledged += 1;
-  const writes = changesOf(acknowledged.write).map((change, i): Write => {
-    const write = writeOf(ledger, world, acknowledged, change);
-    return i === 0 ? write : { ...write, isFurther: true };
-  });
-  if (acknowledged.write.swaps || writes.some((write) => deletesData(ledger, write))) ledger.deleted += 1;
-  const row = writes[0] as Write;
-  const { changes } = acknowledged.write;
-  const { asked } = acknowledged;
-  // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
-  const whole = writes.length > 1 ? { further: writes.slice(1).map(placeOf), ...row } : row;
-  addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...whole } : whole);
-  if (changes?.some(movesValue))
-    followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
-  for (const write of writes) ledger.pending.push(write);
-  const excess = ledger.pending.length - MOST_PENDING;
-  if (excess === 1) settle(ledger, world, ledger.pending.shift() as Write); // cheaper than a splice
-  else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, world, write);
-  foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
-  return writes;
-}
-
-/** Whether the server that took `write` had another by then. A replica's own marks do not name its master's history. */
-function hadBefore(ledger: Ledger, world: Observed, write: Write): (other: Write) => boolean {
-  const server = serverNamed(world, write.by)?.server ?? NOTHING;
-  const stream = { replid: server.replid, offset: write.offset, unheard: server.unheard };
-  return (other) => {
-    if (other.replid === write.replid && isLocalMark(other)) return other.unheard <= write.unheard;
-    if (isLocalMark(other)) return includes(ledger.histories, server, other);
-    return isLocalMark(write) ? reaches(ledger.histories, stream, other) : hasFollowed(ledger, write, other);
-  };
-}
-
-const previousOf = ({ pending, last }: Ledger, place: string): Write | undefined =>
-  pending.findLast((each) => placeOf(each) === place) ?? last.get(place);
-
-/** Whether a write counts as deleting data. A person may clear away a key that was last written by hand. */
-function deletesData(ledger: Ledger, write: Write): boolean {
-  if (write.leaves !== 'nothing') return isDeletion(write);
-  const before = previousOf(ledger, placeOf(write));
-  return before === undefined || isWorkloadName(before.client);
-}
-
-/**
- * The last change of each key. It adds only if all of them do. The key that the write is known by comes first,
- * unless the write has only read it, as COPY does.
- */
-function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
-  const named: Change = { db, key, leaves: 'value' };
-  if (!changes) return [named];
-  /** By place: the first change that does not add. */
-  const replaced = new Map<string, Change>();
-  for (const each of changes)
-    if (!each.adds && !replaced.has(placeOf(each))) replaced.set(placeOf(each), each);
-  const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(placeOf));
-  const isOnlyRead = key !== '' && !changes.some((each) => each.key === key && each.db === db);
-  const last = new Map((isOnlyRead ? changes : [named, ...changes]).map((each) => [placeOf(each), each]));
-  return [...last].map(([place, each]) => {
-    const plain: Change = { db: each.db, key: each.key, leaves: each.leaves };
-    if (whole.has(place)) return each.empties && replaced.get(place) === each ? each : plain;
-    return replaced.has(place) ? { ...plain, creates: true } : each;
-  });
-}
-
-function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: Change): Write {
-  const { by, client, sentAt } = given;
-  const { offset, replid, unheard } = given.write;
-  const { db, leaves } = change;
-  const master = serverNamed(world, by);
-  const entry =
-    master && leaves === 'value' ? findEntry(databaseAt(master.server.dataset, db), change.key) : null;
-  const key = entry?.key ?? change.key; // all writes of a key share one string
-  const write: Write = {
-    immutable: true,
-    number: ledger.acknowledged,
-    at: world.now,
-    client,
-    sentAt,
-    db,
-    key,
-    slot: keySlot(key),
-    by,
-    expiresAt: entry?.expiresAt ?? null,
-    // If another write has come since, the present value is not the one that was acknowledged.
-    version: entry && master?.server.offset === offset ? versionOf(entry) : null,
-    replid,
-    offset,
-    unheard,
-  };
-  if (change.empties) return { ...write, leaves: 'nothing', empties: true };
-  const erases = leaves === 'nothing' && isLocalMark(write) && !given.write.changes?.some(movesValue);
-  if (leaves !== 'value') return erases ? { ...write, leaves, erases } : { ...write, leaves };
-  // A server that has ended since its reply has no keys at all.
-  const isGone = !entry && (!master || isInMemory(ledger, master, write));
-  const adds = change.adds ?? (change.creates && master && hasGivenUp(ledger, world, master, write));
-  return withAdds(isGone ? { ...write, leaves: 'gone' } : write, adds ? { adds } : change);
-}
-
-/**
- * W5. Whether the master has dropped the key with its slot, and its replicas have not. For them a write that
- * creates it only adds.
- */
-function hasGivenUp(ledger: Ledger, world: Observed, master: SeenServer, write: Write): boolean {
-  const { server } = master;
-  if (!server.erased.some(({ slots, told, deleted }) => !told && !deleted && slots?.includes(write.slot)))
-    return false;
-  const before = previousOf(ledger, placeOf(write));
-  if (!before || before.leaves || (before.expiresAt ?? Infinity) <= unixMsIn(world)) return false;
-  return includes(ledger.histories, server, before) && !isInMemory(ledger, master, before);
-}
-
-function withAdds(write: Write, { adds, creates }: Pick<Change, 'adds' | 'creates'>): Write {
-  if (adds) return { ...write, adds };
-  return creates ? { ...write, creates } : write;
-}
-
 export function isInMemory({ histories }: Ledger, { server }: SeenServer, write: Write): boolean {
   const memory = memoryOf(server);
   return memory !== null && holds(histories, memory, write);
@@ -268,7 +133,7 @@ const settledAt = ({ last, deletions }: Ledger, place: string): Write | undefine
   last.get(place) ?? deletions.get(place);
 
 /** Whether the server that took `write` had `other` by then. */
-const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
+export const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
   isAmong(ledger, { ...NOTHING, replid: write.replid, offset: write.offset, unheard: write.unheard }, other);
 
 /**
@@ -283,7 +148,7 @@ function supersedes(ledger: Ledger, later: Write, write: Write): boolean {
 }
 
 /** W5. Records a write that every server concerned has, and forgets the writes that it supersedes. */
-function settle(ledger: Ledger, world: Observed, write: Write): void {
+export function settle(ledger: Ledger, world: Observed, write: Write): void {
   const { last, deletions, earlier } = ledger;
   const place = placeOf(write);
   const settled = settledAt(ledger, place);
@@ -391,7 +256,7 @@ function overwriting(ledger: Ledger, world: Observed): (write: Write) => boolean
 }
 
 /** The empty extent, for a server that has just ended, or not begun. */
-const NOTHING: Extent = { replid: '', offset: -1, unheard: 0, erased: [], local: [] };
+export const NOTHING: Extent = { replid: '', offset: -1, unheard: 0, erased: [], local: [] };
 
 /**
  * Returns a test of whether a write is safe. In a cluster, the slot's owner and all its running replicas must

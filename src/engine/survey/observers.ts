@@ -271,10 +271,7 @@ export function historyOf(run: RunState, index: number): PastCondition[] {
 export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
 export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
 
-/**
- * V1. Updates the cuts and the assumed client's reach after a `cut` or `heal`. The assumed client is among
- * the processes that `*` stands for.
- */
+/** V1. Updates the cuts after a `cut` or `heal`. A `*` includes the assumed client. */
 function followCuts(run: RunState, config: Config, action: Extract<Action, { type: 'cut' | 'heal' }>): void {
   const state = stateOf(run);
   const { isolated } = state.monitor;
@@ -288,10 +285,7 @@ function followCuts(run: RunState, config: Config, action: Extract<Action, { typ
 }
 
 export interface Service {
-  /**
-   * The time in which some client could not write to some slot, and that in which it could not read from one,
-   * µs.
-   */
+  /** How long some client could not write to some slot, and could not read from one, µs. */
   readonly missing: number;
   readonly missingReads: number;
   readonly readsFail: boolean;

@@ -1,0 +1,149 @@
+// Enters an acknowledged write into the ledger, with one entry for each key that it has changed.
+// Source: SPEC W1, W5. Boundary: ledger.ts settles and forgets the entries.
+import type { Asked } from '../client/sockets';
+import { isWorkloadName } from '../names';
+import { keySlot } from '../server/keyspace/slot';
+import { databaseAt, findEntry } from '../server/keyspace/dataset';
+import type { Change } from '../server/persistence/shapes';
+import type { WriteAside } from '../server/messages';
+import { isLocalMark } from '../server/replication/localWrites';
+import { foldEarlier } from './earlier';
+import { includes, reaches } from './histories';
+import { NOTHING, hasFollowed, isInMemory, settle } from './ledger';
+import type { Ledger } from './ledger';
+import { followRenamings, movesValue } from './renamed';
+import { addRow } from './rows';
+import { senderOf } from './sender';
+import { isDeletion, placeOf, versionOf } from './write';
+import type { Write } from './write';
+import { serverNamed, unixMsIn } from './world';
+import type { Observed, SeenServer } from './world';
+
+/** W5. The most pending writes. If there are more, the oldest are settled unseen. */
+const MOST_PENDING = 10_000;
+
+interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
+  readonly write: WriteAside;
+  readonly asked?: Asked | null;
+}
+
+/**
+ * W1. Records a write whose acknowledgement has reached its client. Returns the write for each of its keys;
+ * the first is its row.
+ */
+export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Acknowledged): readonly Write[] {
+  ledger.acknowledged += 1;
+  const writes = changesOf(acknowledged.write).map((change, i): Write => {
+    const write = writeOf(ledger, world, acknowledged, change);
+    return i === 0 ? write : { ...write, isFurther: true };
+  });
+  if (acknowledged.write.swaps || writes.some((write) => deletesData(ledger, write))) ledger.deleted += 1;
+  const row = writes[0] as Write;
+  const { changes } = acknowledged.write;
+  const { asked } = acknowledged;
+  // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
+  const whole = writes.length > 1 ? { further: writes.slice(1).map(placeOf), ...row } : row;
+  addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...whole } : whole);
+  if (changes?.some(movesValue))
+    followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
+  for (const write of writes) ledger.pending.push(write);
+  const excess = ledger.pending.length - MOST_PENDING;
+  if (excess === 1) settle(ledger, world, ledger.pending.shift() as Write); // cheaper than a splice
+  else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, world, write);
+  foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
+  return writes;
+}
+
+/** Whether the server that took `write` had another by then. A replica's own marks do not name its master's history. */
+function hadBefore(ledger: Ledger, world: Observed, write: Write): (other: Write) => boolean {
+  const server = serverNamed(world, write.by)?.server ?? NOTHING;
+  const stream = { replid: server.replid, offset: write.offset, unheard: server.unheard };
+  return (other) => {
+    if (other.replid === write.replid && isLocalMark(other)) return other.unheard <= write.unheard;
+    if (isLocalMark(other)) return includes(ledger.histories, server, other);
+    return isLocalMark(write) ? reaches(ledger.histories, stream, other) : hasFollowed(ledger, write, other);
+  };
+}
+
+const previousOf = ({ pending, last }: Ledger, place: string): Write | undefined =>
+  pending.findLast((each) => placeOf(each) === place) ?? last.get(place);
+
+/** Whether a write counts as deleting data. A person may clear away a key that was last written by hand. */
+function deletesData(ledger: Ledger, write: Write): boolean {
+  if (write.leaves !== 'nothing') return isDeletion(write);
+  const before = previousOf(ledger, placeOf(write));
+  return before === undefined || isWorkloadName(before.client);
+}
+
+/**
+ * The last change of each key. It adds only if all of them do. The key that the write is known by comes first,
+ * unless the write has only read it, as COPY does.
+ */
+function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
+  const named: Change = { db, key, leaves: 'value' };
+  if (!changes) return [named];
+  /** By place: the first change that does not add. */
+  const replaced = new Map<string, Change>();
+  for (const each of changes)
+    if (!each.adds && !replaced.has(placeOf(each))) replaced.set(placeOf(each), each);
+  const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(placeOf));
+  const isOnlyRead = key !== '' && !changes.some((each) => each.key === key && each.db === db);
+  const last = new Map((isOnlyRead ? changes : [named, ...changes]).map((each) => [placeOf(each), each]));
+  return [...last].map(([place, each]) => {
+    const plain: Change = { db: each.db, key: each.key, leaves: each.leaves };
+    if (whole.has(place)) return each.empties && replaced.get(place) === each ? each : plain;
+    return replaced.has(place) ? { ...plain, creates: true } : each;
+  });
+}
+
+function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: Change): Write {
+  const { by, client, sentAt } = given;
+  const { offset, replid, unheard } = given.write;
+  const { db, leaves } = change;
+  const master = serverNamed(world, by);
+  const entry =
+    master && leaves === 'value' ? findEntry(databaseAt(master.server.dataset, db), change.key) : null;
+  const key = entry?.key ?? change.key; // all writes of a key share one string
+  const write: Write = {
+    immutable: true,
+    number: ledger.acknowledged,
+    at: world.now,
+    client,
+    sentAt,
+    db,
+    key,
+    slot: keySlot(key),
+    by,
+    expiresAt: entry?.expiresAt ?? null,
+    // If another write has come since, the present value is not the one that was acknowledged.
+    version: entry && master?.server.offset === offset ? versionOf(entry) : null,
+    replid,
+    offset,
+    unheard,
+  };
+  if (change.empties) return { ...write, leaves: 'nothing', empties: true };
+  const erases = leaves === 'nothing' && isLocalMark(write) && !given.write.changes?.some(movesValue);
+  if (leaves !== 'value') return erases ? { ...write, leaves, erases } : { ...write, leaves };
+  // A server that has ended since its reply has no keys at all.
+  const isGone = !entry && (!master || isInMemory(ledger, master, write));
+  const adds = change.adds ?? (change.creates && master && hasGivenUp(ledger, world, master, write));
+  return withAdds(isGone ? { ...write, leaves: 'gone' } : write, adds ? { adds } : change);
+}
+
+/**
+ * W5. Whether the master has dropped the key with its slot, and its replicas have not. For them a write that
+ * creates it only adds.
+ */
+function hasGivenUp(ledger: Ledger, world: Observed, master: SeenServer, write: Write): boolean {
+  const { server } = master;
+  if (!server.erased.some(({ slots, told, deleted }) => !told && !deleted && slots?.includes(write.slot)))
+    return false;
+  const before = previousOf(ledger, placeOf(write));
+  if (!before || before.leaves || (before.expiresAt ?? Infinity) <= unixMsIn(world)) return false;
+  return includes(ledger.histories, server, before) && !isInMemory(ledger, master, before);
+}
+
+function withAdds(write: Write, { adds, creates }: Pick<Change, 'adds' | 'creates'>): Write {
+  if (adds) return { ...write, adds };
+  return creates ? { ...write, creates } : write;
+}
