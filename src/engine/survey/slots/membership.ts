@@ -187,6 +187,13 @@ const spreadBans = (nodes: readonly SeenNode[], nowMs: number): ReadonlySet<numb
     ),
   );
 
+/** Returns the names of the first few members that are missing from a node's table. */
+const unknownMemberNames = (members: readonly SeenNode[], { cluster }: SeenNode): string[] =>
+  members
+    .filter((other) => !knows(cluster.table, other.cluster.id))
+    .slice(0, MOST_NAMED)
+    .map(({ name }) => name);
+
 export function membershipIn(
   run: RunState,
   views: readonly ServerView[],
@@ -210,11 +217,7 @@ export function membershipIn(
     const seen = nodeAt(run, index) as SeenNode;
     const { node, cluster } = seen;
     const { id, table, ownership, election } = cluster;
-    const lacks = (): string[] =>
-      members
-        .filter((other) => !knows(table, other.cluster.id))
-        .slice(0, MOST_NAMED)
-        .map(({ name }) => name);
+    const lacks = (): string[] => unknownMemberNames(members, seen);
     const unaware = movedFrom === null ? [] : members.filter(hasOldAddressOf(seen)).slice(0, MOST_NAMED);
     const master = myMaster(cluster);
     const lostIds = once(lost, table.members, () => [...table.members.ids].filter((one) => !slots.has(one)));
