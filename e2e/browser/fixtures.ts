@@ -6,7 +6,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { root } from '../../scripts/install.mjs';
-import { labels } from '../../src/i18n/en/labels';
+import { scenarios } from '../../src/i18n/en/scenarios';
 import { serveFiles } from '../../src/node/cli/fileServer';
 
 interface Origins {
@@ -152,7 +152,7 @@ export async function seriousViolations(page: Page): Promise<string[]> {
 /** Chooses a scenario by the beginning of its name, from the whole list. */
 export async function chooseScenario(page: Page, name: string): Promise<void> {
   await page.locator('.world-door').first().click();
-  const [id] = Object.entries(labels.presets).find(([, title]) => new RegExp(`^${name}`).test(title)) ?? [];
+  const [id] = Object.entries(scenarios).find(([, { title }]) => new RegExp(`^${name}`).test(title)) ?? [];
   const button = page.locator(`[data-scenario="${id}"]`);
   const card = page.locator('.topic', { has: button });
   await card.locator('summary').click();

@@ -1,4 +1,4 @@
-// The scenarios of docs/reference/scenarios.md. Source: runs/share/presets.ts, with the page's English titles.
+// The scenarios of docs/reference/scenarios.md. Source: runs/share/scenarios, with the page's English titles.
 import { create } from '../../src/engine';
 import { catalogue } from '../../src/i18n/en';
 import { guard } from '../../src/runs/share/compared';
@@ -9,12 +9,11 @@ import { printWorld } from '../../src/runs/transcript/world';
 import { block, code, entries, paragraphs, table } from './markdown';
 import type { Regions } from './markdown';
 
-const titles = catalogue.labels.presets;
-const { purposes, deployments } = catalogue.slotless.labels;
+const { deployments } = catalogue.slotless.labels;
 
 function section({ name, config, seed, timeline, from }: (typeof presets)[number]): string {
-  const opening = catalogue.chapters.openings[name];
-  const about = opening ? `${opening.title}. ${opening.line}` : `${titles[name]}.`;
+  const { title, opening } = catalogue.scenarios[name];
+  const about = opening ? `${opening.title}. ${opening.line}` : `${title}.`;
   const lines = [
     printWorld({ config: create(config, seed).config, seed }),
     ...timeline.map((timed) => `at ${printTimed(timed)}`),
@@ -33,8 +32,8 @@ export const scenarios: Regions = {
     presets.map((preset) => [
       `[${code(preset.name)}](#${preset.name})`,
       deploymentOf(preset),
-      titles[preset.name],
-      purposes[preset.name],
+      catalogue.scenarios[preset.name].title,
+      catalogue.scenarios[preset.name].summary,
     ]),
   ),
   deployments: table(

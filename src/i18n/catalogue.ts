@@ -25,6 +25,7 @@ import type { TrafficTexts } from './traffic';
 import type { LearnTexts } from './learn';
 import type { NetworkTexts } from './network';
 import type { Reading } from './reading';
+import type { ScenarioTexts } from './scenarios';
 import type { SequenceTexts } from './sequence';
 import type { ShareTexts } from './share';
 import type { KeyTexts } from './key';
@@ -108,6 +109,7 @@ export interface Catalogue {
   readonly offers: OfferTexts;
   readonly growth: GrowthTexts;
   readonly topics: TopicTexts;
+  readonly scenarios: ScenarioTexts;
   readonly menus: MenuTexts;
   readonly gestures: GestureTexts;
   readonly stage: StageTexts;

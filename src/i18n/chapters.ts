@@ -7,7 +7,6 @@ import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
 import type { Ending, LossReason, PastCondition } from '../engine/survey/view';
 import type { GrowthSummary } from './growth';
-import type { PresetName } from './labels';
 import type { LoadSummary } from './load';
 import type { MigrationSummary } from './migration';
 import type { ResyncSummary } from './resync';
@@ -372,8 +371,6 @@ export interface ChapterTexts {
   >;
   /** The first chapter: the world at its start. */
   readonly start: Readonly<Record<StartKind, Opening>>;
-  /** For presets that show something of their own. */
-  readonly openings: Readonly<Partial<Record<PresetName, Opening>>>;
   /** An instant of the run: 8.6 s, 1:05. */
   readonly at: (us: number) => string;
   /** The button that plays again from just before the last action. */

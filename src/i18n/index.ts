@@ -11,7 +11,8 @@ export type { Deployment, FormField, SlotlessLabels, SlotlessTexts } from './slo
 export type { ClassTexts } from './class';
 export type { CompareTexts } from './compare';
 export type { DetailsSection, DetailsTexts } from './details';
-export type { Labels, PresetName } from './labels';
+export type { Labels } from './labels';
+export type { PresetName } from '../runs/share/scenarios';
 export type { OfferGroup, OfferKind, OfferTexts, Offered } from './offers';
 export { offerGroups } from './offers';
 export { deployments } from './slotless';

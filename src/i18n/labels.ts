@@ -75,8 +75,6 @@ export interface Labels {
     readonly singleFileHelp: string;
   };
   readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
-  /** Names of the presets. */
-  readonly presets: Readonly<Record<PresetName, string>>;
   readonly stage: {
     readonly name: string;
   };
@@ -130,35 +128,3 @@ export interface Labels {
   };
   readonly own: string;
 }
-
-export type PresetName =
-  | 'alone'
-  | 'alone-rdb'
-  | 'alone-aof'
-  | 'replicas'
-  | 'stale-reads'
-  | 'chain'
-  | 'min-replicas'
-  | 'catching-up'
-  | 'sentinel'
-  | 'split-brain'
-  | 'split-brain-limited'
-  | 'too-few-sentinels'
-  | 'three-masters'
-  | 'six-masters-two-replicas'
-  | 'smallest'
-  | 'lagging-replica'
-  | 'partition'
-  | 'zones'
-  | 'upgrade'
-  | 'spare-replica'
-  | 'hash-tags'
-  | 'reshard'
-  | 'atomic-migration'
-  | 'too-busy'
-  | 'too-big'
-  | 'scale-out'
-  | 'hot-key'
-  | 'grow'
-  | 'lab'
-  | 'sentinel-zones';

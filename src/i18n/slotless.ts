@@ -1,7 +1,6 @@
 // Texts for worlds without slots: the sentence, labels on the stage, the chooser and its forms, manual commands.
 // Boundary: types only.
 import type { Config } from '../engine/config';
-import type { PresetName } from './labels';
 import type { SlotlessSituationTexts } from './slotlessSituation';
 import type { StageTexts } from './stage';
 
@@ -46,7 +45,6 @@ export interface SlotlessLabels {
   readonly moreSettings: string;
   /** What each tool is for. */
   readonly tools: Readonly<Record<'terminal' | 'writes' | 'figures' | 'compare', string>>;
-  readonly purposes: Readonly<Record<PresetName, string>>;
   readonly own: string;
   readonly fields: Readonly<Record<FormField, string>>;
   readonly persistence: Readonly<Record<'nothing' | 'rdb' | 'aof', string>>;

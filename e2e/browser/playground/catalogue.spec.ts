@@ -1,6 +1,6 @@
 // The catalogue leads to everything.
 import { lessonNames } from '../../../src/lessons/order';
-import { scenarioNames } from '../../../src/runs/share/preset';
+import { scenarioNames } from '../../../src/runs/share/scenarios';
 import { expect, openPage, seriousViolations, test } from '../fixtures';
 
 test('every scenario, lesson and puzzle is within two presses of the open catalogue', async ({ page }) => {

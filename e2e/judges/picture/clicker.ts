@@ -2,7 +2,7 @@
 import { parseConfig } from '../../../src/engine';
 import type { Config } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
-import type { Preset } from '../../../src/runs/share/preset';
+import type { Preset } from '../../../src/runs/share/presets';
 import { isSentinel, isServer } from '../../../src/story/state/servers';
 import { goesOn, nextPress } from '../../../src/story/offers/clicker';
 import { offerContextOf } from '../../../src/story/offers/context';

@@ -1,9 +1,10 @@
 // A moment of a scenario as a picture without words. Boundary: the build calls it; the page gets only the result.
 import { parseConfig } from '../../engine';
-import type { Action, Config, Instant } from '../../engine';
+import type { Config, Instant } from '../../engine';
 import { catalogue } from '../../i18n/en';
-import type { PresetName } from '../../runs/share/preset';
-import { presetNamed } from '../../runs/share/presets';
+import { defaultView } from '../../runs/share/defaultView';
+import { presetFor } from '../../runs/share/presets';
+import type { Topic } from '../../runs/share/topics';
 import { createDrawer, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
 import { inputFrom } from '../figure/moment';
@@ -12,16 +13,9 @@ import { carryOut } from '../figure/work';
 
 export const SIZE = { width: 560, height: 340 } as const;
 
-export interface Shot {
-  readonly view: keyof typeof stageViews;
-  /** Seconds after the scenario's opening. */
-  readonly after: number;
-  readonly actions?: readonly (readonly [after: number, action: Action])[];
-}
-
-export function drawThumbnail(scenario: PresetName, { view: name, after, actions = [] }: Shot) {
-  const preset = presetNamed(scenario);
-  if (!preset) throw new Error(`no scenario ${scenario}`);
+/** Draws the picture of a topic's card, in the view in which the playground opens its scenario. */
+export function drawThumbnail({ scenario, thumbnail: { after, actions = [] } }: Topic) {
+  const preset = presetFor(scenario);
   const instant = (seconds: number) => Math.round(preset.from + seconds * 1_000_000) as Instant;
   const timeline = [
     ...preset.timeline,
@@ -29,7 +23,7 @@ export function drawThumbnail(scenario: PresetName, { view: name, after, actions
   ];
   const watcher = watch({ config: parseConfig(preset.config) as Config, seed: preset.seed, timeline }, null);
   const printer = stagePrinter('target');
-  const view = stageViews[name];
+  const view = stageViews[defaultView({ config: preset.config, scenario })];
   const draw = createDrawer(SIZE, printer, view);
   function* shoot() {
     const input = { ...inputFrom(yield* watcher.momentAt(instant(after)), catalogue), exchanges: [] };

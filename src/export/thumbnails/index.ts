@@ -3,32 +3,7 @@ import type { Sign } from '../../i18n/topics';
 import { topics } from '../../runs/share/topics';
 import type { TopicName } from '../../runs/share/topics';
 import { SIZE, drawThumbnail } from './draw';
-import type { Shot } from './draw';
 import { signPlaces } from './signs';
-
-const kill = (id: string, after = 2) => [after, { type: 'kill', id }] as const;
-
-const shots: Readonly<Record<TopicName, Shot>> = {
-  failover: { view: 'ring', after: 5, actions: [kill('n1')] },
-  loss: { view: 'flow', after: 11, actions: [kill('n1')] },
-  slots: { view: 'shards', after: 12 },
-  load: { view: 'shards', after: 8 },
-  growth: {
-    view: 'shards',
-    after: 12,
-    actions: [
-      [7, { type: 'add' }],
-      [7, { type: 'operate', argv: ['scale-out'] }],
-    ],
-  },
-  partition: { view: 'ring', after: 5 },
-  persistence: { view: 'flow', after: 2 },
-  replication: { view: 'flow', after: 2 },
-  resync: { view: 'flow', after: 4.6 },
-  sentinel: { view: 'ring', after: 2 },
-  splitBrain: { view: 'flow', after: 14 },
-  operations: { view: 'shards', after: 3, actions: [kill('n5')] },
-};
 
 export interface Thumbnails {
   readonly size: typeof SIZE;
@@ -38,9 +13,7 @@ export interface Thumbnails {
 }
 
 export function drawThumbnails(): Thumbnails {
-  const drawn = new Map(
-    topics.map(({ name, scenarios }) => [name, drawThumbnail(scenarios[0], shots[name])]),
-  );
+  const drawn = new Map(topics.map((topic) => [topic.name, drawThumbnail(topic)]));
   const signs = Object.entries(signPlaces).map(([sign, [topic, find]]) => {
     const scene = drawn.get(topic)?.scene;
     const box = scene && find(scene);

@@ -1,7 +1,6 @@
 // The story in English: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
 import { at, count, number } from './format';
-import { loadOpenings } from './load';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -118,85 +117,6 @@ export const chapters: ChapterTexts = {
     standalone: {
       title: 'One server, all keys',
       line: 'Kill it and bring it back: only the data on its disk returns.',
-    },
-  },
-  openings: {
-    ...loadOpenings,
-    'alone-rdb': {
-      title: 'A server that saves now and then',
-      line: 'It writes an RDB file every few seconds. Kill it: all writes after the last file are lost.',
-    },
-    'alone-aof': {
-      title: 'A server that logs every write',
-      line: 'The log goes to disk once a second. Kill the server and bring it back: almost nothing is missing.',
-    },
-    'stale-reads': {
-      title: 'A replica that is two seconds late',
-      line: 'Clients read there, too, and some get values that are out of date.',
-    },
-    chain: {
-      title: 'A chain of replicas',
-      line: 'n4 copies n3, which copies n2. Kill n2: n3 and n4 get no new writes.',
-    },
-    'catching-up': {
-      title: 'The link is about to break twice',
-      line: 'After the short break, n2 gets only what it has missed. After the long one, it copies everything.',
-    },
-    'min-replicas': {
-      title: 'No write without a replica',
-      line: 'n1 refuses writes while no replica keeps up. Kill its replica and watch the clients.',
-    },
-    'split-brain': {
-      title: 'The network is about to be cut',
-      line: 'The clients stay with n1 and keep writing to it. The other side promotes a replica, so these writes will be lost.',
-    },
-    'split-brain-limited': {
-      title: 'The network is about to be cut',
-      line: 'The old master soon refuses writes, because no replica confirms them. So few are lost.',
-    },
-    'six-masters-two-replicas': {
-      title: 'Two replicas for each master',
-      line: 'Kill a master: the replica that has more of its data asks for votes first.',
-    },
-    smallest: {
-      title: 'Three masters without replicas',
-      line: 'Kill one: the others agree that it has failed, but there is no replica to take over.',
-    },
-    'lagging-replica': {
-      title: 'Replicas that are behind',
-      line: 'n1 answers OK before they have the write. Kill n1: some acknowledged writes are lost.',
-    },
-    partition: {
-      title: 'The network is about to be cut',
-      line: 'Clients still reach both sides. The smaller side takes writes for a while, and these will be lost.',
-    },
-    zones: {
-      title: 'A master in each of three zones',
-      line: 'Kill a whole zone: the masters of the two others are a majority and replace it.',
-    },
-    reshard: {
-      title: 'A slot is about to move, key by key',
-      line: 'Meanwhile a client reads its keys: it gets ASK for one that has left, and TRYAGAIN for two that are apart.',
-    },
-    'spare-replica': {
-      title: 'n1 has a replica to spare',
-      line: 'Kill n5, the only replica of n2: one of n1’s two takes its place.',
-    },
-    'hash-tags': {
-      title: 'Three keys are about to be stored',
-      line: 'Reading two at once fails with CROSSSLOT. With a hash tag, it works.',
-    },
-    'atomic-migration': {
-      title: 'A slot is about to move atomically',
-      line: 'Meanwhile a client reads its keys, and n3 answers as usual. Afterwards the client gets one MOVED.',
-    },
-    upgrade: {
-      title: 'An upgrade is about to begin',
-      line: 'The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new master.',
-    },
-    'sentinel-zones': {
-      title: 'A sentinel in each of three zones',
-      line: 'Kill the zone of the master: the sentinels of the two others are a majority and replace the master.',
     },
   },
   at,

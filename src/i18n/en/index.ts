@@ -12,6 +12,7 @@ import { menus } from './menus';
 import { gestures } from './gestures';
 import { offers } from './offers';
 import { situations } from './situations';
+import { scenarios } from './scenarios';
 import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
@@ -61,6 +62,7 @@ export const catalogue: Catalogue = {
   gestures,
   growth,
   topics,
+  scenarios,
   menus,
   stage,
   chapters,

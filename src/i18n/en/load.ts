@@ -113,19 +113,6 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
   },
 };
 
-const slowed = 'slowed to about 100 requests a second, so that you can watch them.';
-
-export const loadOpenings: ChapterTexts['openings'] = {
-  'too-busy': { title: 'One server, before a rush', line: `It is ${slowed}` },
-  'too-big': {
-    title: 'One server, with 7 MB of memory',
-    line: `Each key takes 32 kB. The server is ${slowed}`,
-  },
-  'scale-out': { title: 'Three masters, before a rush', line: `Each is ${slowed}` },
-  grow: { title: 'One server, to begin with', line: `Store a key, and let the server grow. It is ${slowed}` },
-  'hot-key': { title: 'Three masters, each with a replica', line: `Each server is ${slowed}` },
-};
-
 const servers = (who: string, amount: number): string => (amount > 1 ? `${few(amount)} servers` : who);
 
 export const loadOffers = {

@@ -1,7 +1,6 @@
 // The story in Korean: how it opens, what is still to come, and what will not.
 import type { ChapterTexts } from '../chapters';
 import { at, number } from './format';
-import { loadOpenings } from './load';
 import { summaries } from './chapterSummaries';
 
 export const chapters: ChapterTexts = {
@@ -122,85 +121,6 @@ export const chapters: ChapterTexts = {
     standalone: {
       title: '단일 서버(Standalone)',
       line: '종료하면 디스크에 남긴 데이터만 돌아옵니다.',
-    },
-  },
-  openings: {
-    ...loadOpenings,
-    'alone-rdb': {
-      title: '주기적으로 저장하는 서버',
-      line: '몇 초마다 RDB 파일을 저장합니다. 종료하면 마지막 저장 이후의 쓰기가 유실됩니다.',
-    },
-    'alone-aof': {
-      title: '모든 쓰기를 기록하는 서버',
-      line: 'AOF를 1초마다 디스크에 동기화합니다. 종료했다가 재시작하면 거의 모든 데이터가 복구됩니다.',
-    },
-    'stale-reads': {
-      title: '2초 늦는 레플리카',
-      line: '클라이언트가 레플리카에서도 읽으므로 오래된 값을 받을 수 있습니다.',
-    },
-    chain: {
-      title: '레플리카의 레플리카',
-      line: 'n4는 n3을, n3은 n2를 복제합니다. n2를 종료하면 뒤쪽 레플리카도 새 쓰기를 받지 못합니다.',
-    },
-    'catching-up': {
-      title: '곧 연결이 두 번 끊깁니다',
-      line: '짧게 끊기면 n2는 놓친 쓰기만 받고, 오래 끊기면 전체를 다시 복사합니다.',
-    },
-    'min-replicas': {
-      title: '레플리카가 없으면 쓰기 거부',
-      line: '복제를 따라오는 레플리카가 없으면 n1이 쓰기를 거부합니다. 레플리카를 종료해 보세요.',
-    },
-    'split-brain': {
-      title: '곧 네트워크가 끊깁니다',
-      line: '클라이언트는 n1 쪽에 남아 계속 씁니다. 반대쪽에서 레플리카가 승격되므로 이 쓰기는 유실됩니다.',
-    },
-    'split-brain-limited': {
-      title: '곧 네트워크가 끊깁니다',
-      line: '이전 마스터는 레플리카의 응답이 없으면 곧 쓰기를 거부하므로 유실이 적습니다.',
-    },
-    'six-masters-two-replicas': {
-      title: '마스터마다 레플리카 2대',
-      line: '마스터를 종료하면 데이터가 더 최신인 레플리카가 먼저 투표를 요청합니다.',
-    },
-    smallest: {
-      title: '레플리카 없는 마스터 3대',
-      line: '1대를 종료하면 나머지가 장애를 확정하지만 승격할 레플리카가 없습니다.',
-    },
-    'lagging-replica': {
-      title: '뒤처진 레플리카',
-      line: 'n1은 복제되기 전에 OK로 응답합니다. n1을 종료하면 OK로 응답한 쓰기 일부가 유실됩니다.',
-    },
-    partition: {
-      title: '곧 네트워크가 끊깁니다',
-      line: '클라이언트는 양쪽 모두에 접속합니다. 소수 쪽이 한동안 받은 쓰기는 유실됩니다.',
-    },
-    zones: {
-      title: '존마다 마스터 1대',
-      line: '존 하나를 통째로 종료해도 남은 마스터 2대가 과반수라서 레플리카를 승격합니다.',
-    },
-    reshard: {
-      title: '곧 슬롯 하나를 키 단위로 옮깁니다',
-      line: '그동안 이미 옮겨진 키를 읽으면 ASK, 두 노드에 나뉜 키를 함께 읽으면 TRYAGAIN 응답을 받습니다.',
-    },
-    'spare-replica': {
-      title: '레플리카가 2대인 n1',
-      line: 'n2의 하나뿐인 레플리카 n5를 종료하면 n1의 레플리카 1대가 옮겨 갑니다.',
-    },
-    'hash-tags': {
-      title: '곧 키 3개를 저장합니다',
-      line: '두 키를 한 번에 읽으면 CROSSSLOT 오류가 납니다. 해시 태그를 쓰면 함께 읽을 수 있습니다.',
-    },
-    'atomic-migration': {
-      title: '곧 슬롯 하나를 원자적으로 옮깁니다',
-      line: '그동안에도 n3이 평소처럼 읽기에 응답합니다. 이동이 끝난 뒤 MOVED를 한 번 받습니다.',
-    },
-    upgrade: {
-      title: '곧 업그레이드를 시작합니다',
-      line: '레플리카를 새 버전으로 재시작한 뒤 마스터로 승격합니다. 그다음 아직 Redis 7.0인 n1이 재시작해 새 마스터에 전체 복사를 요청합니다.',
-    },
-    'sentinel-zones': {
-      title: '존마다 센티널 1대',
-      line: '마스터가 있는 존을 통째로 종료해도 남은 센티널 2대가 과반수라서 새 마스터를 정합니다.',
     },
   },
   at,

@@ -13,6 +13,7 @@ import { gestures } from './gestures';
 import { offers } from './offers';
 import { situations } from './situations';
 import { process, role, slotsOf, stage, state, stateOf } from './stage';
+import { scenarios } from './scenarios';
 import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
@@ -55,6 +56,7 @@ export const catalogue: Catalogue = {
   gestures,
   growth,
   topics,
+  scenarios,
   menus,
   stage,
   chapters,

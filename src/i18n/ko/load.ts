@@ -115,16 +115,6 @@ export const loadChapters: Pick<ChapterTexts['summaries'], 'traffic' | 'strain' 
   },
 };
 
-const slowed = '눈으로 따라갈 수 있도록 서버 속도를 초당 약 100개로 낮췄습니다.';
-
-export const loadOpenings: ChapterTexts['openings'] = {
-  'too-busy': { title: '요청이 몰리기 전의 서버 1대', line: slowed },
-  'too-big': { title: '메모리가 7MB인 서버 1대', line: `키 하나가 32kB를 차지합니다. ${slowed}` },
-  'scale-out': { title: '요청이 몰리기 전의 마스터 3대', line: slowed },
-  grow: { title: '서버 1대로 시작', line: `키를 저장한 뒤 구성을 키워 보세요. ${slowed}` },
-  'hot-key': { title: '레플리카가 1대씩 있는 마스터 3대', line: slowed },
-};
-
 const servers = (who: string, amount: number): string => (amount > 1 ? `서버 ${number(amount)}대` : who);
 
 export const loadOffers = {

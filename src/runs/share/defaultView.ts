@@ -3,6 +3,8 @@ import type { Config, TimedAction } from '../../engine';
 import { makesCluster } from '../timeline/growth';
 import { followedKeys } from './followedKeys';
 import type { StageViewName } from './query';
+import { FORMER_VIEWS_UNTIL } from './rules';
+import { scenarioNamed } from './scenarios';
 
 export interface ViewTopic {
   readonly config?: Partial<Pick<Config, 'deployment' | 'connections' | 'atStart'>> | undefined;
@@ -10,21 +12,9 @@ export interface ViewTopic {
   /** What an author has written. A person's own actions never change the view. */
   readonly timeline?: readonly TimedAction[] | undefined;
   readonly follow?: string | null | undefined;
+  /** The rules number of the link or file from which the run was opened. */
+  readonly storedRules?: number | undefined;
 }
-
-type ScenarioViews = ReadonlyMap<unknown, StageViewName>;
-
-const showing = (view: StageViewName, ...scenarios: string[]) =>
-  scenarios.map((name) => [name, view] as const);
-
-const inFigures: ScenarioViews = new Map(
-  showing('shards', 'hash-tags', 'spare-replica', 'too-busy', 'too-big', 'scale-out', 'hot-key', 'grow'),
-);
-const onPage: ScenarioViews = new Map([
-  ...inFigures,
-  ...showing('shards', 'reshard', 'atomic-migration', 'zones'),
-  ...showing('flow', 'partition'),
-]);
 
 /** `best` suits the topic. A figure that names no view gets the one that it was `released` with. */
 export function defaultView(
@@ -33,6 +23,7 @@ export function defaultView(
     scenario,
     timeline = [],
     follow = null,
+    storedRules = Infinity,
   }: ViewTopic,
   rule: 'best' | 'released' = 'best',
 ): StageViewName {
@@ -40,11 +31,13 @@ export function defaultView(
   if (hasSlots && followedKeys(follow, timeline).length > 1) return 'shards';
   if ((hasSlots && atStart?.deployment) || timeline.some(({ action }) => makesCluster(action)))
     return 'shards';
-  if (rule === 'released') return inFigures.get(scenario) ?? 'ring';
+  const row = scenarioNamed(scenario);
+  if (rule === 'released') return row?.figureView ?? 'ring';
   if (hasSlots && connections > 0) return 'shards';
+  if (row?.formerView && storedRules <= FORMER_VIEWS_UNTIL) return row.formerView;
   const isPartition = timeline.some(
     ({ action }) =>
       action.type === 'cut' && (action.from.length + action.to.length > 2 || action.to.includes('*')),
   );
-  return onPage.get(scenario) ?? (hasSlots && !isPartition ? 'ring' : 'flow');
+  return row?.view ?? (hasSlots && !isPartition ? 'ring' : 'flow');
 }

@@ -6,6 +6,9 @@ export const RULES = 8;
 /** Before these rules, a slot counted as served while its master was up, whatever clients got. */
 export const SERVICE_BY_CLIENTS_SINCE = 4;
 
+/** The rules of release 1.0.0. A run that was stored with these or earlier ones opens in its scenario's `formerView`. */
+export const FORMER_VIEWS_UNTIL = 7;
+
 /**
  * Whether two hashes belong to the same run. The first half also counts the notes, and those of the ledger may be corrected
  * later. The second half covers every message and every random draw, which is enough to tell two runs apart.

@@ -10,8 +10,7 @@ import { frameCode, playerCode } from './snippet';
 import { languageCodes } from './languages';
 
 describe('presets', () => {
-  test('stand in their order, each with a configuration that the engine accepts', () => {
-    expect(presets.map((preset) => preset.name)).toEqual(presetNames);
+  test('each have a configuration that the engine accepts', () => {
     for (const { config } of presets) expect(isConfigError(parseConfig(config))).toBe(false);
   });
   test('have timelines in order', () => {

@@ -1,74 +1,60 @@
-// The catalogue: each topic with its scenarios, lessons and article. The order is that of "next question". Boundary: i18n has the questions.
-import type { PresetName } from './preset';
+// The topics of the catalogue, in the order of "next question". Each scenario names its topic in its own row.
+// Boundary: i18n has the questions.
+import { scenarioNamed, scenarioNames, scenarios } from './scenarios';
+import type { PresetName } from './scenarios';
+import type { Thumbnail, TopicName } from './scenarios/scenario';
+
+export type { TopicName };
 
 interface TopicRow {
-  readonly name: string;
-  /** The card plays the first. */
-  readonly scenarios: readonly [PresetName, ...PresetName[]];
-  /** With puzzles and cases. */
+  /** The names of its lessons, puzzles and cases. */
   readonly lessons: readonly string[];
-  /** Its folder in `example/`. */
+  /** The folder of its article in `example/`. */
   readonly article?: '' | 'cluster/';
 }
 
-const rows = [
-  {
-    name: 'failover',
-    scenarios: ['three-masters', 'six-masters-two-replicas', 'smallest', 'zones'],
-    lessons: ['failover', 'gossip', 'puzzle-stop', 'puzzle-depose', 'puzzle-hurry'],
-  },
-  {
-    name: 'loss',
-    scenarios: ['lagging-replica', 'min-replicas'],
-    lessons: ['lost', 'lock', 'puzzle-lose', 'puzzle-copies'],
-    article: '',
-  },
-  { name: 'slots', scenarios: ['hash-tags'], lessons: ['slots', 'moved'], article: 'cluster/' },
-  {
-    name: 'load',
-    scenarios: ['too-busy', 'too-big', 'hot-key'],
-    lessons: ['scaling', 'puzzle-hot', 'puzzle-rush'],
-    article: 'cluster/',
-  },
-  {
-    name: 'growth',
-    scenarios: ['scale-out', 'reshard', 'atomic-migration', 'grow', 'lab'],
-    lessons: ['build', 'growing'],
-  },
-  { name: 'partition', scenarios: ['partition'], lessons: ['majority', 'partition'] },
-  {
-    name: 'persistence',
-    scenarios: ['alone-rdb', 'alone', 'alone-aof'],
-    lessons: ['alone', 'puzzle-wipe'],
-    article: '',
-  },
-  { name: 'replication', scenarios: ['replicas', 'stale-reads', 'chain'], lessons: ['replica'] },
-  { name: 'resync', scenarios: ['catching-up'], lessons: ['catching-up'] },
-  {
-    name: 'sentinel',
-    scenarios: ['sentinel', 'too-few-sentinels', 'sentinel-zones'],
-    lessons: ['sentinels', 'puzzle-quorum'],
-  },
-  {
-    name: 'splitBrain',
-    scenarios: ['split-brain', 'split-brain-limited'],
-    lessons: ['partition', 'puzzle-split'],
-    article: '',
-  },
-  {
-    name: 'operations',
-    scenarios: ['spare-replica', 'upgrade'],
-    lessons: ['spare', 'upgrade', 'night', 'case-night', 'case-change', 'case-outage'],
-  },
-] as const satisfies readonly TopicRow[];
+export interface Topic extends TopicRow {
+  readonly name: TopicName;
+  /** The scenario that the topic's card shows and opens. */
+  readonly scenario: PresetName;
+  readonly thumbnail: Thumbnail;
+  /** The topic's other scenarios. */
+  readonly variants: readonly PresetName[];
+}
 
-export type TopicName = (typeof rows)[number]['name'];
-export type Topic = TopicRow & { readonly name: TopicName };
-export const topics: readonly Topic[] = rows;
+const rows: Readonly<Record<TopicName, TopicRow>> = {
+  failover: { lessons: ['failover', 'gossip', 'puzzle-stop', 'puzzle-depose', 'puzzle-hurry'] },
+  loss: { lessons: ['lost', 'lock', 'puzzle-lose', 'puzzle-copies'], article: '' },
+  slots: { lessons: ['slots', 'moved'], article: 'cluster/' },
+  load: { lessons: ['scaling', 'puzzle-hot', 'puzzle-rush'], article: 'cluster/' },
+  growth: { lessons: ['build', 'growing'] },
+  partition: { lessons: ['majority', 'partition'] },
+  persistence: { lessons: ['alone', 'puzzle-wipe'], article: '' },
+  replication: { lessons: ['replica'] },
+  resync: { lessons: ['catching-up'] },
+  sentinel: { lessons: ['sentinels', 'puzzle-quorum'] },
+  splitBrain: { lessons: ['partition', 'puzzle-split'], article: '' },
+  operations: { lessons: ['spare', 'upgrade', 'night', 'case-night', 'case-change', 'case-outage'] },
+};
 
-/** After the last one, and after a world that is no scenario, comes the first. */
-export const topicAfter = (scenario: string | null): Topic =>
-  topics[topics.findIndex(({ scenarios }) => scenarios.some((name) => name === scenario)) + 1] ?? rows[0];
+/** Joins a topic's row with its scenarios. The build calls it too, so a mistake in the table never reaches a page. */
+function topicNamed(name: TopicName): Topic {
+  const members = scenarioNames.filter((scenario) => scenarios[scenario].topic === name);
+  const [card, secondCard] = members.flatMap((scenario) => {
+    const { thumbnail } = scenarios[scenario];
+    return thumbnail ? [{ scenario, thumbnail }] : [];
+  });
+  if (!card || secondCard) throw new Error(`the topic ${name} needs exactly one scenario with a thumbnail`);
+  return { name, ...rows[name], ...card, variants: members.filter((member) => member !== card.scenario) };
+}
+
+export const topics: readonly Topic[] = (Object.keys(rows) as TopicName[]).map(topicNamed);
+
+/** Returns the topic that follows this scenario's. The first topic follows the last one, and any run that is no scenario. */
+export function topicAfter(scenario: string | null): Topic {
+  const index = topics.findIndex(({ name }) => name === scenarioNamed(scenario)?.topic);
+  return topics[(index + 1) % topics.length] as Topic;
+}
 
 export const articlePath = (folder: string, language: string): string =>
   `example/${language === 'en' ? '' : `${language}/`}${folder}`;

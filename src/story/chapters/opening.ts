@@ -1,5 +1,6 @@
 // The paragraph that opens the story. It says what a kill leads to only where the steps to come say the same. Pure.
-import type { ChapterTexts, Opening, StartKind } from '../../i18n/chapters';
+import type { Catalogue } from '../../i18n';
+import type { Opening, StartKind } from '../../i18n/chapters';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { scriptOf } from '../state/guide';
@@ -64,5 +65,5 @@ export function startOf(chapters: readonly Chapter[], coming: Coming, now: Run):
     : { kind: null, preset: null };
 }
 
-export const startText = ({ kind, preset }: Start, texts: ChapterTexts): Opening | null =>
-  (preset && texts.openings[preset]) ?? (kind && texts.start[kind]);
+export const startText = ({ kind, preset }: Start, { scenarios, chapters }: Catalogue): Opening | null =>
+  (preset && scenarios[preset].opening) ?? (kind && chapters.start[kind]);

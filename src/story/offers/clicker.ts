@@ -30,7 +30,8 @@ function pressesIn({ preset, notes }: Progress): number {
 /** At rest: how many steps of the scenario are left. Negative if a person has gone on. */
 export function stepsLeft(context: OfferContext, progress: Progress): number {
   const { preset } = progress;
-  if (preset === 'grow') return context.deployment === 'cluster' && !growthIn(context) ? -1 : Infinity;
+  const goal = guideOf(preset)?.goal;
+  if (goal) return context.deployment === goal && !growthIn(context) ? -1 : Infinity;
   return (guideOf(preset)?.steps.length ?? 1) - pressesIn(progress);
 }
 
@@ -51,7 +52,7 @@ const isFailover = (type: Note['type']): boolean => type === 'promoted' || type 
 /** A teacher's own changes do not replace the kill that the scenario is about. */
 function pendingKill({ servers, blockers }: OfferContext, { preset, notes }: Progress): Offer | null {
   const [first] = guideOf(preset)?.steps ?? [];
-  if (first?.kind !== 'kill' || preset === 'grow' || blockers.length > 0) return null;
+  if (first?.kind !== 'kill' || guideOf(preset)?.goal || blockers.length > 0) return null;
   if (notes.some(({ type, process }) => isFailover(type) || (type === 'killed' && process === first.who)))
     return null;
   return servers.filter(hasSlots).flatMap(lifeOffers).find(fits(first)) ?? null;

@@ -160,7 +160,7 @@ function conversionSteps(context: OfferContext): readonly Offer[] | null {
   return firstFew([...away.flatMap(reviveOffers), ...networkRepairs(context), ...deploymentOffers(context)]);
 }
 
-/** The scenario `grow`, while nothing is broken: first the problem of each stage, then its remedy. */
+/** Suggests how a healthy world grows: first the problem of its present deployment, then the remedy. */
 function growSteps(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   const ofLoad = loadSteps(context, false);
@@ -193,18 +193,22 @@ export function nextOffers(
   isScripted = false,
 ): readonly Offer[] {
   if (isScripted && healsItself(preset)) return [];
-  const ends = conversionSteps(context) ?? (preset === 'spare-replica' ? spareOffers : handoverEnds)(context);
+  const guide = guideOf(preset);
+  const steps = guide?.steps ?? [];
+  const ends =
+    conversionSteps(context) ??
+    (guide?.awaitsReplicaMigration ? spareOffers(context, steps) : handoverEnds(context));
   if (ends) return ends;
   // Any other act would let the moment for the rescue pass.
   const urgent = urgentRescues(context);
   if (urgent.length > 0) return urgent;
-  const steps = guideOf(preset)?.steps ?? [];
   const guided = (offers: readonly Offer[]) => [
     ...steps.flatMap((step) => offers.filter(fits(step))),
     ...offers,
   ];
   const broken = guided(allRepairs(context));
-  const ofLoad = broken.length > 0 ? [] : (preset === 'grow' ? growSteps : loadSteps)(context, isScripted);
+  const ofLoad =
+    broken.length > 0 ? [] : (guide?.suggestsGrowth ? growSteps : loadSteps)(context, isScripted);
   if (ofLoad.length > 0) return ofLoad;
   const isServed = isAllServed(context);
   const repairs = withoutIdleSentinels(

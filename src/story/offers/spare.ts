@@ -1,13 +1,17 @@
-// The suggestions of the scenario with a spare replica, once n2 has lost its own. A restart would come before the migration. Pure.
+// The suggestions of a guide that waits for a replica to migrate. The usual restart would prevent that migration. Pure.
 import { isAllServed, isUp } from '../state/run';
+import type { Suggestion } from '../state/guide';
 import { replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers } from './offers';
 
-/** None until n2 has a replica again, then its kill. Null if the run has gone another way. */
-export function spareOffers(context: OfferContext): readonly Offer[] | null {
+/**
+ * Suggests nothing until the orphaned master has a replica again, and then its kill. Returns null if the run has gone another way.
+ * The guide's `steps` name the lost replica first, and then its master.
+ */
+export function spareOffers(context: OfferContext, steps: readonly Suggestion[]): readonly Offer[] | null {
   const { servers, cuts } = context;
-  const [orphan, lost] = ['n2', 'n5'].map((name) => serverNamed(context, name));
+  const [lost, orphan] = steps.map(({ who }) => serverNamed(context, who));
   if (!orphan || lost?.process !== 'dead' || lost.master !== orphan.name) return null;
   if (cuts.length > 0 || !isAllServed(context) || !servers.every((one) => one === lost || isUp(one)))
     return null;

@@ -31,6 +31,7 @@ import { NoCourse } from '../ui/NoCourse';
 import { Notices, Problem } from '../ui/Trouble';
 import { CommonMenu } from './menus';
 import { LanguageProvider, useWords } from '../ui/words';
+import { scenarioNamed } from '../../runs/share/scenarios';
 import { shownView } from '../store/views';
 
 const ServedNotices = part(() => import('../panels/served').then((parts) => parts.ServedNotices), null);
@@ -73,7 +74,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const presenting = useStore((state) => state.presenting);
   const view = useStore((state) => state.view);
   const shown = useStore(shownView);
-  const scenario = useStore(({ run }) => run?.preset);
+  const prefersKeyField = useStore(({ run }) => scenarioNamed(run?.preset)?.prefersKeyField === true);
   const panel = useShownPanel();
   const width = usePanelWidth();
   const isDrawerOpen = useDrawer();
@@ -86,7 +87,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   return (
     <div
       className="page"
-      data-scenario={scenario}
+      data-prefers-key-field={prefersKeyField}
       data-beside={panel}
       data-typing={panel === 'terminal'}
       data-behind={isBehind}

@@ -7,7 +7,7 @@ import { useWords } from '../ui/words';
 
 /** The button for all worlds, with the name of the present one. */
 export function WorldButton() {
-  const { labels, slotless } = useWords();
+  const { labels, scenarios, slotless } = useWords();
   const { open } = useDialogs();
   const preset = useStore((state) => state.run?.preset ?? null);
   const name = presetNamed(preset ?? '')?.name;
@@ -16,7 +16,7 @@ export function WorldButton() {
   const title = isServed
     ? 'hashslot serve'
     : name
-      ? labels.presets[name]
+      ? scenarios[name].title
       : inLesson
         ? labels.page.scenario
         : labels.own;

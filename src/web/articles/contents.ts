@@ -26,7 +26,7 @@ export const isWritten = (name: string): boolean =>
 export const thumbnailPath = (topic: string): string => `learn/topics/${topic}.svg`;
 
 export function contentsPage(words: Catalogue, entries: readonly Entry[], site: Site): string {
-  const { language, articles: texts, learn, labels } = words;
+  const { language, articles: texts, learn, scenarios } = words;
   const root = pathTo(folderOf(language, null), '');
   const playgroundHref = (query: Record<string, string>): string =>
     escapeHtml(root + playgroundPath(language, query));
@@ -35,18 +35,13 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
   const itemWithSummary = (entry: Entry): string =>
     item(entry, blocksHtml([entry.lesson.summary], { definitions: entry.lesson.definitions, root }));
   function card(topic: Topic): string {
-    const {
-      name,
-      lessons,
-      article,
-      scenarios: [scenario, ...variants],
-    } = topic;
+    const { name, lessons, article, scenario, variants } = topic;
     const file = root + thumbnailPath(name);
     const picture = `<picture><source media="screen and (prefers-color-scheme: dark)" srcset="${file}#dark" /><img src="${file}" width="${SIZE.width}" height="${SIZE.height}" alt="" /></picture>`;
     const items = [
       ...entries.filter((entry) => lessons.includes(entry.name)).map((entry) => item(entry)),
       ...variants.map(
-        (one) => `<li><a href="${playgroundHref({ scenario: one })}">${labels.presets[one]}</a></li>`,
+        (one) => `<li><a href="${playgroundHref({ scenario: one })}">${scenarios[one].title}</a></li>`,
       ),
       article === undefined
         ? ''
@@ -56,7 +51,7 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
   }
   const main = [
     `<h1>${words.topics.title}</h1>`,
-    `<p><a class="button" href="${playgroundHref({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button" href="${playgroundHref({ scenario: 'grow' })}">${labels.presets.grow}</a></p>`,
+    `<p><a class="button" href="${playgroundHref({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button" href="${playgroundHref({ scenario: 'grow' })}">${scenarios.grow.title}</a></p>`,
     `<ul class="topics">\n${topics.map(card).join('\n')}\n</ul>`,
     `<h2>${words.topics.course}</h2>`,
     ...grouped(entries).map(

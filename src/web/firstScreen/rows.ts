@@ -5,7 +5,7 @@ import type { TimedAction } from '../../engine';
 import type { FigureRun } from '../../export/figure';
 import { scriptOf } from '../../lessons/play/script';
 import { tourIn } from '../../lessons/tour';
-import { firstPresets, preloaded, presetNamed } from '../../runs/share/presets';
+import { firstPresets, preloaded, presetFor } from '../../runs/share/presets';
 import { TOUR, parseQuery } from '../../runs/share/query';
 import { isMistake, runTranscript } from '../../runs/transcript';
 import type { StageView } from '../../scene/stage/view';
@@ -47,7 +47,7 @@ export const sceneParameters = [...Object.keys(parseQuery('')), 'class', 'live',
   (name) => !harmless.includes(name),
 );
 
-const preset = presetNamed(firstPresets.cluster) as NonNullable<ReturnType<typeof presetNamed>>;
+const preset = presetFor(firstPresets.cluster);
 
 function cluster(timeline: readonly TimedAction[]): FigureRun {
   const { config, seed } = preloaded(preset, null);

@@ -28,9 +28,9 @@ export function figureEntry(name: ExampleName, { language }: Catalogue): Entry {
   return { kind: 'figure', href: editorPath(name, language), title, summary };
 }
 
-export const scenarioEntry = (name: PresetName, { language, labels, slotless }: Catalogue): Entry => ({
+export const scenarioEntry = (name: PresetName, { language, scenarios }: Catalogue): Entry => ({
   kind: 'scenario',
   href: playgroundPath(language, { scenario: name }),
-  title: labels.presets[name],
-  summary: slotless.labels.purposes[name],
+  title: scenarios[name].title,
+  summary: scenarios[name].summary,
 });

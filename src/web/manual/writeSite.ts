@@ -8,7 +8,7 @@ import { plainText } from '../../lessons/format/markdown';
 import { tableIn } from '../../lessons/format/table';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
-import { scenarioNames } from '../../runs/share/presets';
+import { scenarioNames } from '../../runs/share/scenarios';
 import { topics } from '../../runs/share/topics';
 import type { Site } from '../articles/frame';
 import prose from '../articles/prose.css?raw';

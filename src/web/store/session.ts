@@ -19,6 +19,8 @@ export interface Opening extends Authored {
   /** A person's commands do not drop its actions. */
   readonly isScheduled?: true;
   readonly preset: string | null;
+  /** The rules number of the link or file from which the run was opened. It decides the default view. */
+  readonly storedRules?: number;
   /** Instants of the actions that only bring about a pasted state. Nobody did them. */
   readonly setUp?: readonly number[];
   /** Only in a world that still lacks some of its damage: what was asked of it, and waits for the whole world. */

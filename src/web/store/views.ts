@@ -5,11 +5,12 @@ import { defaultView } from '../../runs/share/defaultView';
 
 type View = NonNullable<State['view']>;
 
-export const usualView = ({ run }: Pick<State, 'run'>): StageViewName =>
-  defaultView({ config: run?.config, scenario: run?.preset });
+export const usualView = ({ run, opened }: Pick<State, 'run' | 'opened'>): StageViewName =>
+  defaultView({ config: run?.config, scenario: run?.preset, storedRules: opened?.world.storedRules });
 
 /** Two compared clusters are drawn alike. `first` is the usual view of the page's own world. */
 export const viewBeside = (first: StageViewName, own: StageViewName): StageViewName =>
   first === 'flow' || own === 'flow' ? own : first;
 
-export const shownView = (state: Pick<State, 'run' | 'view'>): View => state.view ?? usualView(state);
+export const shownView = (state: Pick<State, 'run' | 'opened' | 'view'>): View =>
+  state.view ?? usualView(state);

@@ -1,6 +1,6 @@
 // What the address of the page says: the run, and how the page is shown. Boundary: opens nothing.
 import { otherWorld, versionOfWorld } from '../../runs/share/compared';
-import { firstPresets, preloaded, presetNamed, versioned } from '../../runs/share/presets';
+import { firstPresets, preloaded, presetFor, versioned } from '../../runs/share/presets';
 import type { Query, QueryProblem } from '../../runs/share/query';
 import { LIVE } from '../../runs/timeline/feed';
 import { controls, later, whenMissing, useStore } from '../store';
@@ -67,7 +67,7 @@ export async function startOf(query: Query, panes: 'one' | 'two'): Promise<First
   const served = wantsServed && (await servedRun());
   if (served) return { opening: served };
   const name = scenario ?? firstPresets[deployment ?? 'cluster'];
-  const preset = presetNamed(name) as NonNullable<ReturnType<typeof presetNamed>>; // each name has one
+  const preset = presetFor(name);
   const pace = { playing: autoplay ?? !query.present, speed: speed ?? 1, director: speed === null };
   const opening = {
     ...versioned(preloaded(preset, query.preload), query.version),

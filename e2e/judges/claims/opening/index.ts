@@ -76,9 +76,8 @@ export const opening: ClaimJudge = {
       nodes: [...look.nodes, ...look.sentinels],
     });
     const { kind, preset } = start;
-    const text = ({ chapters }: typeof en): string =>
-      Object.values(startText(start, chapters) ?? {}).join(' / ');
-    if (preset && en.chapters.openings[preset]) {
+    const text = (words: typeof en): string => Object.values(startText(start, words) ?? {}).join(' / ');
+    if (preset && en.scenarios[preset].opening) {
       const checkInFork = () =>
         firstFalse({ 'the preset does that': presetClaims[preset]?.(fork(screen), screen) ?? false });
       return [{ kind: preset, text, check: () => null, checkInFork }];

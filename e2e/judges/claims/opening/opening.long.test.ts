@@ -28,7 +28,7 @@ test.each(presets)('$name opens with a true paragraph', ({ name, config, seed, t
     { config: whole, seed, timeline: timeline.filter(({ at }) => at <= from), end: from as Instant },
     name,
   );
-  const kind = en.chapters.openings[name] ? name : new Map(Object.entries(usual)).get(name);
+  const kind = en.scenarios[name].opening ? name : new Map(Object.entries(usual)).get(name);
   expect(said(lines, name, timeline)).toEqual(kind ? [kind] : []);
 });
 

@@ -6,7 +6,7 @@ import type { SlotlessSituation } from '../../../../src/i18n';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
 import { isMistake, parseTranscript } from '../../../../src/runs/transcript';
 import type { SeededWorld } from '../../../../src/runs/transcript';
-import { guides } from '../../../../src/story/state/guide';
+import { scenarios } from '../../../../src/runs/share/scenarios';
 import { checkClaims } from '../../checkClaims';
 import { actionOf } from '../../randomRun';
 import type { RandomRun } from '../../randomRun';
@@ -121,10 +121,10 @@ test.each(
     (preset) =>
       deploymentOf(preset) !== 'cluster' &&
       !preset.config.connections &&
-      guides[preset.name].steps.length > 0,
+      scenarios[preset.name].guide.steps.length > 0,
   ),
 )('the steps that $name suggests end with service', ({ name, config, seed, timeline }) => {
-  const { steps } = guides[name];
+  const { steps } = scenarios[name].guide;
   const master = steps.find(({ kind }) => kind === 'promote')?.who ?? 'n1';
   const lines = steps.flatMap(({ kind, who }) => {
     const commands: Partial<Record<typeof kind, string>> = {

@@ -1,5 +1,5 @@
 // All benchmarks. Prints one measurement a line: `name value unit`, or JSON.
-import { presetNamed, presets } from '../../../runs/share/presets';
+import { presetFor, presets } from '../../../runs/share/presets';
 import { measureAudit } from './audit';
 import { median } from './measure';
 import type { Report } from './measure';
@@ -14,7 +14,7 @@ import { visit } from './waits';
 const STORIES = 50; // seeds; enough for a steady median
 
 function measureRewind(report: Report): void {
-  const firstPage = presetNamed('three-masters')?.config ?? {};
+  const firstPage = presetFor('three-masters').config;
   report('seek-6-nodes', slowestSeek(firstPage), 'ms');
   report('seek-6-nodes-one-hour', slowestSeek(firstPage, HOUR_US), 'ms');
   report('seek-100-nodes', slowestSeek({ masters: 50, replicas: 1 }), 'ms');
@@ -30,13 +30,13 @@ function measureDirector(report: Report): void {
 function measureWaits(report: Report): void {
   let longest = 0;
   for (const preset of presets) {
-    const { waits, untilLoss } = visit(preset);
+    const { waits } = visit(preset);
     const own = Math.max(0, ...waits.map(({ seconds }) => seconds));
     longest = Math.max(longest, own);
     report(`wait-${preset.name}`, own, 's');
-    if (preset.name === 'split-brain') report('heal-to-loss', untilLoss, 's');
   }
   report('wait-longest', longest, 's');
+  report('heal-to-loss', visit(presetFor('split-brain')).untilLoss, 's');
 }
 
 function reportAll(what: string, measured: readonly Measurement[] | string, report: Report): void {

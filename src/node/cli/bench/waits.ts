@@ -4,10 +4,11 @@ import { create, parseConfig } from '../../../engine';
 import type { Config } from '../../../engine';
 import type { Note } from '../../../engine/record';
 import { catalogue } from '../../../i18n/en';
-import type { presets } from '../../../runs/share/presets';
+import type { Preset } from '../../../runs/share/presets';
+import { scenarios } from '../../../runs/share/scenarios';
 import { isSentinel, isServer } from '../../../story/state/servers';
 import { offerContextOf } from '../../../story/offers/context';
-import { guides, scriptEndOf } from '../../../story/state/guide';
+import { scriptEndOf } from '../../../story/state/guide';
 import { fits, nextOffers } from '../../../story/offers/next';
 import { promptIn } from '../../../story/offers/prompt';
 import type { NodeView } from '../../../story/state/run';
@@ -17,8 +18,6 @@ import { sentenceOf } from '../../../story/headline/sentence';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
 import { weightOf } from '../../../worker/director/weights';
-
-type Preset = (typeof presets)[number];
 
 interface Wait {
   readonly headline: string;
@@ -86,7 +85,7 @@ function open({ name, config: given, seed, timeline, from }: Preset) {
 
 export function visit(preset: Preset): Visit {
   const { host, tick } = open(preset);
-  const steps = [...guides[preset.name].steps];
+  const steps = [...scenarios[preset.name].guide.steps];
   const waits: Wait[] = [];
   let headline = '';
   let wall = 0;

@@ -57,7 +57,7 @@ interface Props {
 }
 
 function AnyOther({ texts, run }: Props) {
-  const { presets } = useWords().labels;
+  const { scenarios } = useWords();
   const names: readonly PresetName[] = presetNames.filter((name) => name !== run.preset);
   const [choice, setChoice] = useState(names[0]);
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -71,7 +71,7 @@ function AnyOther({ texts, run }: Props) {
         <select value={choice} onChange={(event) => setChoice(event.target.value as PresetName)}>
           {names.map((name) => (
             <option key={name} value={name}>
-              {presets[name]}
+              {scenarios[name].title}
             </option>
           ))}
         </select>

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n';
 import { contentsOf } from '../../../i18n/topicContents';
 import { grouped } from '../../../lessons/order';
+import { isLabScenario } from '../../../runs/share/scenarios';
 import { articlePath, topics } from '../../../runs/share/topics';
 import type { Topic } from '../../../runs/share/topics';
 import { useStore } from '../../store';
@@ -32,21 +33,17 @@ function Scenario({ name, children }: { readonly name: PresetName; readonly chil
 }
 
 function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: readonly Entry[] }) {
-  const { topics: texts, labels, slotless, language } = useWords();
+  const { topics: texts, scenarios, language } = useWords();
   const pictureOf = usePictures();
   const hasArticles = useHasArticles();
   const [isOpen, setOpen] = useState(false);
   const hasTerminal = useStore(({ presenting }) => !presenting);
-  const {
-    name,
-    scenarios: [first, ...variants],
-    article,
-  } = topic;
+  const { name, scenario, variants, article } = topic;
   const own = lessons.filter((entry) => topic.lessons.includes(entry.name));
   const done = own.filter(({ steps }) => steps.every(Boolean)).length;
   return (
     <li className="topic" data-open={isOpen}>
-      <Scenario name={first}>
+      <Scenario name={scenario}>
         <img src={pictureOf(name)} alt="" {...size} />
         {texts.questions[name]}
       </Scenario>
@@ -60,11 +57,11 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
             <LessonItem key={entry.name} entry={entry} />
           ))}
           {variants
-            .filter((variant) => hasTerminal || variant !== 'lab')
+            .filter((variant) => hasTerminal || !isLabScenario(variant))
             .map((variant) => (
               <li key={variant}>
                 <Scenario name={variant}>
-                  {labels.presets[variant]} <small>{slotless.labels.purposes[variant]}</small>
+                  {scenarios[variant].title} <small>{scenarios[variant].summary}</small>
                 </Scenario>
               </li>
             ))}
@@ -89,14 +86,14 @@ export function Catalogue({
   readonly children?: ReactNode;
   readonly isInCourse?: boolean;
 }) {
-  const { topics: texts, labels, learn } = useWords();
+  const { topics: texts, scenarios, learn } = useWords();
   const lessons = useLessons();
   const tour = lessons.find(({ lesson }) => lesson.isTour);
   return (
     <div className="catalogue">
       <div className="catalogue-start">
         {tour && <LessonLink entry={tour}>{texts.tour}</LessonLink>}
-        <Scenario name="grow">{labels.presets.grow}</Scenario>
+        <Scenario name="grow">{scenarios.grow.title}</Scenario>
         {children}
       </div>
       <ul className="topics">

@@ -25,7 +25,7 @@ function Topic() {
   const preset = useStore(({ run }) => run?.preset);
   const from = presetNamed(preset ?? '')?.from ?? 0;
   const isAtStart = useLive(({ at }) => at <= from);
-  const topic = topics.find(({ scenarios }) => scenarios[0] === preset);
+  const topic = topics.find(({ scenario }) => scenario === preset);
   return isAtStart && topic && <b className="present-topic">{words.topics.questions[topic.name]}</b>;
 }
 

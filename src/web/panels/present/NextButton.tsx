@@ -36,7 +36,7 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const next = !mayAct || (isServed && suggested === 'end') ? 'continue' : suggested;
   const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
   const playBeat = usePress(isServed);
-  const press = (): void => (next === 'end' ? turnTo(topic.scenarios[0]) : playBeat(next));
+  const press = (): void => (next === 'end' ? turnTo(topic.scenario) : playBeat(next));
   useClicker(press, turnBack);
   const look =
     next === 'continue'

@@ -71,7 +71,11 @@ function useView({ view, looks = true }: Props): ReactNode {
 /** A verdict is drawn on the ring only. */
 function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
-  const usual = viewBeside(useStore(usualView), useRunState(usualView));
+  const opened = useStore((state) => state.opened); // only the page's own store has it
+  const usual = viewBeside(
+    useStore(usualView),
+    useRunState(({ run }) => usualView({ run, opened })),
+  );
   return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
 }
 

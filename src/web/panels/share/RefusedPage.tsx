@@ -1,10 +1,10 @@
 // Shown instead of the page when its link was refused: what is wrong, and what to open instead.
-import { presetNames } from '../../../runs/share/presets';
+import { firstPresets, presetNames } from '../../../runs/share/presets';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { useWords } from '../../ui/words';
 
 export function RefusedPage({ refusal }: { readonly refusal: ShareRefusal }) {
-  const { labels, share: texts } = useWords();
+  const { scenarios, share: texts } = useWords();
   const { title, nothingRan, instead, usual } = texts.refused;
   return (
     <main className="refused-page">
@@ -21,10 +21,10 @@ export function RefusedPage({ refusal }: { readonly refusal: ShareRefusal }) {
           <a href="?">{usual}</a>
         </li>
         {presetNames
-          .filter((name) => name !== 'three-masters')
+          .filter((name) => name !== firstPresets.cluster)
           .map((name) => (
             <li key={name}>
-              <a href={`?scenario=${name}`}>{labels.presets[name]}</a>
+              <a href={`?scenario=${name}`}>{scenarios[name].title}</a>
             </li>
           ))}
       </ul>

@@ -231,6 +231,7 @@ const openingOf = ({ config, seed, timeline, at, view, ...run }: SharedRun): Ope
   ),
   from: at,
   preset: presetOf(config, timeline),
+  storedRules: run.rules,
 });
 
 /** Waits until the run is at its instant, and then compares its hash. */

@@ -1,4 +1,5 @@
 // The next suggestions, below the story, as soon as it has come to rest.
+import { isLabScenario } from '../../../runs/share/scenarios';
 import { topicAfter } from '../../../runs/share/topics';
 import { stepsLeft } from '../../../story/offers/clicker';
 import { nextGrowth } from '../../../story/offers/growth';
@@ -56,16 +57,16 @@ function NextTopic({ context }: { readonly context: OfferContext }) {
   const { topics } = useWords();
   const preset = useRunState(({ run }) => run?.preset ?? null);
   const notes = useRunState((state) => state.notes);
-  const steps = preset === 'lab' ? undefined : guideOf(preset)?.steps.length;
+  const steps = isLabScenario(preset) ? undefined : guideOf(preset)?.steps.length;
   if (steps === undefined || context.blockers.length > 0) return null;
   if (stepsLeft(context, { preset, notes }) >= Math.max(1, steps)) return null;
-  const { name, scenarios } = topicAfter(preset);
+  const { name, scenario } = topicAfter(preset);
   return (
     <button
       type="button"
       className="soft next-topic"
       onClick={() => {
-        openScenario(scenarios[0]);
+        openScenario(scenario);
         focusStage();
       }}
     >
@@ -118,7 +119,7 @@ export function NextActions({
   );
   if (isOver) return <div className="next-acts">{again}</div>;
   const ranked = nextOffers(context, preset, isScripted);
-  const own = preset === 'grow' ? ranked : withKeyKill(ranked, view, context, notes);
+  const own = guideOf(preset)?.ignoresFollowedKey ? ranked : withKeyKill(ranked, view, context, notes);
   const mayGrow =
     !isScripted && !isServed && !hasPool(context.config) && own.every(({ kind }) => kind === 'kill');
   const next = [...own, ...(mayGrow ? nextGrowth(context) : [])].filter(isDue);

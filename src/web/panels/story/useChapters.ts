@@ -59,5 +59,5 @@ export function useStart(chapters: readonly Chapter[], coming: Coming | null): O
   const now = useNow();
   const words = useWords();
   const actions = useRunState(({ strip }) => strip.actions);
-  return now && coming && startText(startOf(chapters, coming, { ...now, actions }), words.chapters);
+  return now && coming && startText(startOf(chapters, coming, { ...now, actions }), words);
 }

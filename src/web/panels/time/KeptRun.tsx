@@ -53,7 +53,7 @@ export function StorageNotice() {
 }
 
 export function KeptRun() {
-  const { labels, time: texts } = useWords();
+  const { labels, scenarios, time: texts } = useWords();
   const kept = useStore(offer);
   const served = useStore(servedOffer);
   // The run that was left last comes first.
@@ -66,7 +66,7 @@ export function KeptRun() {
   if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');
   const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
-  const run = texts.kept(preset ? labels.presets[preset.name] : labels.own, count, clockText(kept.at));
+  const run = texts.kept(preset ? scenarios[preset.name].title : labels.own, count, clockText(kept.at));
   return (
     <Offer onOpen={() => goOn(kept)} onDiscard={discard}>
       <span>{versionsOf(kept)}</span>

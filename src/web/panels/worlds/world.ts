@@ -11,7 +11,7 @@ export function worldName(words: Catalogue, run: RunInfo | null): string {
   const preset = presetNamed(run.config.lab ? 'lab' : (run.preset ?? ''));
   const { deployment, masters, replicas, parameters } = run.config;
   const name = preset
-    ? words.labels.presets[preset.name]
+    ? words.scenarios[preset.name].title
     : `${deployment}: ${words.masters(masters)}, ${words.replicas(masters * replicas)}`;
   const hidden = preset ? [...usual, ...kept] : usual;
   const own = Object.entries(parameters).filter(

@@ -1,0 +1,214 @@
+// The texts of the scenarios, in English.
+import type { ScenarioTexts } from '../scenarios';
+
+const slowed = 'slowed to about 100 requests a second, so that you can watch them.';
+
+export const scenarios: ScenarioTexts = {
+  alone: {
+    title: 'One server, nothing on disk',
+    summary: 'Kill it, restart it, and everything is gone',
+  },
+  'alone-rdb': {
+    title: 'One server, RDB file',
+    summary: 'An RDB file every few seconds: what came after it is gone',
+    opening: {
+      title: 'A server that saves now and then',
+      line: 'It writes an RDB file every few seconds. Kill it: all writes after the last file are lost.',
+    },
+  },
+  'alone-aof': {
+    title: 'One server, append-only file',
+    summary: 'Synced every second: almost all comes back',
+    opening: {
+      title: 'A server that logs every write',
+      line: 'The log goes to disk once a second. Kill the server and bring it back: almost nothing is missing.',
+    },
+  },
+  replicas: {
+    title: 'One master, two replicas',
+    summary: 'Kill the master and promote one by hand',
+  },
+  'stale-reads': {
+    title: 'Stale reads',
+    summary: 'One replica has a slow link: clients read old values there',
+    opening: {
+      title: 'A replica that is two seconds late',
+      line: 'Clients read there, too, and some get values that are out of date.',
+    },
+  },
+  chain: {
+    title: 'A chain of replicas',
+    summary: 'A replica of a replica of a replica',
+    opening: {
+      title: 'A chain of replicas',
+      line: 'n4 copies n3, which copies n2. Kill n2: n3 and n4 get no new writes.',
+    },
+  },
+  'min-replicas': {
+    title: 'No write without a replica',
+    summary: 'Writes are refused while no replica keeps up',
+    opening: {
+      title: 'No write without a replica',
+      line: 'n1 refuses writes while no replica keeps up. Kill its replica and watch the clients.',
+    },
+  },
+  'catching-up': {
+    title: 'Catching up',
+    summary: 'A short break ends in a partial resync, a long one in a full resync',
+    opening: {
+      title: 'The link is about to break twice',
+      line: 'After the short break, n2 gets only what it has missed. After the long one, it copies everything.',
+    },
+  },
+  sentinel: {
+    title: 'Three sentinels',
+    summary: 'Kill the master: the sentinels agree, elect a leader, promote',
+  },
+  'split-brain': {
+    title: 'Split brain',
+    summary: 'The old master is cut off and takes writes that will be lost',
+    opening: {
+      title: 'The network is about to be cut',
+      line: 'The clients stay with n1 and keep writing to it. The other side promotes a replica, so these writes will be lost.',
+    },
+  },
+  'split-brain-limited': {
+    title: 'Split brain, limited',
+    summary: 'The same, limited by min-replicas-to-write',
+    opening: {
+      title: 'The network is about to be cut',
+      line: 'The old master soon refuses writes, because no replica confirms them. So few are lost.',
+    },
+  },
+  'too-few-sentinels': {
+    title: 'Too few sentinels',
+    summary: 'Two sentinels, one of them dead: none can be elected',
+  },
+  'sentinel-zones': {
+    title: 'Sentinels in zones',
+    summary: 'A sentinel and a server in each of three zones',
+    opening: {
+      title: 'A sentinel in each of three zones',
+      line: 'Kill the zone of the master: the sentinels of the two others are a majority and replace the master.',
+    },
+  },
+  'three-masters': {
+    title: 'Three masters, three replicas',
+    summary: 'The usual small cluster',
+  },
+  'six-masters-two-replicas': {
+    title: 'Six masters, two replicas each',
+    summary: 'Ranks decide which replica asks for votes first',
+    opening: {
+      title: 'Two replicas for each master',
+      line: 'Kill a master: the replica that has more of its data asks for votes first.',
+    },
+  },
+  smallest: {
+    title: 'The smallest cluster',
+    summary: 'Three masters without replicas',
+    opening: {
+      title: 'Three masters without replicas',
+      line: 'Kill one: the others agree that it has failed, but there is no replica to take over.',
+    },
+  },
+  'lagging-replica': {
+    title: 'A lagging replica',
+    summary: 'Acknowledged writes get lost',
+    opening: {
+      title: 'Replicas that are behind',
+      line: 'n1 answers OK before they have the write. Kill n1: some acknowledged writes are lost.',
+    },
+  },
+  partition: {
+    title: 'A partition',
+    summary: 'A minority stops, the majority goes on',
+    opening: {
+      title: 'The network is about to be cut',
+      line: 'Clients still reach both sides. The smaller side takes writes for a while, and these will be lost.',
+    },
+  },
+  zones: {
+    title: 'Zones',
+    summary: 'Three zones: kill one, or cut it off',
+    opening: {
+      title: 'A master in each of three zones',
+      line: 'Kill a whole zone: the masters of the two others are a majority and replace it.',
+    },
+  },
+  'spare-replica': {
+    title: 'A spare replica',
+    summary: 'It moves to a master that has lost its own',
+    opening: {
+      title: 'n1 has a replica to spare',
+      line: 'Kill n5, the only replica of n2: one of n1’s two takes its place.',
+    },
+  },
+  upgrade: {
+    title: 'A rolling upgrade',
+    summary: 'An old replica looks well until it needs a full copy',
+    opening: {
+      title: 'An upgrade is about to begin',
+      line: 'The replicas restart on a newer version and take over. Then n1, still on Redis 7.0, restarts and needs a full copy from its new master.',
+    },
+  },
+  'hash-tags': {
+    title: 'Hash tags',
+    summary: 'MGET fails across slots, and works with braces',
+    opening: {
+      title: 'Three keys are about to be stored',
+      line: 'Reading two at once fails with CROSSSLOT. With a hash tag, it works.',
+    },
+  },
+  reshard: {
+    title: 'Reshard, key by key',
+    summary: 'While a slot moves, a client gets ASK and TRYAGAIN',
+    opening: {
+      title: 'A slot is about to move, key by key',
+      line: 'Meanwhile a client reads its keys: it gets ASK for one that has left, and TRYAGAIN for two that are apart.',
+    },
+  },
+  'atomic-migration': {
+    title: 'Atomic slot migration',
+    summary: 'The same slot moves at once: one MOVED',
+    opening: {
+      title: 'A slot is about to move atomically',
+      line: 'Meanwhile a client reads its keys, and n3 answers as usual. Afterwards the client gets one MOVED.',
+    },
+  },
+  'too-busy': {
+    title: 'Too many requests',
+    summary: 'One server cannot keep up, and requests queue',
+    opening: { title: 'One server, before a rush', line: `It is ${slowed}` },
+  },
+  'too-big': {
+    title: 'Too much data',
+    summary: 'One server fills up, and evicts keys',
+    opening: {
+      title: 'One server, with 7 MB of memory',
+      line: `Each key takes 32 kB. The server is ${slowed}`,
+    },
+  },
+  'scale-out': {
+    title: 'Scale out',
+    summary: 'Three masters are overloaded: add a fourth',
+    opening: { title: 'Three masters, before a rush', line: `Each is ${slowed}` },
+  },
+  'hot-key': {
+    title: 'A hot key',
+    summary: 'One key overloads its master, however many there are',
+    opening: { title: 'Three masters, each with a replica', line: `Each server is ${slowed}` },
+  },
+  grow: {
+    title: 'Start with one server',
+    summary: 'Grow it into a cluster, with your keys',
+    opening: {
+      title: 'One server, to begin with',
+      line: `Store a key, and let the server grow. It is ${slowed}`,
+    },
+  },
+  lab: {
+    title: 'Lab',
+    summary: 'An empty machine with a shell: start the servers yourself, as a tutorial does',
+  },
+};

@@ -1,0 +1,30 @@
+// The table of scenarios. Its keys are the values of `?scenario=`, and lists show the scenarios in its order.
+import { clusterScenarios } from './cluster';
+import { loadScenarios } from './load';
+import { at, noSteps } from './scenario';
+import type { Scenario } from './scenario';
+import { slotlessScenarios } from './slotless';
+
+const rows = {
+  ...slotlessScenarios,
+  ...clusterScenarios,
+  ...loadScenarios,
+  lab: {
+    topic: 'growth',
+    view: null,
+    guide: noSteps,
+    world: { config: { lab: true }, seed: 7, timeline: [], from: at(0) },
+  },
+} satisfies Record<string, Scenario>;
+
+export type PresetName = keyof typeof rows;
+
+export const scenarios: Readonly<Record<PresetName, Scenario>> = rows;
+export const scenarioNames = Object.keys(rows) as readonly PresetName[];
+
+/** Returns the row with this name, or null. The name may come from an address or from storage. */
+export const scenarioNamed = (name: string | null | undefined): Scenario | null =>
+  name && Object.hasOwn(scenarios, name) ? scenarios[name as PresetName] : null;
+
+/** Whether this scenario is an empty machine, on which a person starts the servers from a shell. */
+export const isLabScenario = (name: string | null): boolean => scenarioNamed(name)?.world.config.lab === true;

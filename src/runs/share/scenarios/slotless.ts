@@ -1,0 +1,151 @@
+// The scenarios without a cluster: one server, replication and Sentinel.
+import type { Duration, TimedAction } from '../../../engine/record';
+import { at, commandAt, killAndRestart, noSteps, step } from './scenario';
+import type { Guide, Scenario, ScenarioWorld } from './scenario';
+
+/** Returns a world with one master and 100 requests a second. By default, it opens after one second. */
+const oneMaster = (
+  config: ScenarioWorld['config'],
+  timeline: readonly TimedAction[] = [],
+  from = at(1),
+): ScenarioWorld => ({ config: { masters: 1, rate: 100, ...config }, seed: 7, timeline, from });
+
+const standalone = { deployment: 'standalone', replicas: 0, reads: 0.5 } as const;
+const replication = { deployment: 'replication', replicas: 2 } as const;
+const sentinel = { deployment: 'sentinel', replicas: 2, 'down-after-milliseconds': 5000 } as const;
+const minReplicas = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' };
+
+/** Puts the master with the clients on one side, and the sentinels and replicas on the other. */
+const cutOffMaster: TimedAction = {
+  at: at(4),
+  action: { type: 'cut', from: ['n1', 'w1'], to: ['n2', 'n3', 's1', 's2', 's3'], oneWay: false },
+};
+
+/** Returns the actions that cut the link between n1 and n2 for a span of seconds. */
+const linkOutage = (from: number, until: number): readonly TimedAction[] => [
+  { at: at(from), action: { type: 'cut', from: ['n1'], to: ['n2'], oneWay: false } },
+  { at: at(until), action: { type: 'heal' } },
+];
+
+const manualFailover: Guide = {
+  steps: [step('kill', 'n1'), step('promote', 'n2'), step('repoint', 'n2'), step('follow', 'n3')],
+};
+
+export const slotlessScenarios = {
+  alone: {
+    topic: 'persistence',
+    view: 'flow',
+    guide: killAndRestart('n1'),
+    world: oneMaster({ ...standalone, parameters: { save: '', appendonly: 'no' } }),
+  },
+  // When it opens, the server has saved once.
+  'alone-rdb': {
+    topic: 'persistence',
+    thumbnail: { after: 2 },
+    view: 'flow',
+    guide: killAndRestart('n1'),
+    world: oneMaster({ ...standalone, parameters: { save: '5 1', appendonly: 'no' } }, [], at(7)),
+  },
+  'alone-aof': {
+    topic: 'persistence',
+    view: 'flow',
+    guide: killAndRestart('n1'),
+    world: oneMaster({ ...standalone, parameters: { save: '', appendonly: 'yes' } }),
+  },
+  replicas: {
+    topic: 'replication',
+    thumbnail: { after: 2 },
+    view: 'flow',
+    guide: manualFailover,
+    world: oneMaster({ ...replication, reads: 0.5 }),
+  },
+  // n3 gets its data two seconds late.
+  'stale-reads': {
+    topic: 'replication',
+    view: 'flow',
+    guide: manualFailover,
+    world: oneMaster(
+      { ...replication, reads: 0.5, 'read-from': 'any' },
+      [{ at: at(1), action: { type: 'link', from: 'n1', to: 'n3', latency: 2_000_000 as Duration } }],
+      at(5),
+    ),
+  },
+  chain: {
+    topic: 'replication',
+    view: 'flow',
+    guide: { steps: [step('kill', 'n2'), step('follow', 'n3')] },
+    world: oneMaster(
+      { ...replication, replicas: 4 },
+      [
+        commandAt(0.5, 'n3', 'REPLICAOF', '127.0.0.1', '7001'),
+        commandAt(0.5, 'n4', 'REPLICAOF', '127.0.0.1', '7002'),
+      ],
+      at(3),
+    ),
+  },
+  'min-replicas': {
+    topic: 'loss',
+    view: 'flow',
+    guide: killAndRestart('n2'),
+    world: oneMaster({ ...replication, replicas: 1, reads: 0.5, parameters: minReplicas }),
+  },
+  // The smallest backlog is freed in blocks, and holds three to seven of these writes.
+  'catching-up': {
+    topic: 'resync',
+    thumbnail: { after: 4.6 },
+    view: 'flow',
+    guide: noSteps,
+    world: oneMaster(
+      {
+        ...replication,
+        replicas: 1,
+        rate: 1,
+        reads: 0,
+        keys: 26,
+        distribution: 'alphabet',
+        preload: 0,
+        'value-size': 5000,
+        'repl-ping-replica-period': 1,
+        parameters: { 'repl-backlog-size': '16384', 'repl-timeout': '2', 'repl-diskless-sync-delay': '0' },
+      },
+      [...linkOutage(2.7, 5.7), ...linkOutage(9.7, 17.7)],
+    ),
+  },
+  sentinel: {
+    topic: 'sentinel',
+    thumbnail: { after: 2 },
+    view: 'flow',
+    guide: killAndRestart('n1'),
+    world: oneMaster({ ...sentinel, sentinels: 3, quorum: 2 }),
+  },
+  'split-brain': {
+    topic: 'splitBrain',
+    thumbnail: { after: 14 },
+    view: 'flow',
+    guide: { steps: [step('healAll')] },
+    world: oneMaster({ ...sentinel, reads: 0.5 }, [cutOffMaster], at(3)),
+  },
+  'split-brain-limited': {
+    topic: 'splitBrain',
+    view: 'flow',
+    guide: { steps: [step('healAll')] },
+    world: oneMaster({ ...sentinel, reads: 0.5, parameters: minReplicas }, [cutOffMaster], at(3)),
+  },
+  // One of two sentinels is no majority, whatever the quorum.
+  'too-few-sentinels': {
+    topic: 'sentinel',
+    view: 'flow',
+    guide: { steps: [step('kill', 'n1'), step('restart', 's2')] },
+    world: oneMaster(
+      { ...sentinel, sentinels: 2, quorum: 1 },
+      [{ at: at(2), action: { type: 'kill', id: 's2' } }],
+      at(3),
+    ),
+  },
+  'sentinel-zones': {
+    topic: 'sentinel',
+    view: 'flow',
+    guide: killAndRestart('z1'),
+    world: oneMaster({ ...sentinel, sentinels: 3, quorum: 2, zones: 3 }),
+  },
+} satisfies Record<string, Scenario>;
