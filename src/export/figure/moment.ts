@@ -20,6 +20,9 @@ export function saidAt({ known, keyView, writesLost }: Moment, words: Catalogue,
 export const versionsAt = ({ nodes, known }: Moment): string =>
   versionNames(nodes.length > 0 ? nodes : [known.run.config]);
 
+/** A figure has no view switch, but leaves the same corner free, so that its labels stand where they do on the page. */
+const emptyCorner = { left: 0, right: 250, top: 0, bottom: 24 } as const;
+
 export function inputFrom(
   moment: Moment,
   words: Catalogue,
@@ -51,6 +54,7 @@ export function inputFrom(
     selection: null,
     highlight: [],
     disputed: [],
+    viewSwitch: emptyCorner,
     settings: { heartbeats: false, reducedMotion: true, theme: 'auto' },
   };
 }

@@ -1,6 +1,9 @@
 // The room for the controls in the left corners of the stage: the key field below, and the switch of views above. Pure.
 import { boxAround, grown, overlaps, touchesCircle } from './geometry';
 import type { Box, Circle, Geometry } from './geometry';
+import type { StageInput } from './stage';
+
+type PageControls = Pick<StageInput, 'hasField' | 'viewSwitch'>;
 
 interface Size {
   readonly width: number;
@@ -18,8 +21,6 @@ const WIDEST = 266;
 const NARROWEST = 154;
 const HEIGHT = 58;
 const STEP = 8;
-
-export const SWITCH_BOX: Box = { left: 0, right: 250, top: 0, bottom: 24 };
 
 export const cornerBox = ({ height }: Size, right: number, reply = 0): Box => ({
   left: 0,
@@ -50,6 +51,10 @@ export function freeCorner(layout: Placed): number {
 export const takenCorner = (layout: Placed): Box[] =>
   hasCorner(layout) ? [cornerBox(layout, freeCorner(layout))] : [];
 
+/** Returns the box that the page reserves for its view switch. A narrow stage has no corner to reserve. */
+export const viewSwitchBoxes = ({ viewSwitch }: PageControls, size: Size): Box[] =>
+  viewSwitch && hasCorner(size) ? [viewSwitch] : [];
+
 /** What the page's controls cover of a stage. */
-export const controlBoxes = ({ hasField }: { readonly hasField?: boolean }, layout: Placed): Box[] =>
-  hasField && hasCorner(layout) ? [SWITCH_BOX, ...takenCorner(layout)] : [];
+export const controlBoxes = (controls: PageControls, layout: Placed): Box[] =>
+  controls.hasField ? [...viewSwitchBoxes(controls, layout), ...takenCorner(layout)] : [];

@@ -15,6 +15,12 @@ export interface Seat extends Circle {
 /** What there is room for: labels at all nodes, labels at the important ones, or bands of nodes on a canvas. */
 type Detail = 'labels' | 'nodes' | 'bands';
 
+/** The area that belongs to a node: a drop anywhere in it counts, and the node's button stands in it. */
+interface NodeTarget {
+  readonly name: string;
+  readonly box: Box;
+}
+
 export interface Layout {
   readonly width: number;
   readonly height: number;
@@ -35,8 +41,12 @@ export interface Layout {
   readonly geometry?: Geometry;
   /** The slots as a straight bar, with slot 0 at its left edge. */
   readonly bar?: Box;
-  /** The box of each node, in a view that has them. They leave no corner free, only a row at the foot. */
-  readonly cards?: readonly { readonly name: string; readonly box: Box }[];
+  /** The hit targets of nodes that are drawn as boxes. A node without one is hit at its circle. */
+  readonly nodeTargets?: readonly NodeTarget[];
+  /** The view leaves a row at the bottom for the page's controls, because it has no free corner. */
+  readonly hasFooter?: boolean;
+  /** The view draws no heartbeats, because it has no lines for them to follow. */
+  readonly hidesHeartbeats?: boolean;
 }
 
 /** The places where cuts cross the track. */

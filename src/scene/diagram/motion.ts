@@ -139,7 +139,9 @@ function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, { voting
   if (!isRoutine(kind)) return true;
   if (voting || (settings.reducedMotion && playing)) return false;
   // A heartbeat needs a line to follow.
-  const hasLine = layout?.geometry ? layout.track !== undefined || showsMesh(input) : !layout?.cards;
+  const hasLine = layout?.geometry
+    ? layout.track !== undefined || showsMesh(input)
+    : !layout?.hidesHeartbeats;
   return groupOf(kind) !== 'heartbeat' || (settings.heartbeats && hasLine);
 }
 

@@ -61,7 +61,7 @@ function offArrows(at: Spot, size: Size, layout: Layout & Pick<Places, 'shown'>)
 
 /** Null if the ring has room only at another node. The node's menu has the same action. */
 export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
-  const card = layout.cards?.find((each) => each.name === name);
+  const card = layout.nodeTargets?.find((each) => each.name === name);
   if (card) return onCard(layout, card.box, name, size);
   const beside = offArrows(spot(layout, name, size), size, layout);
   const { geometry, seats, labels, shown = [] } = layout;

@@ -90,6 +90,8 @@ export interface StageInput {
   readonly draftKeys?: readonly string[];
   /** The page's key field covers a corner of the stage. */
   readonly hasField?: boolean;
+  /** The box of the page's view switch. The ring keeps it free even while the switch is hidden, so that no label jumps. */
+  readonly viewSwitch?: Box;
   readonly pickedTile?: PickedTile | null;
   /** The pill of a redirect has been clicked. */
   readonly showsRawReply?: boolean;

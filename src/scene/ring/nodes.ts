@@ -15,6 +15,7 @@ import type { Letters } from '../diagram/type';
 import type { SceneRequest } from '../stage/view';
 import { detailsIn, withDetails } from './details';
 import type { Details } from './details';
+import { viewSwitchBoxes } from '../diagram/corner';
 import { placeClaims } from './placer';
 import type { Claim, Placed } from './placer';
 import type { RingLayout } from './shapes';
@@ -206,7 +207,11 @@ export function ringNodes(
       return wishOf(node, reasonOf(node, voters, details), details, world.isMixed, request);
     })
     .toSorted((a, b) => a.rank - b.rank);
-  const fixed = [...taken, ...all.flatMap(({ shape }) => ballotBoxes(shape))];
+  const fixed = [
+    ...taken,
+    ...all.flatMap(({ shape }) => ballotBoxes(shape)),
+    ...viewSwitchBoxes(input, layout),
+  ];
   const places = placeClaims({ claims: wishes.map(({ claim }) => claim), fixed }, layout);
   const chips: ChipShape[] = [];
   const nodes = all.map(({ shape }) => {

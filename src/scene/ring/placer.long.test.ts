@@ -106,3 +106,14 @@ test('on half a phone, no label runs across the stage', () => {
   expect(widths).not.toEqual([]);
   expect(Math.max(...widths)).toBeLessThan(0.6 * 195);
 });
+
+test('a label leaves the box that the page reserves for its view switch', () => {
+  const laptop = { width: 1060, height: 670 };
+  const letters = { type: typeScale(laptop.width, 'light'), measure: roughly };
+  const input = inputAfter('cluster masters=3 replicas=1 seed=7', 'run until=1s');
+  const labelBoxes = ({ nodes }: RingScene) =>
+    nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
+  const viewSwitch = labelBoxes(sceneOn(input, laptop))[0] ?? expect.unreachable();
+  const moved = labelBoxes(sceneOn({ ...input, viewSwitch }, laptop));
+  expect(moved.filter((box) => overlaps(box, viewSwitch))).toEqual([]);
+});

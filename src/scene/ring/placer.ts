@@ -1,6 +1,5 @@
 // Places the labels of the ring by priority. Each label first gets room for its shortest wording, and then grows into what is
 // left. Boundary: pure; boxes only, and it moves nothing but labels.
-import { SWITCH_BOX, hasCorner } from '../diagram/corner';
 import { TURN, distance, gapTo, grown, polar } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
 import { gapOf, nearest } from '../diagram/labels';
@@ -135,7 +134,7 @@ function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
     searches: readonly Search[],
   ): boolean => {
     const taken = [...placed].flatMap(([other, { box }]) => (other === name ? [] : grown(box, APART)));
-    taken.push(...fixed, ...(hasCorner(layout) ? [SWITCH_BOX] : []));
+    taken.push(...fixed);
     return sizes.some(([wording, size]) =>
       searches.some((search) => {
         const place = search(size, taken);

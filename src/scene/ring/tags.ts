@@ -1,7 +1,7 @@
 // Where the servers of a world run: a small tag on the track before each node, and a legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
-import { SWITCH_BOX, hasCorner, takenCorner } from '../diagram/corner';
+import { takenCorner, viewSwitchBoxes } from '../diagram/corner';
 import { boxAround, overlaps, polar, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
@@ -109,7 +109,7 @@ function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Draw
 }
 
 /** One of the tags once more, with what it means, in the first corner that is free. */
-function legendOf({ text, zone, host }: Placed, drawn: Drawn): TagShape[] {
+function legendOf({ text, zone, host }: Placed, input: StageInput, drawn: Drawn): TagShape[] {
   const { layout, texts, type, measure } = drawn;
   const size = type.mono;
   const sized = sizeOf(text, size, drawn);
@@ -118,7 +118,7 @@ function legendOf({ text, zone, host }: Placed, drawn: Drawn): TagShape[] {
     ...[...layout.seats.values()].map(boxAround),
     boxAround(addButtonOn(layout)),
     ...takenCorner(layout),
-    ...(hasCorner(layout) ? [SWITCH_BOX] : []),
+    ...viewSwitchBoxes(input, layout),
   ];
   const wordings = [
     texts.place(zone && shownName(zone), host && shownName(host)),
@@ -164,7 +164,10 @@ export function tagShapes(input: StageInput, areZonesSaid: boolean, drawn: Drawn
     const example = choice.find(({ zone, host }) => zone !== null && host !== null) ?? choice[0];
     const tags = example && tagsFor(choice, drawn);
     if (tags)
-      return [...tags.map((tag) => ({ ...tag, lost: lost.has(tag.name) })), ...legendOf(example, drawn)];
+      return [
+        ...tags.map((tag) => ({ ...tag, lost: lost.has(tag.name) })),
+        ...legendOf(example, input, drawn),
+      ];
   }
   return [];
 }

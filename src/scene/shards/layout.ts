@@ -1,5 +1,5 @@
 // The places of Shards in pixels, from top to bottom: clients, pins, bar, and a card for each node. Pure.
-import { SWITCH_BOX, cornerBox, hasCorner } from '../diagram/corner';
+import { cornerBox, hasCorner } from '../diagram/corner';
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
@@ -37,15 +37,15 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
   return {
     left: side,
     right: size.width - side,
-    top: input.hasField && hasCorner(size) ? SWITCH_BOX.bottom + 4 : 3,
+    top: input.hasField && input.viewSwitch && hasCorner(size) ? input.viewSwitch.bottom + 4 : 3,
     bottom: input.hasField ? controls : size.height - em * 1.3,
   };
 }
 
 /** Between a phone and a wide stage, the list of views shares the line of the clients. */
 const clientsFrom = (stage: Box, top: number, { input, size }: Arranging): number =>
-  input.hasField && size.width > 560 && top < SWITCH_BOX.bottom
-    ? stage.left + SWITCH_BOX.right / 3
+  input.hasField && input.viewSwitch && size.width > 560 && top < input.viewSwitch.bottom
+    ? stage.left + input.viewSwitch.right / 3
     : stage.left;
 
 function across(stage: Box, columns: number, hasZones: boolean, { input, type: { facts: em } }: Arranging) {
@@ -211,6 +211,9 @@ function layoutOf(request: Arranging): ShardsLayout {
     seats: new Map(seated.map(({ seat }) => [seat.name, seat])),
     labels: new Map(seated.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
     cards,
+    nodeTargets: cards.map(({ name, box }) => ({ name, box })),
+    hasFooter: true,
+    hidesHeartbeats: true,
     hidden,
     modulo: input.showsModulo ? input.nodes.filter(({ role }) => role === 'master').length : 0,
     bar,
@@ -249,6 +252,7 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     asked,
     only,
     hasField,
+    input.viewSwitch,
     input.showsModulo,
     widthShare(input),
     expectsSquares(input),

@@ -209,7 +209,7 @@ export function arrowShapes(
     labels,
     placed,
     avoided: nodes.flatMap(({ name, look }) => {
-      const card = look === 'dead' && layout.cards?.find((each) => each.name === name);
+      const card = look === 'dead' && layout.nodeTargets?.find((each) => each.name === name);
       return card ? { ...card.box, top: card.box.top - 1.6 * request.type.facts } : [];
     }),
     boxes: [...labels, ...occupied, ...pills.map(pillBox), ...wallBoxes(walls, request)],

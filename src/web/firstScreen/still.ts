@@ -9,6 +9,7 @@ import { roughly } from '../../scene/diagram/type';
 import type { SheetElement } from '../../scene/draw/sheet';
 import { drawSheet } from '../../scene/stage/still';
 import type { Row, Size } from './rows';
+import { viewSwitchBox } from './viewSwitchBox';
 
 export function momentOf(row: Row): Moment {
   const run = row.run();
@@ -31,7 +32,10 @@ function markup({ name, attributes, children, textContent }: SheetElement): stri
 }
 
 export function stillOf({ view }: Row, input: StageInput, size: Size) {
-  const { root, scene } = drawSheet(createStaging(size, roughly, view), input);
+  const { root, scene } = drawSheet(createStaging(size, roughly, view), {
+    ...input,
+    viewSwitch: viewSwitchBox,
+  });
   const inside = root.children.map(markup).join('');
   return { scene, svg: `<svg viewBox="0 0 ${size.width} ${size.height}" aria-hidden="true">${inside}</svg>` };
 }

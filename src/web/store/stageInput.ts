@@ -1,5 +1,6 @@
 // The input of the stage, from the latest frame and the store. Boundary: no DOM; the panel knows language and media queries.
 import type { StageInput } from '../../scene/diagram/stage';
+import { viewSwitchBox } from '../firstScreen/viewSwitchBox';
 import type { Latest, State } from './state';
 
 type Viewing = Pick<StageInput, 'texts' | 'generation'> & { readonly reducedMotion: boolean };
@@ -23,6 +24,7 @@ export function stageInputOf(
     highlight: highlight?.processes ?? [],
     disputed,
     draftKeys: state.draftKeys,
+    viewSwitch: viewSwitchBox,
     // No process sees the data of the others, and that of a pasted deployment is not known.
     data: belief || verdict ? null : latest.data,
     requests: belief || verdict ? undefined : latest.requests,

@@ -47,7 +47,10 @@ function AtNode(props: AtNodeProps) {
 /** A card under load has no room for a button: evicted keys leave at its foot. */
 const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Places, 'shown'> => ({
   ...layout,
-  shown: [...(layout.shown ?? []), ...(layout.cards ?? []).map(({ name, box }) => ({ node: name, box }))],
+  shown: [
+    ...(layout.shown ?? []),
+    ...(layout.nodeTargets ?? []).map(({ name, box }) => ({ node: name, box })),
+  ],
 });
 
 function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undefined {

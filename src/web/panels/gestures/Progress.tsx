@@ -55,7 +55,7 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   const [isOpen, open] = useState(false);
   const said = notes.filter((note) => typeof note === 'string');
   const whole = [spoken, ...said].join(' ');
-  const box = usePlace(layout, onStop && !layout.cards ? '' : said.join());
+  const box = usePlace(layout, onStop && !layout.hasFooter ? '' : said.join());
   useEffect(() => {
     const timer = setTimeout(announce, 100, whole); // a live region announces only changes
     return () => clearTimeout(timer);

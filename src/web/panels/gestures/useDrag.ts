@@ -60,7 +60,7 @@ function seatNear(at: Point, { seats }: Layout, least: number): string | null {
 
 /** A drop anywhere on a node's card counts. */
 const targetAt = (at: Point, layout: Layout): string | null =>
-  layout.cards?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
+  layout.nodeTargets?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
   seatNear(at, layout, reach.finger);
 
 function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | null) => void): Grab {

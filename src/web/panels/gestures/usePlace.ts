@@ -11,22 +11,22 @@ const narrow = 700;
 const room = { width: 250, height: 100 };
 
 /** The height that is free below everything that is drawn, px. */
-const footOf = ({ height, cards = [], shown = [] }: Layout & Pick<Places, 'shown'>): number =>
-  height - Math.max(0, ...[...cards, ...shown].map(({ box }) => box.bottom));
+const footOf = ({ height, nodeTargets = [], shown = [] }: Layout & Pick<Places, 'shown'>): number =>
+  height - Math.max(0, ...[...nodeTargets, ...shown].map(({ box }) => box.bottom));
 
 /** It keeps its place while nodes move, and looks for another when its `notes` change its height. */
 export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement | null> {
   const box = useRef<HTMLElement>(null);
   const width = layout.width;
-  const hasCards = layout.cards !== undefined;
+  const hasFooter = layout.hasFooter === true;
   const places = useRef(layout);
   useLayoutEffect(() => void (places.current = layout));
   const tallest = useRef(room.height);
   useLayoutEffect(() => {
     const element = box.current;
     if (!element) return;
-    element.dataset['place'] = hasCards ? 'foot' : 'topLeft';
-    if (hasCards) {
+    element.dataset['place'] = hasFooter ? 'foot' : 'topLeft';
+    if (hasFooter) {
       if (element.offsetHeight > footOf(places.current)) element.dataset['place'] = 'below';
       const scene = element.parentElement;
       scene?.toggleAttribute('data-progress-at-foot', element.dataset['place'] === 'foot');
@@ -35,6 +35,6 @@ export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement |
     if (notes !== '') tallest.current = Math.max(tallest.current, element.offsetHeight);
     const size = { ...room, height: tallest.current };
     element.dataset['place'] = (width >= narrow && freeCorner(places.current, size)) || 'below';
-  }, [width, hasCards, notes]);
+  }, [width, hasFooter, notes]);
   return box;
 }

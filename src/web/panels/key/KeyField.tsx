@@ -113,7 +113,7 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
     <form
       className="key-field"
       style={room}
-      data-in-row={layout?.cards !== undefined && hasCorner(layout)}
+      data-in-row={layout?.hasFooter === true && hasCorner(layout)}
       onSubmit={(event) => void submit(event)}
     >
       <div className="key-input">

@@ -125,7 +125,7 @@ function useFirstWidth() {
 /** The layout, with the field and its reply among what the red button should leave in sight. */
 function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layout & Pick<Places, 'shown'> {
   if (!hasCorner(layout)) return layout;
-  const isRow = layout.cards && reply > 0; // the reply stands beside the field
+  const isRow = layout.hasFooter && reply > 0; // the reply stands beside the field
   const box = isRow ? cornerBox(layout, layout.width) : cornerBox(layout, freeCorner(layout), reply);
   return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
 }
