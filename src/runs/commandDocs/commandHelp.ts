@@ -9,11 +9,11 @@ import { readDocuments } from './parse';
 import type { Argument, Document } from './parse';
 
 interface Entry {
-  /** In capitals, with a blank before the subcommand (CONFIG GET); or `@group`. */
+  /** The command's name in capitals, with a space before the subcommand (CONFIG GET); or `@group`. */
   readonly name: string;
   readonly words: readonly string[];
   readonly params: string;
-  /** null: the name of a group. */
+  /** The command's documentation, or null if the entry is the name of a group. */
   readonly document: Document | null;
 }
 
@@ -47,7 +47,7 @@ function entryOf(document: Document): Entry {
   return { name: words.join(' '), words, params, document };
 }
 
-/** As strcmp sorts them. */
+/** Compares entries by name, as strcmp does. */
 const byName = (a: Entry, b: Entry): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 
 /** The commands of a sentinel besides SENTINEL. It lacks CLIENT CAPA. */
@@ -86,7 +86,7 @@ To set ${programPrefix}-cli preferences:
 Set your preferences in ~/.${programPrefix}clirc`;
 }
 
-/** The lines that HELP prints; `topic` are the words behind it. */
+/** Returns the lines that HELP prints. `topic` holds the words after HELP. */
 export function helpLines(help: CommandHelp, topic: readonly string[]): string[] {
   const [first] = topic;
   if (first === undefined) return genericHelp(help).split('\n');

@@ -10,14 +10,16 @@ import { serverHelp } from './texts/serverHelp';
 type Reply = Extract<Note, { readonly type: 'reply' }>['reply'];
 type Pair = readonly [Reply, Reply];
 
-/** Read at the first COMMAND DOCS, since most runs have none. */
+/**
+ * The parsed documentation by command name. It is read at the first COMMAND DOCS, since most runs have none.
+ */
 let documents: ReadonlyMap<string, Document> | undefined;
 const help = [...serverHelp, ...dataHelp, sentinelHelp];
 
 const bulk = (value: string): Reply => ({ type: 'bulk', value });
 const array = (items: readonly Reply[]): Reply => ({ type: 'array', items });
 
-/** RESP3's types, or what a RESP2 client gets instead. */
+/** Builds maps and sets as RESP3's types, or as the arrays that a RESP2 client gets instead. */
 interface Shapes {
   map(pairs: readonly Pair[]): Reply;
   set(words: readonly string[]): Reply;
@@ -31,7 +33,7 @@ const shapes = (resp3: boolean): Shapes => ({
   },
 });
 
-/** Replaces the names in an answer by the texts, at any depth. */
+/** Replaces the command names in a reply to COMMAND DOCS or HELP by their texts, at any depth. */
 export function withDocuments(reply: Reply): Reply {
   switch (reply.type) {
     case 'documents':
@@ -56,7 +58,7 @@ export function documented(listener: Listener): Listener {
   return { ...listener, note };
 }
 
-/** Line by line. */
+/** Returns the lines that `<command> HELP` prints. */
 const helpOf = (command: string): string[] =>
   help.find((text) => text.startsWith(`${command.toUpperCase()} `))?.split('\n') ?? [];
 

@@ -31,13 +31,13 @@ export interface Argument {
 }
 
 export interface Document {
-  /** In lower case; a subcommand with its container: `config|get`. */
+  /** The command's name in lower case. A subcommand includes its container: `config|get`. */
   readonly name: string;
   readonly summary: string;
   readonly since: string;
   readonly group: string;
   readonly complexity: string | null;
-  /** `syscmd` is for Redis's own use. */
+  /** The command's doc flag. `syscmd` marks a command for Redis's own use. */
   readonly flag: 'deprecated' | 'syscmd' | null;
   readonly deprecatedSince: string | null;
   readonly replacedBy: string | null;
@@ -65,7 +65,10 @@ const groups: Readonly<Record<string, string>> = {
   transactions,
 };
 
-/** By full name. A line of a later list replaces the one of its name. */
+/**
+ * Returns the documentation of all commands by full name. An entry of a later list replaces one of the same
+ * name.
+ */
 export function readDocuments(lists: readonly ChangeList[] = []): ReadonlyMap<string, Document> {
   const texts = [groups, ...lists.map((name) => later[name])].flatMap((each) => Object.entries(each));
   const all = texts.flatMap(([group, text]) =>

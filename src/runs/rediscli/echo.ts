@@ -4,7 +4,7 @@ import { toBytes, toText } from '../transcript/bytes';
 
 const VISIBLE_BEYOND_ASCII = /([^\p{ASCII}\p{C}\p{Z}]+)/gu;
 
-/** Like `quoteArgument`, but letters of any script stay as they are. */
+/** Quotes an argument like `quoteArgument`, but leaves letters of any script unescaped. */
 export function echoed(word: string): string {
   const text = toText(word);
   if (text === null) return quoteArgument(word);
@@ -14,5 +14,5 @@ export function echoed(word: string): string {
   return `"${parts.map((part, at) => (at % 2 === 1 ? part : represent(part).slice(1, -1))).join('')}"`;
 }
 
-/** The same for a line in redis-cli's quoting. */
+/** Quotes each argument of a redis-cli line again with `echoed`. */
 export const echoedLine = (line: string): string => splitArguments(line)?.map(echoed).join(' ') ?? line;

@@ -10,7 +10,10 @@ export const HINT_ON_WAITING =
 const TAKES_NODE_ID =
   /del-node|--cluster-(?:master-id|primary-id|from|to|weight)|cluster +(?:replica|forget|setslot|slaves|count-failure)/i;
 
-/** The shell takes `<name>` for two redirections: a syntax error at the end of a command, elsewhere a missing file. */
+/**
+ * Returns a hint if the shell's error was caused by a typed placeholder such as `<name>`, or else null. The
+ * shell takes it for two redirections: a syntax error at the end of a command, elsewhere a missing file.
+ */
 export function hintOnPlaceholder(typed: string, printed: string): string | null {
   if (!printed.startsWith('sh: ')) return null;
   const unquoted = typed.replaceAll(/"[^"]*"|'[^']*'/g, '_');

@@ -2,7 +2,10 @@
 import { toText } from '../transcript/bytes';
 import { headOf } from './head';
 
-/** A long text may have been cut inside its last letter, of up to four bytes. */
+/**
+ * Decodes UTF-8, or returns null for binary data. A long text may have been cut inside its last letter, which
+ * then becomes an ellipsis.
+ */
 function textOf(bytes: string): string | null {
   const whole = toText(bytes);
   if (whole !== null || bytes.length <= 100) return whole;
@@ -17,8 +20,8 @@ function escaped(letter: string): string {
 }
 
 /**
- * The beginning of any bytes on one line. Text keeps its letters, and binary data get escapes. So do marks of writing direction,
- * which would turn the sentence around them.
+ * Formats the beginning of any bytes for one line. Text keeps its letters, and binary data is escaped. So are
+ * marks of writing direction, which would reverse the surrounding sentence.
  */
 export function printable(bytes: string): string {
   const head = headOf(bytes);
@@ -28,8 +31,8 @@ export function printable(bytes: string): string {
   return head.length < bytes.length ? `${text}…` : text;
 }
 
-/** The same for a value that stands between quotes. */
+/** Formats bytes like `printable`, and also escapes quotes and backslashes, for use between quotes. */
 export const quotable = (bytes: string): string => printable(bytes.replace(/["\\]/g, '\\$&'));
 
-/** The beginning of a text, with one ellipsis, also if it was cut right after another. */
+/** Ends a shortened text with one ellipsis, even if it was cut right after another. */
 export const withEllipsis = (beginning: string): string => `${beginning.replace(/…,? ?$/, '')}…`;

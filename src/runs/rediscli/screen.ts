@@ -23,7 +23,7 @@ export interface Screen {
   lines: ScreenLine[];
   /** The prompt that waits for a line; null while a program runs. */
   prompt: string | null;
-  /** Of the client at that prompt, unless it is redis-cli 7.0. */
+  /** The version of the client at the prompt. Absent for redis-cli 7.0. */
   version?: Version;
   /** The server that runs in the foreground, and how many typed lines wait for its end. */
   held?: { readonly server: string; readonly waiting: number };
@@ -32,33 +32,33 @@ export interface Screen {
   /** The typed lines, the latest last. */
   typed: string[];
   hints: boolean;
-  /** It has said why a server that is cut off answers. */
+  /** Whether the screen has shown the hint on why a server that is cut off answers. */
   hasExplainedCut?: boolean;
-  /** The last answer came from a node that only waits before it serves. */
+  /** Whether the last answer came from a node that is only waiting before it serves. */
   wasTooEarly?: boolean;
-  /** Its window has been closed. */
+  /** Whether the terminal's window has been closed. */
   closed: boolean;
   keys: number;
 }
 
-/** By name, in the order in which they first showed something. */
+/** The screens by name, in the order in which they first showed something. */
 export type Screens = Map<string, Screen>;
 
 /** Texts that a screen shows and that no run contains. */
 export interface Texts {
   /** The lines of HELP for a topic. The prompt tells a sentinel from a server, since their commands differ. */
   help(topic: readonly string[], prompt: string, client?: Version): readonly string[];
-  /** An answer with its texts. */
+  /** Returns the reply with the texts of COMMAND DOCS and HELP filled in. */
   documented(reply: Reply): Reply;
 }
 
-/** The oldest lines beyond this are dropped, as in any window. */
+/** The scrollback limit of a screen. Older lines are dropped. */
 const MOST_LINES = 2000;
 const MOST_TYPED = 200;
 const IDLE = { held: undefined, editor: undefined };
 const SESSION = /.> $/;
 
-/** Adds what happened since the last call. */
+/** Adds the lines for new notes to the screens of their processes. */
 export function showNotes(screens: Screens, notes: readonly Note[], texts: Texts): void {
   const touched = new Set<Screen>();
   for (const note of notes) {
@@ -110,20 +110,26 @@ function explainPlaceholder(screen: Screen, printed: string): void {
   if (hint !== null) put(screen, [hint]);
 }
 
-/** Once for answers in a row. */
+/** Prints the hint that the cluster does not serve yet, once for consecutive answers. */
 function explainWaiting(screen: Screen, isTooEarly: boolean): void {
   if (isTooEarly && !screen.wasTooEarly) put(screen, [HINT_ON_WAITING]);
   screen.wasTooEarly = isTooEarly;
 }
 
-/** T15. The line is not in the run, so stored runs keep their hashes. */
+/**
+ * T15. Prints, once, why a server that is cut off answers. The line is not in the run, so stored runs keep
+ * their hashes.
+ */
 function explainCut(screen: Screen, server: string | undefined): void {
   if (server === undefined || screen.hasExplainedCut) return;
   screen.hasExplainedCut = true;
   put(screen, [hintOnCut(server)]);
 }
 
-/** A client is not redis-cli: it follows redirects by itself. Where it went is shown in redis-cli's words. */
+/**
+ * Prints a note of a simulated client. Such a client follows redirects by itself, and they are shown in
+ * redis-cli's words.
+ */
 function showClient(screen: Screen, note: Note, texts: Texts): void {
   switch (note.type) {
     case 'command':
@@ -140,7 +146,7 @@ function showClient(screen: Screen, note: Note, texts: Texts): void {
   }
 }
 
-/** After SUBSCRIBE, pushes are shown as they are. */
+/** Formats a reply as redis-cli prints it. A push that answers SUBSCRIBE is shown as an ordinary reply. */
 const answerLines = (reply: Reply, argv: readonly string[], output: Output | undefined): string[] =>
   reply.type === 'push' && !/^[ps]?subscribe$/i.test(argv[0] ?? '')
     ? formatPush(reply).split('\n')
@@ -171,7 +177,7 @@ function onTyped(screen: Screen, line: string, texts: Texts): void {
   if (!isShell) onSessionWords(screen, words, { texts, prompt: prompt ?? '' });
 }
 
-/** The commands that redis-cli carries out itself. */
+/** Handles the commands that redis-cli carries out itself: `:set hints` and HELP. */
 function onSessionWords(
   screen: Screen,
   words: readonly string[],

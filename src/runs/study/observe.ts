@@ -8,14 +8,14 @@ import type { Outcome } from './outcome';
 
 export interface Observer {
   hear(note: Note): void;
-  /** To be called after each event and each action, when the states are complete. */
+  /** Checks whether clients are served and processes agree. Call it after each event and each action. */
   look(): void;
-  /** Clients are served, and all have agreed for that long, µs. */
+  /** Returns for how many µs all processes have agreed, or -1 if they disagree or clients are not served. */
   settledFor(): number;
   outcome(): Outcome;
 }
 
-/** After a loss and after these notes, some process may think differently of who serves what. */
+/** Note types after which, as after a loss, a process may have changed its view of who serves what. */
 const turns: ReadonlySet<string> = new Set([
   'thawed',
   'restarted',
@@ -42,7 +42,10 @@ const turns: ReadonlySet<string> = new Set([
   '+reset-master',
 ]);
 
-/** `isGossipOnly`: no command or restart changes a node's table, so every change comes with a note of that node. */
+/**
+ * Creates an observer that measures one run. `isGossipOnly` means that no command or restart changes a node's
+ * table, so every change comes with a note of that node.
+ */
 export function observe(simulation: Simulation, isGossipOnly: boolean): Observer {
   const elected: string[] = [];
   const exiting = new Set<string>();
@@ -123,7 +126,10 @@ function takeDead(exiting: Set<string>, simulation: Simulation): boolean {
   return exiting.size < before;
 }
 
-/** Servers can agree while clients fail, as with NOREPLICAS or at an old address. */
+/**
+ * Whether every slot has a running master. Servers can agree while clients fail, as with NOREPLICAS or at an
+ * old address.
+ */
 function ownersRun(simulation: Simulation, cause: OutageCause): boolean {
   if (cause === 'dead' || cause === 'frozen' || cause === 'clusterDown') return false;
   const { nodes, ring } = simulation.survey();
@@ -133,7 +139,10 @@ function ownersRun(simulation: Simulation, cause: OutageCause): boolean {
   return ring.every(({ owner }) => owner !== null && masters.has(owner));
 }
 
-/** A survey takes its time, and without writes there is nothing to look for. */
+/**
+ * Counts the writes that are lost or at risk. This takes a survey, which is slow, so skip it if there were no
+ * writes.
+ */
 function lostIn(simulation: Simulation): number {
   const { writesLost, writesAtRisk } = simulation.survey().totals;
   return writesLost + writesAtRisk;
@@ -159,8 +168,9 @@ function sentinelsAgree(simulation: Simulation): boolean {
 }
 
 /**
- * The same run, looked at after each event. `isOver` gets the number of actions so far and the µs since the last one. It says when the rest would change
- * nothing: time then stops.
+ * Wraps a simulation so that the observer checks it after each event and action. Time stops when `isOver`
+ * says that the rest would change nothing. It gets the number of actions so far and the µs since the last
+ * one.
  */
 export function observed(
   simulation: Simulation,

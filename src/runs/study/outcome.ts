@@ -4,7 +4,7 @@ export interface Outcome {
   readonly seed: number;
   /** µs in which clients could not write to some slot. Null if they still could not at the end. */
   readonly outage: number | null;
-  /** The same for reads. Absent if it equals `outage`. */
+  /** µs in which clients could not read from some slot. Absent if it equals `outage`. */
   readonly readOutage?: number | null;
   /** Acknowledged writes that are lost, or will be if nothing changes. */
   readonly writesLost: number;

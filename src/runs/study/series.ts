@@ -13,14 +13,14 @@ export interface Course {
 }
 
 export interface Sample {
-  /** The end of its stretch, µs. */
+  /** The end of the interval that the sample covers, µs. */
   readonly at: number;
-  /** Requests and errors of clients, counted in the busiest second that ends in the stretch. */
+  /** Requests and errors of clients, counted in the busiest second that ends in the interval. */
   readonly requests: number;
   readonly errors: number;
-  /** The workload's average over two seconds, µs; null without any reply. */
+  /** The workload's average response time over two seconds, µs; null without any reply. */
   readonly responseTime: number | null;
-  /** Of the busiest server, 0…1. */
+  /** The load of the busiest server, 0…1. */
   readonly load: number;
   /** Seconds that the furthest replica is behind; null if no replica can be measured. */
   readonly behind: number | null;
@@ -28,17 +28,23 @@ export interface Sample {
 
 const STRETCHES = 120;
 const SECOND = 1_000_000;
-/** Each divides a second. */
+/** The possible sampling intervals, µs. Each divides a second. */
 const STEPS = [100_000, 200_000, 250_000, 500_000];
 
 const larger = (a: number | null, b: number | null): number | null =>
   a === null || b === null ? (a ?? b) : Math.max(a, b);
 
-/** W9. A replica that has copied nothing lacks everything: the age of the oldest write would say nothing. */
+/**
+ * W9. Returns a replica's lag, or null if it cannot be measured. A replica that has copied nothing lacks
+ * everything, so the age of the oldest write would say nothing.
+ */
 const measuredLag = ({ unmeasured, linkUp, keys, behind }: ServerView): number | null =>
   unmeasured || (!linkUp && keys === 0 && behind !== 0) ? null : behind;
 
-/** What the run shows at each step, and at its end. Counts are those of the last second, so they are never scaled up. */
+/**
+ * Replays a run, and yields a sample every `step` µs and at its end. Counts are those of the last second, so
+ * they are never scaled up.
+ */
 function* readings({ config, seed, timeline, end }: Course, step: number): Generator<Sample> {
   const simulation = create(config, seed);
   const nothing = { requests: 0, errors: 0 };

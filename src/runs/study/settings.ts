@@ -2,7 +2,10 @@
 import type { Config } from '../../engine/config';
 import type { PlacedServer } from '../../engine/servers';
 
-/** By its name since Redis 5, or by the older one. */
+/**
+ * Returns a server's value of a redis.conf directive, or else the world's. The older name with `slave`
+ * counts, too.
+ */
 export function directiveOf(
   { parameters }: Pick<PlacedServer, 'parameters'>,
   config: Config,
@@ -12,12 +15,12 @@ export function directiveOf(
   return parameters[name] ?? parameters[older] ?? config.parameters[name] ?? config.parameters[older];
 }
 
-/** R17. How many replicas it needs in order to take writes. */
+/** R17. Returns how many replicas a server needs in order to accept writes. */
 export function minReplicasOf(server: Pick<PlacedServer, 'parameters'>, config: Config): number {
   if (directiveOf(server, config, 'min-replicas-max-lag') === '0') return 0;
   return Number(directiveOf(server, config, 'min-replicas-to-write') ?? 0);
 }
 
-/** ms until a silent server is suspected. */
+/** Returns the ms until a silent server is suspected. */
 export const timeoutOf = (config: Config): number =>
   config[config.deployment === 'cluster' ? 'cluster-node-timeout' : 'down-after-milliseconds'];

@@ -2,7 +2,10 @@
 // Boundary: numbers only. The order of the runs changes nothing.
 import type { Outcome } from './outcome';
 
-/** Null stands for a time that never came, which is worse than any number. */
+/**
+ * The distribution of one measured value over all runs. Null means a time that never came, which is worse
+ * than any number.
+ */
 export interface Metric {
   readonly median: number | null;
   readonly low: number | null;
@@ -17,15 +20,15 @@ export interface Summary {
   /** Runs in which some slot was not served at the end. */
   readonly stuck: number;
   readonly outage: Metric;
-  /** Absent if reads fared like writes in every run. */
+  /** The outage of reads. Absent if it equals that of writes in every run. */
   readonly readOutage?: Metric;
   readonly lost: Metric;
-  /** Absent if the world has no initial keys. */
+  /** The initial keys that were lost. Absent if the world has none. */
   readonly keysLost?: Metric;
   readonly agreement: Metric;
   /** In how many runs each server took over; in the order of their names. */
   readonly elected: Readonly<Record<string, number>>;
-  /** Runs in which none did. */
+  /** The number of runs in which no server took over. */
   readonly nobody: number;
   /** The first seed with the median outage. */
   readonly typical: number;
@@ -53,7 +56,7 @@ function metricOf(outcomes: readonly Outcome[], valueOf: (outcome: Outcome) => n
   };
 }
 
-/** Null without any runs. */
+/** Summarises the outcomes of many runs. Returns null if there are none. */
 export function summarise(outcomes: readonly Outcome[]): Summary | null {
   if (outcomes.length === 0) return null;
   const outages = metricOf(outcomes, ({ outage }) => outage);

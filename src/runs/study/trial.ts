@@ -15,7 +15,9 @@ export interface Trial {
 /** µs of agreement after which no election is still under way. */
 const SETTLED = 500_000;
 
-/** The caller drives the simulation. `actions` are all that it is going to do. */
+/**
+ * Starts a measured run, which the caller then drives. `actions` are all the actions that it will carry out.
+ */
 export function startTrial(
   config: Config,
   seed: number,
@@ -37,7 +39,10 @@ export function startTrial(
   return { simulation: observed(simulation, observer, isOver), outcome: () => observer.outcome() };
 }
 
-/** These have their whole effect at once. Other actions may have one long after all processes have agreed. */
+/**
+ * Whether an action has its whole effect at once. Others may have an effect long after all processes have
+ * agreed.
+ */
 function isImmediate(action: Action, config: Config): boolean {
   if (action.type === 'command') return isImmediateCommand(action.argv.join(' '));
   if (action.type !== 'link') return ['kill', 'unplug', 'freeze', 'workload'].includes(action.type);
@@ -58,7 +63,10 @@ function isImmediateCommand(line: string): boolean {
 /** µs for an ack that is overdue to count, and for a spare replica to move (R17, S25). */
 const REPLICA_COUNT_SETTLES = 10_000_000;
 
-/** µs in which a master that needs replicas may still find that it has too few, after all have agreed. */
+/**
+ * Returns the µs to wait after all processes agree, since a master that needs replicas may still find that it
+ * has too few.
+ */
 function quietOf(config: Config): number {
   const lags = [config, ...config.servers]
     .filter((server) => minReplicasOf(server, config) > 0)
@@ -68,7 +76,7 @@ function quietOf(config: Config): number {
     : 1_000_000 * Math.max(...lags) + 2 * 1000 * timeoutOf(config) + REPLICA_COUNT_SETTLES;
 }
 
-/** Servers that agree may still run out of memory or of time. */
+/** Whether servers that agree may still run out of memory or CPU time. */
 function mayRefuseLater(config: Config, actions: readonly Action[]): boolean {
   const rate =
     actions.flatMap((action) => (action.type === 'workload' ? (action.rate ?? []) : [])).at(-1) ??
@@ -78,10 +86,13 @@ function mayRefuseLater(config: Config, actions: readonly Action[]): boolean {
   return rate * config['command-time'] >= 500_000 || [config, ...config.servers].some(isLimited);
 }
 
-/** A sentinel may take a second and a tick to connect to the new master. With a shorter timeout, it can fail that one over, too. */
+/**
+ * The ms that a sentinel may need to connect to the new master: a second and a tick. With a shorter timeout,
+ * it can fail that one over, too.
+ */
 const RECONNECT_MS = 1200;
 
-/** If messages are slow or lost, processes that agree may disagree again. */
+/** Whether agreement will last. If messages are slow or lost, processes that agree may disagree again. */
 function isReliable(config: Config): boolean {
   if (config.deployment === 'sentinel' && config['down-after-milliseconds'] < RECONNECT_MS) return false;
   const slowest = config.latency + config.jitter + config['command-time'];

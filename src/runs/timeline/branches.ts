@@ -4,7 +4,7 @@
 import type { TimedAction } from '../../engine/record';
 
 export interface Branch {
-  /** From 1, in the order in which they were made. */
+  /** The branch's number, from 1 in order of creation. */
   readonly id: number;
   readonly parent: number | null;
   /** A name that a person gave it, or empty. */
@@ -13,7 +13,10 @@ export interface Branch {
   readonly shared: number;
   readonly forkedAt: number;
   readonly actions: readonly TimedAction[];
-  /** Undoing made it, and no action has followed yet. It is dropped when another branch is chosen. */
+  /**
+   * Whether an undo created the branch, and no action has followed yet. It is then dropped when another
+   * branch is chosen.
+   */
   readonly undone: boolean;
 }
 
@@ -25,7 +28,7 @@ interface Before {
 }
 
 export interface Branches {
-  /** The first is the one with which the run was opened. */
+  /** All branches. The first is the one with which the run was opened. */
   readonly all: readonly Branch[];
   readonly current: number;
   /** How many of the first branch's actions came with the world, from a preset or a link. */
@@ -58,7 +61,10 @@ export interface PrintedBranches extends Pick<Branches, 'current' | 'given'> {
   readonly all: readonly PrintedBranch[];
 }
 
-/** Branches share the action objects that they have in common, so `common` can compare them by identity. Parents come first. */
+/**
+ * Restores a tree of branches from its saved form, in which parents come first. Branches share their common
+ * action objects, so `common` can compare them by identity.
+ */
 export function revive({ all: printed, current, given }: PrintedBranches): Branches {
   const all: Branch[] = [];
   for (const { own, ...branch } of printed) {
@@ -96,8 +102,8 @@ const isUntouched = (branches: Branches, { actions }: Pick<Branch, 'actions'>): 
   actions.length === branches.given && common(actions, givenOf(branches)) === branches.given;
 
 /**
- * An action in the past of the current branch starts a new one, and the old future stays. Where only the world's own
- * actions are, it goes on.
+ * Starts a new branch for an action in the past, and keeps the old future. A branch that an undo created, or
+ * that has only the world's own actions, is continued instead.
  */
 export function fork(branches: Branches, actions: readonly TimedAction[], forkedAt: number): Branches {
   const from = currentOf(branches);
@@ -123,13 +129,16 @@ export function isOwnFrom(branches: Branches, index: number): boolean {
   return parent !== null && shared <= index && !isShared;
 }
 
-/** Gives other actions to a branch that undoing has made. */
+/** Replaces the actions of the current branch, which an undo has created. Returns all branches. */
 function withActions(branches: Branches, actions: readonly TimedAction[], forkedAt: number): Branches['all'] {
   const parent = branchOf(branches, currentOf(branches).parent ?? 0);
   return changed(branches, { actions, shared: common(parent?.actions ?? [], actions), forkedAt });
 }
 
-/** Goes to a branch without the last action that was carried out; null when there is none. Of the later ones, `kept` stay. */
+/**
+ * Goes to a branch without the last action that was carried out, or returns null if there is none. `kept` are
+ * the later actions that stay.
+ */
 export function undo(
   branches: Branches,
   applied: number,

@@ -24,7 +24,10 @@ export const createBranching = (branches: Branches): Branching => ({ branches, l
 /** Whether an action that is still to come stays when `action` is done or undone before it. */
 export type Outlasts = (later: TimedAction, action: Action) => boolean;
 
-/** They are copies, because a checkpoint is known by the object of its last action. */
+/**
+ * Returns the future actions that stay after `action`. They are copies, because a checkpoint is identified by
+ * the object of its last action.
+ */
 const keptAfter = ({ actions, applied }: Player, action: Action, outlasts?: Outlasts): TimedAction[] =>
   actions.slice(applied).flatMap((later) => (outlasts?.(later, action) ? { ...later } : []));
 
@@ -48,7 +51,10 @@ export function actOn(player: Player, branching: Branching, action: Action, outl
   return null;
 }
 
-/** Returns the instant to run on to, or null when there is nothing to undo. */
+/**
+ * Undoes the last action, or a whole drag or press. Returns the instant to run on to, or null if there is
+ * nothing to undo.
+ */
 export function undoOn(player: Player, branching: Branching, outlasts?: Outlasts): number | null {
   const { actions, simulation } = player;
   const { all, given } = branching.branches;

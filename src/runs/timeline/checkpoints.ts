@@ -16,18 +16,18 @@ export interface TimelinePlace {
   /** The number of the last note before it. */
   readonly notes: number;
   readonly bytes: number;
-  /** Brings the audience back to what it knew here. */
+  /** Restores the listener's own state to what it was at this checkpoint. */
   readonly onRestored?: (() => void) | undefined;
 }
 
 export interface Checkpoints {
-  /** In the order in which they were made. */
+  /** The checkpoints, in order of creation. */
   places: TimelinePlace[];
   bytes: number;
 }
 
 export const DENSE_EVERY_US = 5_000_000;
-/** Most jumps go a little back, so the end of a run keeps all its checkpoints. */
+/** How long the end of a run is in which all checkpoints are kept, since most jumps go only a little back. */
 const DENSE_FOR_US = 60_000_000;
 const MINUTE_US = 60_000_000;
 const BUDGET_BYTES = 64 * 1024 * 1024;
@@ -42,7 +42,10 @@ export function isOn(actions: Actions, { at, applied, last }: TimelinePlace): bo
   return at <= (actions[applied]?.at ?? Infinity);
 }
 
-/** `actions` are those of the branch that the checkpoint is on. */
+/**
+ * Adds a checkpoint, and drops others to keep the spacing and the memory budget. `actions` are those of its
+ * branch.
+ */
 export function addPlace(
   all: Checkpoints,
   place: Omit<TimelinePlace, 'bytes'>,
@@ -78,7 +81,7 @@ export function spacingAt(at: number, end: number): number {
   return spacing;
 }
 
-/** Keeps the first of every stretch of time. */
+/** Keeps the first checkpoint of each interval, and all near the end. */
 function thinned(places: readonly TimelinePlace[]): TimelinePlace[] {
   const end = places.at(-1)?.at ?? 0;
   return places.filter(
@@ -86,7 +89,10 @@ function thinned(places: readonly TimelinePlace[]): TimelinePlace[] {
   );
 }
 
-/** The oldest of another branch; else the one with the nearest neighbours, so that those that stay are spread evenly. */
+/**
+ * Chooses the checkpoint to drop: the oldest of another branch, or else the one with the nearest neighbours,
+ * so that the rest are spread evenly.
+ */
 function leastMissed(places: readonly TimelinePlace[], actions: Actions): TimelinePlace | undefined {
   const other = places.find((place) => !isOn(actions, place));
   if (other) return other;

@@ -13,7 +13,10 @@ export const continuesDrag = (before: TimedAction | undefined, timed: TimedActio
   setsOnlyRate(before) &&
   setsOnlyRate(timed);
 
-/** One press may take several actions in one instant: a setting and its rewrite, or a new server and its joining. */
+/**
+ * Whether `timed` comes from the same button press as `before`. One press may take several actions in one
+ * instant: a setting and its rewrite, or a new server and its joining.
+ */
 export function continuesPress(before: TimedAction | undefined, timed: TimedAction | undefined): boolean {
   if (!before || timed?.at !== before.at) return false;
   const { action } = timed;

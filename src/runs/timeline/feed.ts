@@ -2,7 +2,7 @@
 import type { Config } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 
-/** The route, and the parameter of the page's address that follows it. */
+/** The name of the feed's route, and of the URL parameter that makes the page follow it. */
 export const LIVE = 'live';
 
 export type FeedLine =

@@ -32,7 +32,10 @@ export const countsAtStart = ({
   sentinels: deployment === 'sentinel' ? sentinels : 0,
 });
 
-/** If the action is not refused. Sentinels that have left still count. */
+/**
+ * Returns the numbers of servers and sentinels after an action, if that is not refused. Sentinels that have
+ * left still count.
+ */
 export function countsAfter({ servers, sentinels }: ProcessCounts, action: Action): ProcessCounts {
   if (action.type === 'add')
     return action.sentinels
@@ -43,6 +46,6 @@ export function countsAfter({ servers, sentinels }: ProcessCounts, action: Actio
   return { servers: Math.max(servers, 3 * (1 + replicas)), sentinels };
 }
 
-/** The line is no subcommand of redis-cli. */
+/** Whether an operator's command is one of our own programs, not a subcommand of redis-cli. */
 export const isOwnProgram = ([word = '']: readonly string[]): boolean =>
   [MAKE_CLUSTER, SCALE_IN, 'scale-out'].includes(word);

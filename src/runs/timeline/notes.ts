@@ -14,10 +14,13 @@ export interface NoteLog {
 }
 
 const BUDGET_BYTES = 32 * 1024 * 1024;
-/** An object of a dozen fields with its array of causes; texts and causes are counted on top. */
+/** The estimated size of a note: an object of a dozen fields. Texts and causes are counted on top. */
 const NOTE_BYTES = 240;
 
-/** Each workload makes twenty of these a second, and the ledger has them. In the log they would leave no room for others. */
+/**
+ * Note types that the log leaves out unless they have causes. Each workload makes twenty a second, which
+ * would crowd out other notes, and the ledger has them anyway.
+ */
 const everyday: ReadonlySet<NoteType> = new Set(['writeAcknowledged', 'replicasCounted']);
 
 export const emptyLog = (): NoteLog => ({ notes: [], bytes: 0, last: 0, now: 0, dropped: 0 });
@@ -41,7 +44,7 @@ export function append(log: NoteLog, note: Note, budget = BUDGET_BYTES): void {
   log.dropped = dropped.at(-1)?.n ?? 0;
 }
 
-/** A copy that ends where `last` was the latest number. */
+/** Returns a copy of the log that ends with note number `last`. */
 export function logUpTo(log: NoteLog, last: number): NoteLog {
   const notes = log.notes.filter(({ n }) => n <= last);
   const bytes = notes.reduce((sum, note) => sum + bytesOf(note), 0);

@@ -25,18 +25,21 @@ export interface Player {
   end: number;
   readonly checkpoints: Checkpoints;
   nextCheckpointAt: number;
-  /** Always the same object; it holds the log of the current branch. */
+  /** The notes of the current branch. It is always the same object. */
   readonly log: NoteLog;
   readonly audience: Audience;
 }
 
-/** Hears what happens, in the order in which it happens. */
+/** A listener that hears the player's notes and messages in the order in which they happen. */
 export interface Audience {
   note?(note: Note): void;
   flight?(flight: Flight): void;
-  /** False for a note that the log can do without. */
+  /** Whether the log should keep a note. By default it does. */
   keeps?: ((note: Note) => boolean) | undefined;
-  /** Called at each checkpoint. What it returns is called whenever the run has gone back or ahead to that one. */
+  /**
+   * Saves the listener's state at a checkpoint. The returned function is called whenever the run jumps to
+   * that checkpoint.
+   */
   save?(): () => void;
 }
 
@@ -164,7 +167,7 @@ function checkpointIfDue(player: Player): void {
 
 const gridAfter = (at: number): number => (Math.floor(at / DENSE_EVERY_US) + 1) * DENSE_EVERY_US;
 
-/** A jump begins so much earlier, so that the audience hears the events of the instant itself. */
+/** How much earlier a jump begins, so that the listener hears the events of the target instant itself. */
 const LEAD_US = 50_000;
 
 /** The checkpoint from which to run to an instant; all these runs pass through it. */

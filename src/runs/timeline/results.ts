@@ -2,7 +2,7 @@
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 
-/** Other nodes have heard within this time, and clients have tried again, µs. */
+/** The µs within which other nodes hear of a promotion, and clients try again. */
 export const NEWS_US = 110_000;
 
 const results: ReadonlySet<Note['type']> = new Set([
@@ -13,7 +13,10 @@ const results: ReadonlySet<Note['type']> = new Set([
   'reply',
 ] as const);
 
-/** `others` are the actions and marks of the run, none of which is passed. Without such a note in that very instant, it stays exact. */
+/**
+ * Returns the instant at which to pause: a little after `at` if a promotion or a reply happens exactly then,
+ * or else `at`. It stays before `others`, the actions and marks of the run.
+ */
 export function restAfter(
   at: number,
   notes: readonly Note[],

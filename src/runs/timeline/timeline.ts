@@ -5,6 +5,6 @@ import type { TimedAction } from '../../engine/record';
 export interface Timeline {
   readonly config: Config;
   readonly seed: number;
-  /** In order of time; actions of one instant in the order in which they were given. */
+  /** The actions in order of time. Those of one instant keep the order in which they were given. */
   readonly actions: readonly TimedAction[];
 }

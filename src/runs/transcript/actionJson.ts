@@ -5,7 +5,7 @@ import type { Field } from '../../engine/actions/fields';
 import type { Action } from '../../engine/record';
 import { fromJson, toJson } from './bytes';
 
-/** The message says what is wrong. */
+/** The error for JSON that is not a valid action. */
 export interface WrongAction {
   readonly wrong: string;
 }
@@ -39,7 +39,7 @@ function listOf(read: Reader, limit: number, expected: string): Reader {
   };
 }
 
-/** Text is UTF-8 outside and bytes inside; other bytes are {"base64": …}. */
+/** Reads a byte string: a JSON string as UTF-8, or other bytes as {"base64": …}. */
 const bytes: Reader = (value) => {
   const read = fromJson(value);
   return read === null ? { expected: 'a string' } : { value: read };
@@ -68,7 +68,7 @@ const readers: Readonly<Record<Field['kind'], Reader>> = {
 
 export const isWrongAction = (read: Action | WrongAction): read is WrongAction => 'wrong' in read;
 
-/** An action from a parsed JSON value. Unknown fields are left out, and a missing flag is false. */
+/** Reads an action from a parsed JSON value. Unknown fields are left out, and a missing flag is false. */
 export function readAction(value: unknown): Action | WrongAction {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return { wrong: 'expected an object with a type' };
@@ -96,7 +96,7 @@ export function readAction(value: unknown): Action | WrongAction {
   return action as unknown as Action;
 }
 
-/** What readAction reads. */
+/** Converts an action to the JSON value that `readAction` reads. */
 export function actionToJson(action: Action): object {
   const takes = rowOf(action)?.takes ?? {};
   const printed = ([key, value]: [string, unknown]): [string, unknown] => {

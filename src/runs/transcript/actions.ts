@@ -29,7 +29,10 @@ const examples: Readonly<Record<string, string>> = {
   quoted: 'the error in double quotes',
 };
 
-/** `text` is the whole line. `tokens` are its words that belong to the action, verb first. `listed`: see processes.ts. */
+/**
+ * Parses an action, or throws. `text` is the whole line, and `tokens` are the action's words, verb first.
+ * `listed` are the names of servers that the world lists.
+ */
 export function parseAction(
   text: string,
   tokens: readonly Token[],
@@ -49,7 +52,7 @@ export function parseAction(
   return parseConnection(type, { text, tokens: rest, end, listed });
 }
 
-/** An action on a connection: socket 1 open n1 · bus begin. */
+/** Parses an action on a connection: socket 1 open n1 · bus begin. */
 function parseConnection(type: string, line: Line): Action {
   const [first, second, ...rest] = line.tokens;
   const alone = rowOf({ type, does: first?.text });
@@ -124,7 +127,10 @@ interface Reading {
   readonly action: Record<string, unknown>;
 }
 
-/** wait=no, reuse=no or answers=… may stand behind a command, without quotes. Returns where the command ends. */
+/**
+ * Reads and removes the wait=no, reuse=no or answers=… that may follow a command without quotes. Returns the
+ * column where the command ends, or null if there are none.
+ */
 function readLast(tokens: Token[], reading: Reading): number | null {
   const last = tokens.length > 1 ? tokens.at(-1) : undefined;
   const [, name = '', value = ''] = /^([\w-]{1,40})=(.{0,65536})$/.exec(last?.text ?? '') ?? [];
@@ -151,7 +157,7 @@ function readNamed(token: Token, { row, named, action }: Reading): void {
   action[field] = value;
 }
 
-/** The two sides of a cut stand around |, or around -> for one direction only. */
+/** Parses a `cut` or `heal`. Its two sides are separated by |, or by -> for one direction only. */
 function parseSides(
   type: 'cut' | 'heal',
   tokens: readonly Token[],

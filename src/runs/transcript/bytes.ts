@@ -21,7 +21,10 @@ export function codesOf(bytes: string): Uint8Array<ArrayBuffer> {
 
 const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** null when the bytes are not UTF-8. A decoder that throws would take far longer on binary data. */
+/**
+ * Decodes a byte string, or returns null if it is not UTF-8. A decoder that throws would take far longer on
+ * binary data.
+ */
 export function toText(bytes: string): string | null {
   if (!BEYOND_ASCII.test(bytes)) return bytes;
   const text = lenient.decode(codesOf(bytes));
@@ -29,7 +32,7 @@ export function toText(bytes: string): string | null {
   return text.split('\ufffd').length === bytes.split('\xef\xbf\xbd').length ? text : null;
 }
 
-/** Bytes in JSON: text if they are UTF-8, else base64. */
+/** Converts a byte string for JSON: to text if it is UTF-8, or else to base64. */
 export function toJson(bytes: string): string | { readonly base64: string } {
   return toText(bytes) ?? { base64: btoa(bytes) };
 }

@@ -10,11 +10,11 @@ import { printWorld } from './world';
 
 interface Copied extends Triple {
   readonly marks?: readonly Mark[];
-  /** Its servers are printed as an author writes them. */
+  /** Whether the servers are printed in the short form that an author writes. */
   readonly isAuthored?: boolean;
 }
 
-/** Line by line, since a served run may take seconds. */
+/** Yields a run's transcript line by line, since printing a served run may take seconds. */
 export function* linesOfRun(run: Copied, comment?: string): Generator<string> {
   const { timeline, marks = [], isAuthored } = run;
   const end = timeline.reduce<number>((latest, { at }) => Math.max(latest, at), run.end);

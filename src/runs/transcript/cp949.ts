@@ -4,7 +4,7 @@
 const range = (first: number, last: number): number[] =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i);
 
-/** By their two bytes. */
+/** Returns the syllables that CP949 adds to EUC-KR, by their two-byte code. */
 function addedSyllables(decoder: TextDecoder): ReadonlyMap<number, string> {
   const common = range(0xb0, 0xc8).flatMap((lead) => range(0xa1, 0xfe).flatMap((trail) => [lead, trail]));
   const known = new Set(decoder.decode(Uint8Array.from(common)));
@@ -17,7 +17,7 @@ function addedSyllables(decoder: TextDecoder): ReadonlyMap<number, string> {
   return new Map(syllables.filter((one) => !known.has(one)).map((one, i) => [codes[i] ?? 0, one]));
 }
 
-/** `decoder` is the platform's for EUC-KR. It throws when the bytes do not fit. */
+/** Decodes CP949. `decoder` is the platform's for EUC-KR, which throws on invalid bytes. */
 export function decodeCp949(bytes: Uint8Array, decoder: TextDecoder): string {
   const added = addedSyllables(decoder);
   let text = '';

@@ -7,7 +7,10 @@ export const beginsWithWorld = (text: string): boolean =>
 
 const FENCE = /^\s*(?:`{3,}|~{3,})\s*(\w*)/;
 
-/** The block's lines keep their numbers. A text stays as it is unless it has exactly one block with a transcript. */
+/**
+ * Extracts a transcript from its Markdown code block, keeping the line numbers. A text without exactly one
+ * such block is returned unchanged.
+ */
 export function unfenced(text: string): string {
   if (beginsWithWorld(text)) return text;
   const lines = linesOf(text);

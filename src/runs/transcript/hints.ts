@@ -13,7 +13,7 @@ type Unrun = 'behind' | 'unclosed' | 'late';
 type WentWrong = 'command' | 'operator' | 'mark' | 'missed';
 
 export interface Hint {
-  /** From 1, in the text that was given. */
+  /** The column in the given text, from 1. */
   readonly column: number;
   readonly why:
     | 'remark'
@@ -27,7 +27,7 @@ export interface Hint {
     | 'outputBuffer'
     | Unrun
     | WentWrong;
-  /** The words or the character that it is about; of an invisible one, its number. */
+  /** The words or the character that the hint is about. An invisible character is given as its code point. */
   readonly what: string;
   /** How many other lines never ran for the same reason. */
   readonly more?: number;
@@ -42,7 +42,7 @@ type Word = Pick<Hint, 'column'> & { readonly text: string };
 
 type Check = readonly [why: Hint['why'], pattern: RegExp];
 
-/** Quoted words say what they mean. */
+/** Checks that apply only outside quotes, since quoted text is meant as it is. */
 const outsideQuotes: readonly Check[] = [
   ['remark', /(?<=\s)#(?:\s.*)?$/],
   ['show', /(?<=\s)show=\S*(?=\s+\S)/],
@@ -53,10 +53,12 @@ const anywhere: readonly Check[] = [
   ['blank', /[\u00a0\u00ad\u1680\u2000-\u200b\u2028\u2029\u202f\u205f\u2060\u3000\ufeff]/],
 ];
 
-/** Nobody types a longer line, and patterns could overflow the stack on it. */
+/**
+ * Longer lines are not checked: they are not typed by hand, and patterns could overflow the stack on them.
+ */
 const LONGEST = 256 * 1024;
 
-/** `text` is a command as it was written. Each kind is said once. */
+/** Returns hints on probable mistakes in a command as it was written, at most one of each kind. */
 export function hintsOn(text: string): readonly Hint[] {
   if (text.length > LONGEST) return [];
   const unquoted = text.replaceAll(/"(?:\\.|[^"\\])*"|'(?:\\'|[^'])*'/g, ({ length }) => '_'.repeat(length));
@@ -70,7 +72,10 @@ export function hintsOn(text: string): readonly Hint[] {
   return [...look(unquoted, outsideQuotes), ...look(text, anywhere), ...idleIn(text)];
 }
 
-/** A shell reads comments itself. A word processor's quotes, dashes and blanks are ordinary letters to it. */
+/**
+ * Returns hints on a word processor's quotes, dashes and spaces in a shell line. Comments get none, since the
+ * shell reads them.
+ */
 export const hintsOnShell = (text: string): readonly Hint[] =>
   hintsOn(text.replace(/(?:^|\s)#.*/, '')).filter(
     ({ why }) => why === 'quote' || why === 'dash' || why === 'blank',
@@ -78,7 +83,7 @@ export const hintsOnShell = (text: string): readonly Hint[] =>
 
 const configSet = /^(?:at\s+\S+\s+)?(?:(?:client|node)\s+\S+\s+)?config\s+set(?=\s)/i;
 
-/** What CONFIG SET changes without an effect. */
+/** Returns a hint for each parameter that a CONFIG SET changes without any effect. */
 function idleIn(text: string): readonly Hint[] {
   const [head = ''] = configSet.exec(text.trimStart()) ?? [];
   if (head === '') return [];
@@ -98,7 +103,10 @@ function idleIn(text: string): readonly Hint[] {
 const forSentinels = /^(?:sentinels|quorum|down-after-milliseconds|failover-timeout|parallel-syncs)=/;
 const forClusters = /^(?:cluster-(?!enabled)[\w-]+|formed|spares|config-epochs|slot-table)=/;
 
-/** Settings of the first line that are for another kind of world, and parameters of redis.conf that change nothing here. */
+/**
+ * Returns hints on settings of the first line that are for another kind of world, or that change nothing
+ * here.
+ */
 export const hintsOnWorld = ([world, ...settings]: readonly Word[]): readonly Hint[] =>
   settings
     .filter(
@@ -124,7 +132,7 @@ export const noteInstead = (note: string, deployment: Config['deployment']): str
 const numberOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
-/** For a program's answer. The page has its own words. */
+/** Describes a hint in English, for programs. The page has its own texts. */
 export function describeHint({ why, what, more, within, instead }: Hint): string {
   const neverRan = `this line${more ? ` and ${more} more` : ''} never ran`;
   switch (why) {

@@ -6,13 +6,16 @@ import { isIdleDirective } from '../../engine/directives';
 export const lists =
   /^(?:bind|save|shutdown-on-sig(?:int|term)|client-output-buffer-limit|latency-tracking-info-percentiles|oom-score-adj-values)$/;
 
-/** The text of a value without blanks: `save=3600,1,300,100`, and `save=no` for none. Two quotes are the empty value. */
+/**
+ * Converts a value from a transcript's spelling to that of redis.conf. Lists have commas
+ * (`save=3600,1,300,100`); `save=no` and two quotes are the empty value.
+ */
 export function textOf(name: string, value: string): string {
   if (value === '""' || value === "''" || (name === 'save' && value === 'no')) return '';
   return lists.test(name) ? value.replaceAll(',', ' ') : value;
 }
 
-/** Whether `name=value` is such a parameter. */
+/** Whether `name=value` is a parameter of redis.conf that is accepted but changes nothing. */
 export function isIdlePair(pair: string): boolean {
   const [, name = '', value = ''] = /^([\w-]+)=(.*)$/.exec(pair) ?? [];
   return isIdleDirective(name, textOf(name, value));

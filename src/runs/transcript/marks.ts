@@ -5,12 +5,12 @@ import { parseTime } from './quantities';
 import { Wrong } from './script';
 import type { Line, Script, Token } from './script';
 
-/** As `until`: when nothing more happens by itself. */
+/** The value of `until` that means the instant when nothing more happens by itself. */
 export const OUTCOME = 'outcome';
 
 export interface Mark {
   readonly name: string;
-  /** µs. */
+  /** The mark's instant, µs. */
   readonly at: number;
   /** The author's words from here to the next mark. */
   readonly headline: string | null;
@@ -18,7 +18,7 @@ export interface Mark {
 
 const NAME = /^\p{L}[\p{L}\p{N}_-]{0,39}$/u;
 
-/** `tokens` are the words after `mark`, and `before` the lines above it. */
+/** Parses a `mark` line, or throws. `tokens` are the words after `mark`, and `before` the lines above it. */
 export function parseMark(
   text: string,
   [name, first]: readonly Token[],
@@ -49,7 +49,7 @@ function problemWith(name: string, before: readonly Line[]): string | null {
   return same ? `line ${same.number} already has a mark ${name}` : null;
 }
 
-/** `instants` say when each line was carried out. */
+/** Returns the marks of a transcript with their times. `instants` say when each line was carried out. */
 export const marksOf = ({ lines }: Script, instants: readonly number[]): readonly Mark[] =>
   lines.flatMap(({ mark }, i) => (mark ? { ...mark, at: instants[i] ?? 0 } : []));
 
@@ -59,6 +59,6 @@ export const markNamed = (marks: readonly Mark[], name: string): Mark | undefine
 export const headlineAt = (marks: readonly Mark[], at: number): string | null =>
   marks.findLast((mark) => mark.at <= at)?.headline ?? null;
 
-/** What a message adds to the times that it expects. */
+/** Returns the words ", or a mark (…)" for an error message that expects a time. Empty without marks. */
 export const orMarks = (marks: readonly Mark[]): string =>
   marks.length === 0 ? '' : `, or a mark (${marks.map(({ name }) => name).join(', ')})`;

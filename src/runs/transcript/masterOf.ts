@@ -39,7 +39,10 @@ function mastersOf(name: string, { nodes, deployment }: Servers): readonly strin
   );
 }
 
-/** The action with real names, or why there is none. `look` is called only if the action needs it. */
+/**
+ * Replaces each `master-of:KEY` in an action by a server's name, or returns an error message. `look` is
+ * called only if the action has one.
+ */
 export function withMasters(action: Action, look: () => Servers): Action | string {
   const asked = processesIn(action).filter(isMasterOf);
   if (asked.length === 0) return action;

@@ -11,7 +11,10 @@ import { quoteText } from './words';
 type Member<T, N = NoteContent> = N extends { readonly type: infer U } ? (T extends U ? N : never) : never;
 type KeysOf<T extends NoteType> = Exclude<keyof Member<T>, 'type' | 'causes'>;
 
-/** How a value is printed. `reply` has lines of its own, `text` stands in place of the note, `aside` is in JSON only. */
+/**
+ * How a value is printed. `reply` has lines of its own, `text` replaces the note's line, `aside` is in JSON
+ * only.
+ */
 type Kind = 'word' | 'number' | 'time' | 'share' | 'flag' | 'list' | 'arguments' | 'text' | 'reply' | 'aside';
 
 type Keys = Readonly<Record<string, Kind>>;
@@ -226,7 +229,7 @@ const kindOf = (field: Field): Kind => {
   return field.kind === 'words' ? 'list' : 'word';
 };
 
-/** The note of an action has the action's values. Its process is the one that the action is about. */
+/** Returns the keys of an action's note: the action's values except `id`, which is the note's process. */
 const keysOf = ({ takes }: ActionRow): Keys => ({
   ...Object.fromEntries(
     Object.entries(takes).flatMap(([name, field]) => (name === 'id' ? [] : [[name, kindOf(field)]])),
@@ -261,7 +264,7 @@ function printValue(kind: Kind, value: unknown): string {
 
 const hasReply = (note: Note): note is Note & Pick<Member<'reply'>, 'reply'> => 'reply' in note;
 
-/** One line; for a reply, the lines that redis-cli would print. */
+/** Prints a note as one line. A reply is followed by the lines that redis-cli would print. */
 export function printNote(note: Note, argv: readonly string[] | null = null): string[] {
   const pairs: string[] = [];
   const following: string[] = [];
@@ -283,7 +286,7 @@ function printReply(reply: Member<'reply'>['reply'], argv: readonly string[] | n
   return (toText(printed) ?? printed).split(/\r?\n/);
 }
 
-/** One object a note, with the keys in the order of the table. Times are microseconds. */
+/** Prints a note as one JSON object, with the keys in the order of the table. Times are microseconds. */
 export function noteToJson(note: Note, seed: number): string {
   const values = new Map<string, unknown>(Object.entries(note));
   const body = Object.keys(noteKeys[note.type] ?? {}).map((key) => [key, bytesInJson(values.get(key))]);

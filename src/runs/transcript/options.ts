@@ -44,7 +44,10 @@ interface ParsedOptions {
   readonly seed: number;
 }
 
-/** Throws a RangeError that names the invalid option. `seed` is one that the caller gives beside the options. */
+/**
+ * Parses options into settings and a seed, or throws a RangeError that names the invalid one. `seed` is one
+ * that the caller gives beside the options.
+ */
 export function readOptions(options: object, seed?: number): ParsedOptions {
   try {
     return parseOptions(options, seed);
@@ -75,7 +78,10 @@ function parseOptions(options: object, seed?: number): ParsedOptions {
   };
 }
 
-/** Inherited properties count; undefined ones do not. */
+/**
+ * Returns an object's entries, including inherited ones but not undefined ones. Throws if it is not a plain
+ * object.
+ */
 function entriesOf(name: string, object: unknown): readonly (readonly [string, unknown])[] {
   if (Object.prototype.toString.call(object) !== '[object Object]')
     throw new RangeError(`${name}: expected an object`);
@@ -90,7 +96,10 @@ function setOnce<Value>(map: Map<string, Value>, name: string, value: Value): vo
   map.set(name, value);
 }
 
-/** A transcript cannot write -0, so it is read as its text. */
+/**
+ * Whether an option is a number or boolean that needs no parsing. A transcript cannot write -0, so that is
+ * read as text.
+ */
 const isValue = (value: unknown): boolean =>
   (Number.isFinite(value) && !Object.is(value, -0)) || typeof value === 'boolean';
 
@@ -109,7 +118,7 @@ function readSeed(value: unknown, other: number | undefined): number {
   return seed;
 }
 
-/** Under `parameters`, a text that is valid in redis.conf stays as it is. */
+/** Reads a value under `parameters`. A text that is valid in redis.conf stays as it is. */
 const readParameter = (name: string, text: string): string =>
   wrongDirective({ [name]: text }) ? textOf(name, text) : text;
 

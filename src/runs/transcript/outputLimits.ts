@@ -9,7 +9,10 @@ const SETTING = /client-output-buffer-limit((?:[ \t,="'\\]+[a-z]+(?:[ \t,]+\d\w*
 /** What CONFIG GET prints when only the limit for replicas was chosen. */
 const STOCK = /^normal 0 0 0 (?:slave|replica) .* pubsub 33554432 8388608 60$/;
 
-/** At most one hint, which names the classes that get a limit. */
+/**
+ * Returns a hint if a text sets client-output-buffer-limit for normal or pubsub clients. It names those
+ * classes.
+ */
 export function outputLimitsIn(text: string): readonly Hint[] {
   const settings = [...text.matchAll(SETTING)];
   const classes = settings
@@ -35,7 +38,7 @@ export function outputLimitsOfAction(action: Action): readonly Hint[] {
   return outputLimitsIn(text.replaceAll(/^[ \t]*#.*/gm, ''));
 }
 
-/** From here on, a real server's output buffer would begin to matter. */
+/** The amount of undelivered messages from which a real server's output buffer would begin to matter. */
 const PILE_BYTES = 1_000_000;
 
 /** Gives one hint when much has been published to subscribers that it cannot reach. Flights cost time, so others are not watched. */

@@ -20,7 +20,7 @@ export function pack(packet: string): string {
   return btoa(packed);
 }
 
-/** null when the word is no packet. */
+/** Decodes a word that `pack` has made. Returns null if it is not a packet. */
 export function unpack(word: string): string | null {
   const packed = fromBase64(word);
   if (packed === null) return null;

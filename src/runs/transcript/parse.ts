@@ -21,7 +21,7 @@ const RULE = '----';
 const LINE_END = /\r?\n|[\v\f\u2028\u2029]/;
 const endOf = (text: string): RegExp => (text.includes('\n') ? LINE_END : /[\r\v\f\u2028\u2029]/);
 
-/** The lines of a text as people save it, without a mark at its beginning. */
+/** Splits a text into lines at any kind of line end, and drops a byte order mark. */
 export const linesOf = (text: string): string[] => text.replace(/^\ufeff/, '').split(endOf(text));
 
 export function parseTranscript(text: string): Script | Mistake {
@@ -74,7 +74,7 @@ interface Listed {
   readonly server: GivenServer;
 }
 
-/** The lines `server …` right behind the world, with remarks between them. */
+/** Parses the `server …` lines right after the world's line. Comments may come between them. */
 function serversBehind(texts: readonly string[], start: number): readonly Listed[] {
   const found: Listed[] = [];
   for (let i = start; i < texts.length; i++) {
@@ -91,7 +91,10 @@ function serversBehind(texts: readonly string[], start: number): readonly Listed
   return found;
 }
 
-/** A mistake in the list of servers is in the line of its server. Its value reads like `r1 master=m9`. */
+/**
+ * Returns the line and column of the `server` line that an error is about, or null. The error's value reads
+ * like `r1 master=m9`.
+ */
 function placeInList({ error }: WrongSetting, listed: readonly Listed[], texts: readonly string[]) {
   const [, owner, setting, value] = /^(a server|\S+) (\w+)=(.*)$/s.exec(error.value) ?? [];
   const name = setting === 'name' ? value : owner;
@@ -104,7 +107,7 @@ function placeInList({ error }: WrongSetting, listed: readonly Listed[], texts: 
   };
 }
 
-/** What these lines say is sent word by word. In a terminal the shell reads it first. */
+/** Action types whose line is sent word by word. In a terminal, the shell reads it first. */
 const sends: ReadonlySet<string> = new Set(['command', 'operate']);
 
 function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
@@ -128,7 +131,7 @@ function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {
   }));
 }
 
-/** Of the words behind `server`, only parameters of redis.conf can be idle. */
+/** Returns the hints for a `server` line. Only its parameters of redis.conf can be without effect. */
 const hintsOnServer = ({ number, text }: Pick<Line, 'number' | 'text'>): readonly LineHint[] =>
   [
     ...hintsOnWorld([{ text: 'cluster', column: 1 }, ...settingsOf(text).slice(1)]),
@@ -138,7 +141,7 @@ const hintsOnServer = ({ number, text }: Pick<Line, 'number' | 'text'>): readonl
     line: number,
   }));
 
-/** That a setting changes nothing is said once, however many lines and servers have it. */
+/** Drops repeated hints that a setting changes nothing, however many lines and servers have it. */
 function onceEach(hints: readonly LineHint[]): readonly LineHint[] {
   const nameOf = ({ what }: LineHint): string => what.split('=', 1)[0]?.toLowerCase() ?? '';
   return hints.filter(
@@ -162,10 +165,10 @@ function endOfResults(texts: readonly string[], start: number): number {
 }
 
 interface Before {
-  /** Null until its line. */
+  /** The world, or null until its line has been read. */
   readonly world: SeededWorld | null;
   readonly lines: readonly Line[];
-  /** Those that the lines behind the world list. */
+  /** The servers that the lines after the world's line list. */
   readonly servers: readonly GivenServer[];
 }
 
@@ -185,7 +188,10 @@ function parseLine(line: { number: number; text: string }, before: Before): Line
   return { ...line, statement, show: shown ? parseShow(shown) : null };
 }
 
-/** show=… may be any word of a line. On a line for a client, a node or the shell it must be the last word and have no quotes. */
+/**
+ * Finds the word show=…, which may be anywhere in a line. On a line for a client, a node or the shell it must
+ * be last and have no quotes.
+ */
 function findShow(tokens: readonly Token[], first: boolean): Token | null {
   const isShow = (token: Token) => token.text.startsWith('show=');
   const command =

@@ -4,18 +4,22 @@ import { BESIDE_WORKLOAD, isPortName } from '../../engine/names';
 import { Wrong } from './script';
 import type { Token } from './script';
 
-/** A zone stands for all its processes, and * for all that the other side does not name. */
+/**
+ * The `kinds` that allow any process or a zone. A zone means all its processes, and * all that the other side
+ * does not name.
+ */
 export const WITH_ZONES = 'nscwz';
 export const EVERYBODY = '*';
-/** With a key after it, this stands for the key's master: see masterOf.ts. */
+/** The prefix of a name that means a key's master: see masterOf.ts. */
 export const MASTER_OF = 'master-of:';
 export const isMasterOf = (name: string): boolean => name.startsWith(MASTER_OF);
 /** All real clients, and all real servers on the bus, as a side of a cut or a link. */
 const PARTIES: readonly string[] = ['clients', 'outside'];
 
 /**
- * `kinds` are the first letters that the name may have. o allows the operator, * all servers, # another connection to the process (n1#2).
- * `listed` are the names of servers that the world lists.
+ * Returns the process name in a token, or throws if it has the wrong form. `kinds` are the allowed first
+ * letters; o allows the operator, * all servers, # another connection to the process (n1#2). `listed` are the
+ * names of servers that the world lists.
  */
 export function processName(
   token: Token | undefined,

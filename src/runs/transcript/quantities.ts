@@ -2,7 +2,10 @@
 // Source: the transcript format. The decimal point is moved in the text, so no arithmetic rounds anything.
 import type { Duration, Instant } from '../../engine/record';
 
-/** By the unit as people write it: µs. What is printed uses us, ms, s and m. */
+/**
+ * The µs of each time unit that people write, as a power of ten and a factor. Printing uses only us, ms, s
+ * and m.
+ */
 const units: Readonly<Record<string, readonly [exponent: number, times: number]>> = {
   us: [0, 1],
   µs: [0, 1],
@@ -45,7 +48,7 @@ export function printMilliseconds(us: number): string {
 export const printStamp = (at: Instant | Duration): string =>
   `${Math.floor(at / 1000)}.${String(at % 1000).padStart(3, '0')}ms`;
 
-/** 10% is 0.1. Null when it is not a share of 0 to 100 percent. */
+/** Parses a percentage as a share: 10% is 0.1. Returns null unless it is from 0 to 100 percent. */
 export function parsePercent(text: string): number | null {
   const [, digits] = /^(\d+(?:\.\d+)?)%$/.exec(text) ?? [];
   const share = Number(`${digits}e-2`);
@@ -64,6 +67,8 @@ export function printPercent(share: number): string {
   return `${whole}${rest && `.${rest}`}%`;
 }
 
-/** A whole number without sign, also with commas between thousands; or null. */
+/**
+ * Parses a whole number without a sign, which may have commas between thousands. Returns null for other text.
+ */
 export const parseInteger = (text: string): number | null =>
   /^(?:\d{1,15}|\d{1,3}(?:,\d{3}){1,4})$/.test(text) ? Number(text.replaceAll(',', '')) : null;

@@ -11,7 +11,10 @@ import type { Triple } from './script';
 import { shortWorld } from './shortWorld';
 import { printTimed } from './timed';
 
-/** The transcript ends at `end`, or with the last action or mark if that is later. `isAuthored`: see shortWorld. */
+/**
+ * Prints a run as a transcript that is easy to edit. It ends at `end`, or with the last action or mark if
+ * that is later. For `isAuthored`, see `shortWorld`.
+ */
 export function readableTranscript(
   triple: Triple & { readonly isAuthored?: boolean },
   marks: readonly Mark[] = [],
@@ -47,7 +50,10 @@ export function readableTranscript(
   return `${lines.join('\n')}\n`;
 }
 
-/** About half a second of work. Later commands get `at`, which is always right. */
+/**
+ * How many events are simulated to find when commands are answered: about half a second of work. Later
+ * commands get `at`, which is always right.
+ */
 const MOST_EVENTS = 100_000;
 
 /** Returns a function that says when the line of an action stops waiting; null if that is after `next`. Ask it in order. */
@@ -66,7 +72,7 @@ function createWaiting({ config, seed, timeline }: Triple): (index: number, next
   });
   let acted = 0;
   let events = 0;
-  /** Whether it got there within the budget. */
+  /** Runs up to an instant, or until `isOver`. Returns false if the budget of events ran out first. */
   function runTo(until: number, isOver = () => false): boolean {
     for (; !isOver() && (simulation.nextAt() ?? Infinity) <= until; simulation.step())
       if (++events > MOST_EVENTS) return false;

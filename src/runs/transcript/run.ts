@@ -20,7 +20,7 @@ const createPlain = ({ config, seed }: SeededWorld, listener: Listener): Simulat
   create(config, seed, { listener });
 
 export interface RunOptions {
-  /** For a simulation with checkers, or one that the caller reads, too. */
+  /** Creates the simulation, for a caller that wants checkers or reads the simulation itself. */
   readonly create?: (world: SeededWorld, listener: Listener) => Simulation;
   /** Replaces the seed in the transcript. */
   readonly seed?: number;
@@ -46,7 +46,10 @@ export interface Finished {
   readonly acted: readonly number[];
   /** Notes for which a line waited in vain. */
   readonly missed: readonly Missed[];
-  /** What only a run shows: lines that never ran or went wrong, `missed`, and output that piled up. By line. */
+  /**
+   * Hints that only running reveals, sorted by line: lines that never ran or went wrong, `missed`, and output
+   * that piled up.
+   */
   readonly hints: readonly LineHint[];
 }
 
@@ -169,7 +172,10 @@ function hintsOf(
   ];
 }
 
-/** A reply may contain blank lines. The rules are then doubled, so that a blank line does not end the block. */
+/**
+ * Wraps a line's results in `----` rules. If they contain blank lines, the rules are doubled, so that a blank
+ * line does not end the block.
+ */
 export function resultBlock(results: readonly string[]): readonly string[] {
   if (results.length === 0) return [];
   const blank = results.some((line) => line.trim() === '');
@@ -227,7 +233,7 @@ function carryOut(running: Running, line: Line, statement: Statement): Mistake |
 export const isWaitedFor = (action: Action): boolean =>
   action.type === 'operate' || (action.type === 'command' && action.wait !== false);
 
-/** An operator's command takes as long as its work does. */
+/** How long a line waits for an operator's command, which takes as long as its work does. */
 const OPERATOR_LIMIT_US = 3_600_000_000;
 
 /** How long a line waits for the reply to its command. */
@@ -240,7 +246,7 @@ const wrong = (line: Line, message: string): Mistake => ({
   message,
 });
 
-/** In a CLUSTER command, <n1> stands for the id of n1. */
+/** Replaces each word such as <n1> in a CLUSTER command by that node's id. */
 function withIds(simulation: Simulation, action: Action): Action {
   if (action.type !== 'command' || action.argv[0]?.toLowerCase() !== 'cluster') return action;
   if (!action.argv.some((word) => ID_OF.test(word))) return action;
@@ -318,7 +324,10 @@ function ask(running: Running, line: Line, action: Action): Mistake | null {
   return null;
 }
 
-/** If the note does not come, the results say so, and the next line is carried out all the same. */
+/**
+ * Runs until a note of the type comes. If it does not come in time, the results say so, and the transcript
+ * goes on.
+ */
 function awaitNote(
   running: Running,
   line: Line,

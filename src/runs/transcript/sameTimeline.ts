@@ -3,7 +3,7 @@ import type { Config } from '../../engine/config';
 import { MASTER_OF } from './processes';
 import type { Line, Script } from './script';
 
-/** Neither its instant nor its action depends on how the run goes. */
+/** Whether a line's instant and action are independent of how the run goes. */
 function isFixed({ statement, text }: Line): boolean {
   if (!statement) return true;
   switch (statement.type) {
@@ -20,10 +20,12 @@ function isFixed({ statement, text }: Line): boolean {
   }
 }
 
-/** With other processes, an action may be refused. */
+/** Returns a key that says which processes a world has. With other processes, an action may be refused. */
 const processesOf = ({ masters, replicas, spares, sentinels, zones, rate }: Config): string =>
   [masters, replicas, spares, sentinels, zones, rate > 0].join();
 
-/** `before` is the configuration with which the same lines have been carried out. */
+/**
+ * Whether a transcript is sure to give the same timeline as its lines did with the configuration `before`.
+ */
 export const hasSameTimeline = ({ lines, world }: Script, before: Config): boolean =>
   lines.every(isFixed) && processesOf(world.config) === processesOf(before);

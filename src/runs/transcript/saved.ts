@@ -2,9 +2,9 @@
 // Boundary: bytes in, text out. What the text means, and where its lines end, is for the parsers.
 import { decodeCp949 } from './cp949';
 
-/** Why bytes are no text that can be read, in words that fit behind "it is". */
+/** Why bytes cannot be read as text. The descriptions complete the words "it is". */
 export type NotText =
-  /** Text in another encoding. `name` fits behind --encoding. */
+  /** Text in another encoding. `name` is the value for --encoding. */
   | { readonly why: 'encoding'; readonly name: string; readonly likely: string }
   /** Text that does not fit the encoding that was asked for. */
   | { readonly why: 'otherEncoding'; readonly name: string }
@@ -34,7 +34,10 @@ const marks: readonly (readonly [mark: string, name: string])[] = [
   ['\xfe\xff', 'utf-16be'],
 ];
 
-/** `encoding` is a name such as cp949 or latin1; without it, the text says itself what it is. */
+/**
+ * Decodes a file's bytes, or says why it cannot. `encoding` is a name such as cp949 or latin1; without it,
+ * UTF-8 and UTF-16 are detected.
+ */
 export function readText(bytes: Uint8Array, encoding: string | null = null): string | NotText {
   const start = String.fromCharCode(...bytes.subarray(0, 8));
   const kind = kinds.find(([magic]) => start.startsWith(magic));
@@ -44,7 +47,7 @@ export function readText(bytes: Uint8Array, encoding: string | null = null): str
   return decode(bytes, name) ?? guess(bytes);
 }
 
-/** The decoder drops the mark. Null when the bytes do not fit. */
+/** Decodes bytes in an encoding, without the byte order mark. Returns null if they are invalid. */
 function decode(bytes: Uint8Array, name: string): string | null {
   try {
     const decoder = new TextDecoder(name, { fatal: true });
@@ -54,7 +57,7 @@ function decode(bytes: Uint8Array, name: string): string | null {
   }
 }
 
-/** Names that people and programs use besides those of the web. */
+/** Converts a common name of an encoding, such as ansi or cp949, to its label for TextDecoder. */
 const labelOf = (name: string): string =>
   name
     .trim()
@@ -71,7 +74,10 @@ function decodeAs(bytes: Uint8Array, name: string): string | NotText {
   return decode(bytes, label) ?? { why: 'otherEncoding', name };
 }
 
-/** In UTF-16 every second byte of plain English is zero, and in UTF-8 none is. */
+/**
+ * Detects UTF-8 or UTF-16 without a byte order mark. In UTF-16 every second byte of plain English is zero,
+ * and in UTF-8 none is.
+ */
 function unmarked(bytes: Uint8Array): string {
   const sample = bytes.subarray(0, 1000);
   const zeros = [0, 0];
@@ -83,7 +89,7 @@ function unmarked(bytes: Uint8Array): string {
 
 const latin = { name: 'latin1', likely: 'Latin-1 (Windows calls it ANSI)' };
 
-/** By the letters that each of them would give. */
+/** The legacy encodings that are guessed, each with the letters that a right decoding would give. */
 const scripts = [
   { name: 'shift_jis', likely: 'Japanese (Shift JIS)', letters: /[ぁ-んァ-ヶ]/g },
   { name: 'cp949', likely: 'Korean (CP949, also called EUC-KR)', letters: /[가-힣]/g },
@@ -106,7 +112,7 @@ function guess(bytes: Uint8Array): NotText {
   }
 }
 
-/** For a program's answer. The page has its own words. */
+/** Describes in English why a file cannot be read, for programs. The page has its own texts. */
 export function describeNotText(reason: NotText): string {
   switch (reason.why) {
     case 'encoding':

@@ -9,7 +9,7 @@ export interface SeededWorld {
   readonly seed: number;
 }
 
-/** run = f(config, seed, timeline), and how far to run. */
+/** A whole run as data: its configuration, seed and timeline, and how far to run. */
 export interface Triple extends SeededWorld {
   readonly timeline: readonly TimedAction[];
   readonly end: Instant;
@@ -20,19 +20,19 @@ export type Show = 'all' | ReadonlySet<string>;
 
 export type Statement =
   | { readonly type: 'world'; readonly world: SeededWorld }
-  /** With `longest`, the seed chooses a time from `wait` to that. */
+  /** Lets time pass. With `longest`, the seed chooses a time from `wait` to that. */
   | { readonly type: 'runFor'; readonly wait: Duration; readonly longest?: Duration }
   | { readonly type: 'runUntil'; readonly until: Instant }
-  /** Until a note of that type comes, or for that long. */
+  /** Runs until a note of that type comes, or at most for `within`. */
   | { readonly type: 'runUntilNote'; readonly note: string; readonly within: Duration }
   | { readonly type: 'act'; readonly action: Action }
   | { readonly type: 'actAt'; readonly at: Instant; readonly action: Action };
 
 export interface Line {
-  /** From 1, as in an editor. */
+  /** The line number, from 1. */
   readonly number: number;
   readonly text: string;
-  /** null for blank lines, comments, marks, and lines with nothing but show=…. */
+  /** What the line does. Null for blank lines, comments, marks, and lines with nothing but show=…. */
   readonly statement: Statement | null;
   /** The notes to show from this line on; null: as before. */
   readonly show: Show | null;
@@ -42,7 +42,7 @@ export interface Line {
 export interface Script {
   readonly world: SeededWorld;
   readonly lines: readonly Line[];
-  /** What commands contain that their writer hardly meant. */
+  /** Hints on probable mistakes in the lines. */
   readonly hints: readonly LineHint[];
 }
 
@@ -53,7 +53,7 @@ export interface LineHint extends Hint {
 /** Why a transcript stops: a line that cannot be read, or an action that is refused. */
 export interface Mistake {
   readonly line: number;
-  /** From 1. */
+  /** The column, from 1. */
   readonly column: number;
   /** What was expected there, or the refusal. */
   readonly message: string;
@@ -64,7 +64,10 @@ export const isMistake = (result: object): result is Mistake => 'message' in res
 export const describeMistake = (mistake: Mistake): string =>
   `line ${mistake.line}, column ${mistake.column}: ${mistake.message}`;
 
-/** Thrown inside the reader only; parse.ts turns it into a Mistake. */
+/**
+ * The error for a line that cannot be parsed. It is thrown only inside the parser; parse.ts turns it into a
+ * Mistake.
+ */
 export class Wrong extends Error {
   readonly column: number;
   /** The line's number, if it is not the one that is read. */
@@ -82,7 +85,7 @@ export interface Token {
   readonly column: number;
 }
 
-/** Blanks of any kind part words, also those without a width. */
+/** Splits a line into words at any kind of space, including zero-width ones. */
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let start = 0;

@@ -10,7 +10,7 @@ import { settingsOf } from './settings';
 const BUS_OFFSET = 10_000;
 const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'full', 'version'];
 
-/** `tokens` are the words behind `server`. */
+/** Parses a `server` line, or throws. `tokens` are the words after `server`. */
 export function parseServer([first, ...tokens]: readonly Token[], end: number): GivenServer {
   const place = tokens[0]?.text.includes('=') === false ? tokens.shift() : undefined;
   if (!first) throw new Wrong(end, 'expected a name: server cache-0 10.0.0.1:6379 zone=a slots=0-5460');
@@ -30,7 +30,7 @@ export function parseServer([first, ...tokens]: readonly Token[], end: number): 
   return input as unknown as GivenServer;
 }
 
-/** The last colon ends the address, so that it may be IPv6. */
+/** Parses `ip:port`. The last colon ends the address, so that it may be IPv6. */
 function readPlace({ text, column }: Token): Pick<PlacedServer, 'ip' | 'port'> {
   const [, ip = '', port = ''] = /^\[?([^\]]+)\]?:(\d+)$/.exec(text) ?? [];
   if (ip === '') throw new Wrong(column, `expected an address such as 10.0.0.1:6379, not ${text}`);
@@ -54,7 +54,7 @@ function readSlots(value: string, column: number): PlacedServer['slots'] {
   });
 }
 
-/** A line by itself. */
+/** Parses a single `server` line outside a transcript. */
 export function readServer(text: string): GivenServer | Mistake {
   try {
     const [head, ...rest] = settingsOf(text);

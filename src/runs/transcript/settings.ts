@@ -6,7 +6,10 @@ import { quoteText, splitText } from './words';
 
 const QUOTED = /^([\w-]+=)("(?:\\.|[^"\\]){0,9999}"|'(?:\\'|[^']){0,9999}')(?!\S)/;
 
-/** The values come without their quotes. A quote that is not closed is part of the value. */
+/**
+ * Splits a line of settings into words, and removes the quotes around values. A quote that is not closed is
+ * part of the value.
+ */
 export function settingsOf(line: string): Token[] {
   let end = 0;
   return tokensOf(line).flatMap((token) => {

@@ -12,7 +12,10 @@ function openDocumentIn(typed: readonly string[]): string | null {
   return end;
 }
 
-/** `text` could not be read. Null if nothing suggests that it is for the shell. */
+/**
+ * Returns an error that says to put `$ ` or `> ` before a line that could not be parsed. Null if nothing
+ * suggests that it is for the shell.
+ */
 export function missingPrompt(before: readonly Line[], text: string): Wrong | null {
   const [first] = tokensOf(text);
   if (!first || ['$', '>'].includes(first.text)) return null;

@@ -21,7 +21,10 @@ function configIn(text: string): string | null {
   return isMistake(script) ? null : JSON.stringify(script.world.config);
 }
 
-/** Servers with addresses of their own keep their epochs unless `isAuthored`: by these, a pasted cluster is known again. */
+/**
+ * Prints a world without the values that are defaults. Servers with addresses of their own keep their epochs
+ * unless `isAuthored`, since a pasted cluster is recognised by them.
+ */
 export function shortWorld(world: SeededWorld, isAuthored = false): string {
   const whole = printWorld(world);
   const config = configIn(whole);

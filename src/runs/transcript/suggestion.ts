@@ -6,11 +6,11 @@ import type { Mistake } from './script';
 import { isFirstWord, tidyLine } from './tidyText';
 
 const LONGEST_LINE = 300;
-/** Characters. The text is read again for each candidate. */
+/** Longer transcripts get no suggestion, since the text is parsed again for each candidate. */
 const LONGEST_TEXT = 256 * 1024;
-/** A longer message lists all words that there are. */
+/** A longer error message only lists all valid words, so the suggestion replaces it. */
 const LONGEST_REASON = 140;
-/** In capitals, any word may be a command. */
+/** Matches a line that begins like a Redis command: a common one, or any word in capitals. */
 const COMMAND = /^(?:[A-Z]{3,}|[mh]?[sg]et|del|incr|expire|[lr]push|[sz]add|ping|info)(?!\S)/;
 
 function unusedName(stem: string, text: string): string {
@@ -53,7 +53,7 @@ function suggestedLine(text: string, { line, message }: Mistake): string | null 
   );
 }
 
-/** `mistake` is what the parser has said of `text`. */
+/** Adds "try this line: …" to the parser's error about `text`, if a corrected line is found. */
 export function withSuggestion(text: string, mistake: Mistake): Mistake {
   const line = suggestedLine(text, mistake);
   if (line === null) return mistake;

@@ -8,10 +8,13 @@ import { isWorldWord } from './world';
 export const isFirstWord = (word: string): boolean =>
   isVerb(word) || isWorldWord(word) || ['run', 'mark', 'at', 'server'].includes(word);
 
-/** A longer line is data, and patterns could be slow on it. */
+/** A longer line is data, and is not tidied: patterns could be slow on it. */
 const LONGEST_LINE = 2000;
 const SPACES = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g;
-/** A straight quote that is not closed lasts to the end of the line. */
+/**
+ * Matches quoted text, with straight or curly quotes. A straight quote that is not closed lasts to the end of
+ * the line.
+ */
 const QUOTED = /("(?:\\.|[^"\\])*"?|'(?:\\'|[^'])*'?|(?<=[\s=])(?:[“„”][^“”"]*[”“"]|‘[^‘"]*’)(?!\S))/;
 const HEAD = /^\s*(?:at\s+\S+\s+)?([a-z]+)(?!\S)/i;
 
@@ -21,7 +24,10 @@ const tidySettings = (text: string): string =>
     .replaceAll(/(?<=\sslots=[\d,–-]*)–/g, '-')
     .replaceAll(/(?<=\s)[A-Z][A-Za-z-]*=/g, (name) => name.toLowerCase());
 
-/** `isWrong`: the parser refuses the line, so it has no values yet. */
+/**
+ * Replaces curly quotes around a text by straight ones, unless they may be part of a value. `isWrong` means
+ * that the parser refuses the line, so it has no values yet.
+ */
 function straightened(quoted: string, isWrong: boolean): string {
   const isValue = /^["']/.test(quoted) || !(isWrong || /\s/.test(quoted));
   return isValue ? quoted : `"${quoted.slice(1, -1).replaceAll('\\', '\\\\')}"`;
@@ -55,7 +61,9 @@ export function tidyLine(line: string, isWrong = false): string {
   return start + parts.join('');
 }
 
-/** For a pasted text. It comes back as it is if there is nothing to tidy. */
+/**
+ * Tidies each line of a pasted transcript, except results. Returns the same text if there is nothing to tidy.
+ */
 export function tidyText(text: string): string {
   const lines = linesOf(text);
   let isResult = false;
@@ -66,7 +74,7 @@ export function tidyText(text: string): string {
   return tidied.every((line, i) => line === lines[i]) ? text : tidied.join('\n');
 }
 
-/** For a file, which keeps its meaning if it has one. */
+/** Tidies a transcript only if it does not parse, so that a valid file keeps its meaning. */
 export function tidyIfWrong(text: string): string {
   const tidied = tidyText(text);
   return tidied !== text && isMistake(parseTranscript(text)) ? tidied : text;

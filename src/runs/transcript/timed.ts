@@ -19,7 +19,9 @@ function orMistake<T>(read: () => T): T | Mistake {
   }
 }
 
-/** `listed` are the names of servers that the world lists. */
+/**
+ * Parses a time and an action, such as `2s kill n1`. `listed` are the names of servers that the world lists.
+ */
 export const parseTimed = (text: string, listed: readonly string[] = []): TimedAction | Mistake =>
   orMistake(() => {
     const [when, ...words] = tokensOf(text);
@@ -31,6 +33,6 @@ export const parseTimed = (text: string, listed: readonly string[] = []): TimedA
     return { at: at as Instant, action };
   });
 
-/** An action that is still to be carried out, so it may contain `master-of:KEY`. */
+/** Parses an action without a time. It is still to be carried out, so it may contain `master-of:KEY`. */
 export const parseActionLine = (text: string, listed: readonly string[] = []): Action | Mistake =>
   orMistake(() => parseAction(text, tokensOf(text), text.trimEnd().length + 1, listed));

@@ -4,11 +4,11 @@ import type { Action, Note } from '../../engine/record';
 import type { LineHint } from './script';
 
 interface Typist {
-  /** Typed, and not read yet. */
+  /** The lines that are typed, but that the shell has not read yet. */
   waiting: { readonly number: number; readonly text: string }[];
   /** The numbers of the lines of the latest command. */
   command: number[];
-  /** The shell waits for more of that command. */
+  /** Whether the shell waits for more of that command. */
   isOpen: boolean;
 }
 
@@ -17,7 +17,7 @@ export interface Typing {
   readonly dropped: LineHint[];
 }
 
-/** One hint for all these lines. */
+/** Returns one hint that these lines never ran, or none for an empty list. */
 export const neverRan = (
   [line, ...others]: readonly number[],
   why: LineHint['why'],
@@ -30,7 +30,7 @@ function leftIn(id: string, { waiting, command, isOpen }: Typist): LineHint[] {
   return neverRan(numbers, 'behind', String(command[0]));
 }
 
-/** To be called before the action of that line is carried out. */
+/** Tracks a line that is typed into a terminal, or an interrupt. Call it before the action is carried out. */
 export function followAction({ terminals, dropped }: Typing, action: Action, number: number): void {
   if (action.type !== 'type' && action.type !== 'interrupt' && action.type !== 'hangup') return;
   const typist = terminals.get(action.id) ?? { waiting: [], command: [], isOpen: false };

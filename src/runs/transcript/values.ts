@@ -7,7 +7,7 @@ import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EX
 import { quoteText, splitText } from './words';
 
 export interface Writing {
-  /** null when the text is no such value. */
+  /** Parses a value. Returns null if the text is invalid. */
   readonly read: (text: string) => unknown;
   readonly print: (value: never) => string;
   readonly expected: string;
@@ -41,7 +41,10 @@ const quoted: Writing = {
 };
 const packet: Writing = { read: unpack, print: pack, expected: 'a packet in base64' };
 
-/** The text as it is. In quotes, as one word, if blanks or its beginning or end would be lost otherwise. */
+/**
+ * The syntax of a typed line: the text as it is, or quoted as one word if spaces or its beginning or end
+ * would be lost otherwise.
+ */
 const line: Writing = {
   read(text) {
     const words = text.startsWith('"') ? splitText(text) : null;
@@ -69,7 +72,10 @@ function oneOf(words: readonly string[], isList: boolean): Writing {
 
 const plain = { number: decimal, fraction: share, no, address, answers, argv, quoted, packet, line } as const;
 
-/** For every value but processes, sides and flags, which are read by their place in the line. */
+/**
+ * Returns the syntax of a field's value. Null for processes, sides and flags, which are read by their place
+ * in the line.
+ */
 export function writingOf(field: Field): Writing | null {
   if (field.kind === 'integer') return field.unit ? time : integer;
   if (field.kind === 'word' || field.kind === 'words') return oneOf(field.words, field.kind === 'words');

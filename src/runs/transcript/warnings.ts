@@ -31,7 +31,7 @@ const visible: ReadonlySet<Action['type']> = new Set([
 
 interface Sent {
   readonly line: number;
-  /** The verdict of `check` is its result, not a failure. */
+  /** Whether the command is the operator's `check`, whose verdict is a result and not a failure. */
   readonly isCheck: boolean;
   /** What the operator has said: why it stops, or else its last line. */
   reason: string | null;
@@ -40,7 +40,7 @@ interface Sent {
 
 export interface Warnings {
   readonly hints: LineHint[];
-  /** By the number of the command's note. */
+  /** The commands that were sent, by the number of their note. */
   readonly sent: Map<NoteNumber, Sent>;
   /** The command that has no note yet. */
   sending: Sent | null;
@@ -54,7 +54,10 @@ export function checkMark(warnings: Warnings, { mark, number }: Line, at: Instan
   if (mark) warnings.marks.push({ line: number, at });
 }
 
-/** To be called before the action of that line is carried out. */
+/**
+ * Remembers a command's line, and warns of a mark at the same instant as a visible action. Call it before the
+ * action is carried out.
+ */
 export function checkAction(warnings: Warnings, action: Action, line: number, now: Instant): void {
   const isCheck = action.type === 'operate' && action.argv[0] === 'check';
   warnings.sending =

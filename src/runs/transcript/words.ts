@@ -3,7 +3,7 @@
 import { quoteArgument, splitArguments } from '../rediscli';
 import { toBytes, toText } from './bytes';
 
-/** The byte strings of a line, or null when its quotes do not balance. */
+/** Splits a line into its arguments as byte strings. Returns null if its quotes do not balance. */
 export function splitText(text: string): readonly string[] | null {
   return splitArguments(toBytes(text));
 }
@@ -16,7 +16,10 @@ export function quoteText(bytes: string): string {
   return withLetters(/^(?:show=|answers=|(?:wait|reuse)=no$)/.test(quoted) ? `"${quoted}"` : quoted);
 }
 
-/** UTF-8 begins with the first byte of a letter and a further one, and ends with a further one. Most binary data fail here. */
+/**
+ * Matches escaped bytes that begin and end like UTF-8: with a lead byte and a continuation byte. Most binary
+ * data fails here.
+ */
 const LIKE_TEXT = /^\\x[c-f].(?=\\x[89ab]).*\\x[89ab].$/;
 
 /** Turns escaped bytes into text if they are printable UTF-8. An escaped backslash stays. Megabytes go in parts of whole letters. */

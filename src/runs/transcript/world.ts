@@ -21,7 +21,9 @@ import type { Token, SeededWorld } from './script';
 
 export const DEFAULT_SEED = 1;
 
-/** Redis gives these in a unit of its own. A time with a unit is valid, too. */
+/**
+ * The µs per unit of the settings that Redis gives in a unit of its own. A time with a unit is valid, too.
+ */
 const microsecondsPerUnit: Partial<Record<Field, number>> = {
   'cluster-node-timeout': 1000,
   'repl-ping-replica-period': 1_000_000,
@@ -34,7 +36,7 @@ const IN_TERMINAL = 'start servers in a terminal, as in: terminal t1 redis-serve
 export const isWorldWord = (word: string): boolean =>
   ['cluster', 'standalone', 'replication', 'sentinel', 'lab'].includes(word);
 
-/** `servers` are those that the lines behind it list. */
+/** Parses the first line of a transcript, or throws. `servers` are those that the next lines list. */
 export function parseWorld(tokens: readonly Token[], servers: readonly GivenServer[] = []): SeededWorld {
   const [first, ...pairs] = tokens;
   if (!first || !isWorldWord(first.text)) {
@@ -69,7 +71,7 @@ export class WrongSetting extends Wrong {
   }
 }
 
-/** Fills in the defaults. Throws Wrong for the first invalid setting. */
+/** Validates settings, and fills in the defaults. Throws for the first invalid setting. */
 export function checkWorld(
   input: Readonly<Record<string, unknown>>,
   columnOf = (_field: string) => 1,
@@ -141,7 +143,10 @@ export function printDefault(rule: (typeof configFields)[Field]): string {
   return rule.kind === 'integer' && rule.unit ? printTime(Number(preset)) : String(preset);
 }
 
-/** These are always printed, since they shape the world. The others are printed when they differ from the default. */
+/**
+ * Settings that are always printed, since they shape the world. Others are printed if they differ from the
+ * default.
+ */
 const always: { readonly [D in Config['deployment']]: readonly string[] } = {
   cluster: ['masters', 'replicas', 'cluster-node-timeout'],
   standalone: [],
@@ -149,10 +154,10 @@ const always: { readonly [D in Config['deployment']]: readonly string[] } = {
   sentinel: ['replicas', 'sentinels', 'quorum', 'down-after-milliseconds', 'failover-timeout'],
 };
 
-/** These follow from a list of servers. */
+/** Settings that follow from a list of servers, and are then not printed. */
 const counts: readonly string[] = ['masters', 'replicas', 'spares', 'sentinels', 'zones'];
 
-/** A world that lists its servers takes a line for each of them. */
+/** Prints the first line of a transcript, and a line for each server if the world lists them. */
 export function printWorld({ config: present, seed }: SeededWorld): string {
   const config = present.atStart ? configAtStart(present) : present;
   const { deployment, parameters, servers } = config;
@@ -178,11 +183,11 @@ export function printWorld({ config: present, seed }: SeededWorld): string {
   return [line.join(' '), ...servers.map(printServer)].join('\n');
 }
 
-/** The same line with another seed. */
+/** Returns a world's line with another seed. */
 export const withSeed = (line: string, seed: number): string =>
   /\sseed=\S*/.test(line) ? line.replace(/(\sseed=)\S*/, `$1${seed}`) : `${line.trimEnd()} seed=${seed}`;
 
-/** The same line with that setting at its end. */
+/** Returns a world's line with a setting at its end, in place of an earlier value. */
 export function withSetting(line: string, name: string, value: string): string {
   const others = settingsOf(line).map(({ text, column }, i, all) =>
     text.startsWith(`${name}=`)
