@@ -49,7 +49,7 @@ export { worldOf, WrongWorld } from '../node/bridge/world';
 /** @internal Its type would make all of the engine's types public. */
 export { startBridge } from '../node/bridge';
 
-/** Jest's sandbox lacks the symbol in Node 20. */
+/** `Symbol.asyncDispose`, with a fallback, since Jest's sandbox lacks it in Node 20. */
 const DISPOSE: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('nodejs.asyncDispose');
 
 type Follower = Parameters<Fixture['notes']>[0];
@@ -62,7 +62,7 @@ interface Held {
   readonly returned: WeakSet<EngineNote>;
   /** The bridges that a reset has ended. */
   readonly replaced: WeakSet<Opened>;
-  /** The latest reset or close. They take turns. */
+  /** The promise of the latest reset or close. These run one after another. */
   changing: Promise<unknown>;
   isClosed: boolean;
 }
@@ -132,7 +132,10 @@ function masterOf({ bridge }: Held, key: string | Uint8Array): string {
   return owner;
 }
 
-/** Lets time pass. A reset meanwhile is no end of the simulation. */
+/**
+ * Runs a function that skips simulated time. If a reset interrupts it, the error says so instead of "has
+ * ended".
+ */
 async function skipping<Result>(
   held: Held,
   name: string,
@@ -172,7 +175,10 @@ function follow({ bridge, followers }: Held): void {
   );
 }
 
-/** An exception in a follower does not end the run. It is reported like one in any other callback. */
+/**
+ * Passes a note to a listener. An exception there does not end the run, but is reported like one in any other
+ * callback.
+ */
 function notify(follower: Follower, note: EngineNote): void {
   try {
     follower(note as unknown as Parameters<Follower>[0]);

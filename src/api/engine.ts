@@ -47,9 +47,11 @@ export interface Simulation {
   step(until?: number): boolean;
   /** Lets everything happen up to and including that instant, and sets the time to it. */
   runUntil(until: number): void;
-  /** Who believes what, who serves which slots, and what is lost, as an observer sees it who sees everything. */
+  /**
+   * Returns an observer's view of the whole run: who believes what, who serves which slots, and what is lost.
+   */
   survey(): Survey;
-  /** Sixteen hex digits. Two runs with the same hash have gone the same way. */
+  /** Returns the run's hash, as sixteen hex digits. Two runs with the same hash have gone the same way. */
   hash(): string;
   checkpoint(): Checkpoint;
   /** Goes back, or forth, to a checkpoint of a run of the same world. The same actions then lead to the same hash. */
@@ -84,7 +86,10 @@ export function create(world: World | WorldOptions = {}, seed?: number): Simulat
   };
 }
 
-/** Time never goes back, except to a checkpoint. */
+/**
+ * Checks that a time is whole microseconds and not in the past, or throws. Time goes back only to a
+ * checkpoint.
+ */
 function instant(us: number, now: Instant): Instant {
   if (Number.isSafeInteger(us) && us >= now) return us as Instant;
   throw new RangeError(`expected an instant in whole microseconds from ${now} on, not ${us}`);

@@ -4,7 +4,10 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PictureCache } from '../export/codeBlock/options';
 
-/** `program` is the file that draws. Its text names the package's other files by their hashes, so an update draws anew. */
+/**
+ * Creates the cache. `program` is the file that draws, and is part of each key. It names the package's other
+ * files by their hashes, so an update draws anew.
+ */
 export function pictureCache(
   program: string,
   folder = 'node_modules/.cache/hashslot/pictures',

@@ -40,7 +40,7 @@ export interface UntilOptions<Type extends NoteType = NoteType> {
   readonly within?: Time;
 }
 
-/** The same as GET /state. */
+/** The state of all processes at one instant, as GET /state returns it. */
 export interface State {
   /** Microseconds since the beginning. */
   readonly at: number;
@@ -53,11 +53,14 @@ export interface State {
     readonly view: NodeView;
   }[];
   readonly totals: ClientTotals & WaitTotals;
-  /** A violation is a fault in Hashslot. */
+  /** The result of the invariant checks. A violation is a bug in Hashslot. */
   readonly checkers: { readonly ok: boolean; readonly violations: readonly unknown[] };
 }
 
-/** For `await using`. A program whose libraries do not declare the symbol gets no such method, and still compiles. */
+/**
+ * The method for `await using`. A program whose libraries do not declare the symbol gets no such method, and
+ * still compiles.
+ */
 type Disposal = Record<
   SymbolConstructor extends { readonly asyncDispose: infer Key extends symbol } ? Key : never,
   () => Promise<void>
@@ -81,7 +84,10 @@ export interface ServeOptions {
 
 /** The part of a fixture that a helper can ask for and a mock can supply. It gets no new members, since they would break such mocks. */
 export interface Served {
-  /** By name: n1 → 127.0.0.1:7000. An IPv6 address has the form of MOVED: ::1:7000. */
+  /**
+   * The address of each process by name: n1 → 127.0.0.1:7000. An IPv6 address has the form of MOVED:
+   * ::1:7000.
+   */
   readonly addresses: Readonly<Record<string, string>>;
   /** Carries out an action at once and returns its instant in µs. Throws an Error with the reason when it is refused. */
   act(action: Action): number;
@@ -92,7 +98,10 @@ export interface Served {
    * until it is made, which takes seconds after a million commands.
    */
   timeline(): string | null;
-  /** The same text in pieces, to be written to a file or a socket. The servers go on between them. */
+  /**
+   * Returns the text of `timeline` in pieces, to be written to a file or a socket. The servers go on between
+   * them.
+   */
   timelineInPieces(): AsyncIterable<string> | null;
   /** Ends every connection and frees the ports. */
   close(): Promise<void>;

@@ -22,7 +22,10 @@ function shareOf(name: string, text: string): number {
   return share;
 }
 
-/** The action in values. Whatever else is wrong with it stays, for the engine to refuse. */
+/**
+ * Converts an action's spelled times and shares ('5ms', '10%') to numbers. Other mistakes stay, for the
+ * engine to refuse.
+ */
 export function actionOf(given: SpelledAction): Action {
   if (typeof given !== 'object' || given === null) throw new RangeError('expected an object with a type');
   const action: Record<string, unknown> = { ...given };

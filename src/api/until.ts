@@ -10,14 +10,17 @@ import { microsecondsOf } from './spelling';
 
 /** How long after a failover the others may take to agree. Sentinels tell each other every 2 s. */
 const AGREEMENT_US = 3_000_000;
-/** A survey after every event would be too slow. */
+/** How often agreement is checked. A survey after every event would be too slow. */
 const LOOK_EVERY_US = 5000;
 
 const ANY = (): boolean => true;
 
 export type Wanted<Type extends NoteType> = UntilOptions<Type> | UntilOptions<Type>['where'];
 
-/** `returned` has the notes that earlier calls have returned. */
+/**
+ * Skips time up to a matching note and returns it, or throws with the likely reasons. `returned` has the
+ * notes that earlier calls have returned.
+ */
 export async function until<Type extends NoteType>(
   bridge: Opened,
   returned: WeakSet<Note>,
@@ -52,7 +55,7 @@ export async function until<Type extends NoteType>(
   return found as unknown as NoteOf<Type>;
 }
 
-/** A promise would count as true. */
+/** Converts the result of `where` to a boolean. It throws for a promise, which would count as true. */
 function answerOf(answer: unknown): boolean {
   if (answer instanceof Promise) throw new RangeError('where: expected a function that is not async');
   return Boolean(answer);
@@ -86,7 +89,10 @@ function repeats(bridge: Opened, returned: WeakSet<Note>, note: Note): boolean {
   return isReturned;
 }
 
-/** The first to note a failover is ahead of the others, which still refuse clients or send them to the old master. */
+/**
+ * Skips time until the others agree with a failover. Until then, they refuse clients or send them to the old
+ * master.
+ */
 async function skipToAgreement(bridge: Opened, note: Note): Promise<void> {
   const leftUs = note.at + AGREEMENT_US - bridge.now();
   if (leftUs <= 0) return;
@@ -124,7 +130,7 @@ const inTouch =
         (!oneWay && to.includes(teller) && from.includes(name)),
     );
 
-/** Notes of that type that did not count. */
+/** Returns phrases for the error message that say why notes of the awaited type did not count. */
 function passedOver(
   bridge: Opened,
   returned: WeakSet<Note>,

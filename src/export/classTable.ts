@@ -10,10 +10,10 @@ import { toCsv } from '../runs/share/csv';
 
 const allColumns = ['row', 'beside', 'lesson', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
 export type Column = (typeof allColumns)[number];
-/** Programs read these from `check --csv`. */
+/** The columns that every table has. Programs read them from `check --csv`. */
 export const fixedColumns = allColumns.filter((column) => column !== 'lesson');
 export type Cells = Readonly<Record<Column, string>>;
-/** The first line has the headings. */
+/** A table as rows of text cells. The first row has the headings. */
 export type Table = readonly (readonly string[])[];
 
 const empty: Cells = {
@@ -27,7 +27,7 @@ const empty: Cells = {
   remarks: '',
 };
 
-/** The lesson gets a column only where the rows differ in it. */
+/** Returns the columns to show. The lesson gets one only if the rows differ in it. */
 export const columnsOf = (lines: readonly Cells[]): readonly Column[] =>
   new Set(lines.map(({ lesson }) => lesson).filter(Boolean)).size > 1 ? allColumns : fixedColumns;
 
@@ -50,7 +50,10 @@ export function cellsOf(row: Row, texts: ClassTexts, students: readonly Student[
   };
 }
 
-/** Beside a column of lessons, it needs no remark that a link is of another lesson than the others, or than the student's earlier one. */
+/**
+ * Returns the cells of each handed-in row. Remarks that a link is for another lesson than the others, or than
+ * the student's earlier one, are left out when the lesson column shows that.
+ */
 export function linesOf(
   rows: readonly Row[],
   texts: ClassTexts,

@@ -1,6 +1,6 @@
 // What a report is made of, whatever it is written as. Boundary: types only; all texts are as people wrote them, not escaped.
 
-/** Says in colour what the word beside it says, too. */
+/** The colour of a marked word. It only repeats what the word says. */
 export type Tone = 'bad' | 'warning' | 'good' | 'plain';
 
 export interface Mark {
@@ -13,7 +13,7 @@ export type Block =
       readonly kind: 'heading';
       readonly level: 2 | 3;
       readonly text: string;
-      /** Stands before the text. */
+      /** A coloured word before the text. */
       readonly mark: Mark | null;
     }
   /** A paragraph, with a word in bold before it unless that is ''. */
@@ -22,7 +22,7 @@ export type Block =
   | {
       readonly kind: 'table';
       readonly head: readonly string[];
-      /** The first cell of a row names it. */
+      /** The rows. The first cell of each is its heading. */
       readonly rows: readonly (readonly (string | Mark)[])[];
     };
 

@@ -5,7 +5,7 @@ import { escapeHtml } from '../runs/share/escapeHtml';
 
 export interface Series {
   readonly name: string;
-  /** Seconds; null for a run that never recovered. */
+  /** The outage of each run in seconds; null for a run that never recovered. */
   readonly outages: readonly (number | null)[];
 }
 
@@ -19,10 +19,10 @@ const HEAD = 22;
 const AXIS = 26;
 const TICKS = 7;
 
-/** On paper and on a dark page alike, a picture has a light background. */
+/** The colours, for a light background. The picture has one on paper and on a dark page alike. */
 const colours = { bar: '#31689f', never: '#c62633', ink: '#1b2027', quiet: '#5f6875', line: '#d5d3cc' };
 
-/** Null if no run has an outage that ended. */
+/** Draws the histograms as an SVG. Returns null if no run has an outage that ended. */
 export function histogramOf(series: readonly Series[]): string | null {
   const longest = max(series, ({ outages }) => max(outages, (outage) => outage));
   if (!longest) return null;

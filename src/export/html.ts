@@ -30,7 +30,10 @@ function written(block: Block): string {
   }
 }
 
-/** Scripts, handlers, and whatever would be loaded. Addresses within the picture begin with #. */
+/**
+ * Matches scripts, event handlers, and anything that an SVG would load. Addresses within the picture begin
+ * with #.
+ */
 const unsafe =
   /<(?:script|foreignObject|iframe|!DOCTYPE|!ENTITY|\?xml-stylesheet)|[\s"'/]on[a-z]+\s*=|(?:href|src)\s*=\s*(?!["']?#)|url\(\s*(?!["']?#)|@import|:\/\//i;
 const namespaces = /\sxmlns(?::\w+)?="http:\/\/www\.w3\.org\/[\w/]+"/g;

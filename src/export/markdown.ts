@@ -2,14 +2,17 @@
 // Boundary: every text from outside goes through `plain` or into a fence.
 import type { Block, Document, Mark } from './document';
 
-/** One line in which no character means anything. At its start, `2026. 12. 24.` would be a list. */
+/**
+ * Escapes a text so that it is one line without any Markdown syntax. At its start, even `2026. 12. 24.` would
+ * be a list.
+ */
 const plain = (text: string): string =>
   text
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
     .replaceAll(/[\\`*_[\]<>|~&#$]|^[-+=]|(?<=^\d+)[.)](?= |$)/g, String.raw`\$&`);
 
-/** The fence is longer than any in the text. */
+/** Wraps a text in a code fence that is longer than any in the text. */
 function code(text: string): string {
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);

@@ -8,6 +8,6 @@ export const builtInLesson = lessonReader(
   import.meta.glob('./*/*.md', { query: '?raw', import: 'default', eager: true }),
 );
 
-/** In the order of the course. */
+/** Returns all built-in lessons by name, in the order of the course. */
 export const builtInLessons = (language: Language): ReadonlyMap<string, Lesson> =>
   new Map(lessonNames.map((name) => [name, builtInLesson(language, name)]));

@@ -6,17 +6,17 @@ import type { Rotation } from './play/rotate';
 export interface Lesson {
   readonly title: string;
   readonly minutes: number;
-  /** From 1. Handed-in work is judged by the version with which it was made. */
+  /** The lesson's version, from 1. Handed-in work is judged by the version with which it was made. */
   readonly version: number;
   /** What the lesson is about, in a sentence or two: the text before the first world. */
   readonly summary: string;
   /** The lines that define links, such as `[spec]: https://…`. Any text of the lesson may use them. */
   readonly definitions: string;
-  /** Names that the student's seed exchanges. */
+  /** The process names that are exchanged according to the student's seed. */
   readonly rotation?: Rotation;
-  /** It is shown as the whole page, with one button for each step. */
+  /** Whether it is a tour, which fills the page and has one button for each step. */
   readonly isTour?: true;
-  /** Each begins again from its world. The first one has no title of its own. */
+  /** The parts, each of which begins again from its world. The first has no title of its own. */
   readonly parts: readonly Part[];
 }
 
@@ -29,38 +29,50 @@ export interface Part {
 
 /** One step on the page: something to read, perhaps a question, then the button, the scene's answer, and why. */
 export interface Step {
-  /** The same in every version and language. A part goes by the name of its first step. */
+  /**
+   * The step's stable name, the same in every version and language. A part goes by the name of its first
+   * step.
+   */
   readonly name: string | null;
   /** The line on which it begins, from 1. */
   readonly line: number;
-  /** Stands above the scene until the event begins. Without a question, news of the scene comes first. */
+  /**
+   * The headline above the scene until the event begins. Without a question, the run's own headline for a
+   * change comes first.
+   */
   readonly headline: string | null;
-  /** Stands there once the event is over. */
+  /** The headline once the event is over. */
   readonly outcome?: string;
   /** Passages of Markdown, as written. markdown.ts reads them. */
   readonly text: readonly string[];
   /** The key that the scene follows from this step to the end of its part, as text. */
   readonly follows?: string;
-  /** The event is shown as a sequence diagram. */
+  /** Whether the event is shown as a sequence diagram. */
   readonly isSequence?: boolean;
-  /** Its picture is Shards. Without a `view:` of its own, it follows the step before it in its part, or else the lesson. */
+  /**
+   * The step's view, unless it is the ring. Without a `view:` of its own, it has that of the step before it
+   * in its part, or else the lesson's.
+   */
   readonly view?: 'shards' | 'flow' | undefined;
-  /** The ring draws who knows whom. */
+  /** Whether the ring draws which nodes know each other. */
   readonly hasMesh?: boolean;
-  /** After the answer, Shards marks the keys that sharding by a modulo would move. */
+  /** Whether Shards marks, after the answer, the keys that sharding by a modulo would move. */
   readonly showsModulo?: boolean;
-  /** A tour shows its text in the place of the picture. */
+  /** Whether a tour shows the step's text instead of the picture. */
   readonly isCard?: boolean;
-  /** Nothing explains what is wrong, from this step to the end of its part. */
+  /**
+   * Whether the story is hidden from this step to the end of its part, so that nothing explains what is
+   * wrong.
+   */
   readonly hidesStory?: boolean;
-  /** The Traffic slider acts on the step's run. */
+  /** Whether the step has the Traffic slider. */
   readonly hasSlider?: boolean;
   /** Commands that the step's terminal offers. One that ends with … is completed by the student. */
   readonly chips?: readonly string[];
-  /** Without `does`, it is one of knowledge. */
+  /** The step's question. With `does` it asks for a prediction, and without it tests knowledge. */
   readonly question: Question | null;
   readonly does: DoBlock | null;
-  /** Passages that are shown once the scene has answered, or the puzzle is solved. */
+  /** Passages of explanation, shown once the event is over or the puzzle is solved. */
   readonly because: readonly string[];
   readonly challenge: Challenge | null;
 }
@@ -71,28 +83,34 @@ export interface Question {
 }
 
 export interface Answer {
-  /** The same in every version and language, and that of no other answer in the lesson. */
+  /** The answer's stable name: the same in every version and language, and unique in the lesson. */
   readonly name: string | null;
   readonly text: string;
   readonly isRight: boolean;
   /** Why one might think so. A student who has chosen it reads this afterwards. */
   readonly why?: string;
-  /** All hold after the step if the answer is right. If it is wrong, at least one does not. It may have none. */
+  /**
+   * Facts to check the answer by, if any. After the step, all hold if it is right, and at least one fails if
+   * it is wrong.
+   */
   readonly facts: readonly WrittenFact[];
 }
 
-/** What the button does, and what it says; null: the page finds words. */
+/**
+ * The transcript lines that a step's button carries out, and its label. Without one, the page chooses the
+ * words.
+ */
 export interface DoBlock extends Block {
   readonly label: string | null;
 }
 
 export interface Challenge {
-  /** All of them hold at the same instant when the goal is reached. */
+  /** The facts that must all hold at the same instant. */
   readonly goal: readonly WrittenFact[];
   readonly hints: readonly string[];
-  /** One way to reach it. There may be others. */
+  /** One way to reach the goal. There may be others. */
   readonly solution: Block;
-  /** The student gets them besides those that the solution needs. */
+  /** Buttons that the student gets besides those that the solution needs. */
   readonly buttons?: readonly Button[];
   readonly deadEnds?: readonly DeadEnd[];
   readonly puzzle?: Puzzle;
@@ -109,11 +127,11 @@ export interface Puzzle {
 
 /** Actions that one press carries out: a button of a task, or a move of a puzzle. */
 export interface Button extends Block {
-  /** Null: the page finds words. */
+  /** The button's text. If it is null, the page chooses the words. */
   readonly label: string | null;
 }
 
-/** Tells a student to start again, while all of its facts hold. */
+/** A message that tells a student to start again. It is shown while all its facts hold. */
 export interface DeadEnd {
   readonly text: string;
   readonly facts: readonly WrittenFact[];

@@ -3,7 +3,10 @@
 import { stepsIn } from './rubric';
 import type { Rubric } from './rubric';
 
-/** Oldest first, and today's last. Without any, a position stands for itself: a lesson in a link never changes. */
+/**
+ * The versions of a lesson, oldest first. Empty for a lesson in a link, which never changes, so that its
+ * positions stay valid.
+ */
 type Versions = readonly Rubric[];
 export type Stored = string | number;
 
@@ -12,7 +15,7 @@ const namesIn = (rubric: Rubric | undefined) => stepsIn(rubric).map(({ name }) =
 const nameOf = (versions: Versions, stored: Stored): string | null =>
   typeof stored === 'string' ? stored : (namesIn(versions[0])[stored - 1] ?? null);
 
-/** Steps count from 1. Null when today's version has no such step. */
+/** Returns today's number of a stored step, from 1, or null if today's version has no such step. */
 export function findStep(versions: Versions, stored: Stored): number | null {
   const today = namesIn(versions.at(-1));
   const name = nameOf(versions, stored);
@@ -20,7 +23,10 @@ export function findStep(versions: Versions, stored: Stored): number | null {
   return versions.length === 0 || Number(stored) <= today.length ? Number(stored) : null;
 }
 
-/** For a step that was removed: the next one that is left, or the last. Null when no version had it. */
+/**
+ * Returns today's number of a stored step. If it was removed, returns the next one that is left, or the last.
+ * Null if no version had it.
+ */
 export function nearestStep(versions: Versions, stored: Stored): number | null {
   const name = nameOf(versions, stored);
   const then = versions.map(namesIn).findLast((names) => name !== null && names.includes(name));
@@ -42,7 +48,7 @@ function answersOf(versions: Versions, step: number) {
   return [first, today].map((each) => each?.answers?.map(([name]) => name));
 }
 
-/** Answers count from 0. Null when today's step has no such answer. */
+/** Returns today's index of a stored answer, from 0, or null if today's step has no such answer. */
 export function findAnswer(versions: Versions, step: number, stored: Stored): number | null {
   if (versions.length === 0) return typeof stored === 'number' ? stored : null;
   const [first = [], today = []] = answersOf(versions, step);
@@ -65,7 +71,7 @@ const namesDone = (versions: Versions, done: Done): readonly (string | null)[] =
 export const stepsDone = (versions: Versions, done: Done): readonly boolean[] =>
   namesIn(versions.at(-1)).map((name) => namesDone(versions, done).includes(name));
 
-/** Adds all steps up to this one. */
+/** Marks all steps up to `step` as done, and returns the value to store. */
 export function doneUpTo(versions: Versions, done: Done, step: number): Done {
   const names = [...new Set([...namesDone(versions, done), ...namesIn(versions.at(-1)).slice(0, step)])];
   const first = namesDone(versions, names.length);

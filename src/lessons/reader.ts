@@ -4,7 +4,10 @@ import { describeMistake, isMistake } from '../runs/transcript';
 import type { Lesson } from './lesson';
 import { parseLesson } from './format/parse';
 
-/** `texts` are by path, such as ./en/tour.md. */
+/**
+ * Returns a function that gets a parsed lesson by language and name. `texts` are by path, such as
+ * ./en/tour.md.
+ */
 export function lessonReader(texts: Readonly<Record<string, string>>) {
   const parsed = new Map<string, Lesson>();
   return (language: Language, name: string): Lesson => {

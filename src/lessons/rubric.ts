@@ -20,7 +20,7 @@ export interface RubricStep {
   readonly does?: readonly string[];
   readonly answers?: readonly (readonly [name: string | null, isRight: boolean, fact: string | null])[];
   readonly goal?: readonly string[];
-  /** Links name the moves of a puzzle by their positions. */
+  /** The moves of a puzzle. Links name them by their positions. */
   readonly moves?: readonly string[];
   readonly waitUs?: number;
 }
@@ -51,7 +51,7 @@ export const rubricOf = ({ version, rotation, parts }: Lesson): Rubric => ({
 export const partFor = ({ rotation, parts }: Rubric, part: RubricPart, seed: number): RubricPart =>
   rotation ? rotate(part, rotation, placesFor(seed, parts[0]?.world ?? [])) : part;
 
-/** A part with a puzzle keeps the seed of its world, whatever the student's number. */
+/** Whether a part has a puzzle, and so keeps the seed of its world whatever the student's number. */
 export const hasFixedSeed = ({ steps }: RubricPart): boolean => steps.some(({ moves }) => moves);
 
 export const stepsIn = (rubric: Rubric | undefined): readonly RubricStep[] =>

@@ -7,6 +7,6 @@ export const recordedVersions = recorded
   .filter((line) => line !== '')
   .map((line) => JSON.parse(line) as Rubric & { readonly lesson: string });
 
-/** Oldest first. None for a name that no built-in lesson has. */
+/** Returns the versions of a built-in lesson, oldest first. Empty for any other name. */
 export const versionsOf = (name: string): readonly Rubric[] =>
   recordedVersions.filter(({ lesson }) => lesson === name);

@@ -32,16 +32,22 @@ export interface Embedded {
   readonly image: Attributes;
   /** The `<source>` elements before it: the stills for screens, or moving pictures. */
   readonly sources: readonly Attributes[];
-  /** For the links that direct it. It ends where the still is drawn. */
+  /** The figure's run, against which links to it are checked. It ends where the still is drawn. */
   readonly run: MarkedRun;
   readonly query: Query;
   /** What is odd in its transcript, or has gone wrong in its run. */
   readonly warnings: readonly Mistake[];
-  /** The figure with `animate` carried out. That is slow, and has to wait until its links are known. */
+  /**
+   * Returns the figure with its moving pictures, if `animate` asks for them. Drawing is slow, and has to wait
+   * until the links are known.
+   */
   animated(hasSteps: boolean): Embedded;
 }
 
-/** Checks the plugin's options at once. The result draws each block once, although sites render a page several times. */
+/**
+ * Checks the plugin's options, and returns a function that turns a block into a figure. It caches each block,
+ * since sites render a page several times.
+ */
 export function createEmbedder({
   src = '/hashslot/',
   lang,
@@ -66,7 +72,7 @@ export function createEmbedder({
 }
 
 interface Animating {
-  /** The default for the site. */
+  /** Whether blocks are animated by default. */
   readonly animate: boolean;
   readonly cache: PictureCache;
 }
@@ -134,7 +140,10 @@ function obstacleIn({ player: { loading = 'click' }, query }: Embedded, hasSteps
   return query.autoplay === false ? 'the figure has autoplay=no' : null;
 }
 
-/** `at` is where the live figure ends; null if the note of `until` does not come. */
+/**
+ * Runs a block's transcript, and collects its warnings. `at` is where the live figure ends, or null if the
+ * note of `until` does not come.
+ */
 function carryOut(
   transcript: string,
   search: string,
@@ -168,6 +177,6 @@ export function locate(mistake: Mistake, block: Block, source: string, fence: nu
   return { line, column: indent + mistake.column, message: mistake.message };
 }
 
-/** As compilers print it, so that editors and terminals link to the place. */
+/** Formats a mistake as `file:line:column: …`, so that editors and terminals link to the place. */
 export const describeIn = (file: string | undefined, { line, column, message }: Mistake): string =>
   `${file || 'Markdown'}:${line}:${column}: hashslot: ${message}`;

@@ -3,7 +3,7 @@ import { MAX_WIDTH, MIN_WIDTH, parseQuery, parseWidth } from '../../runs/share/q
 import type { Mistake } from '../../runs/transcript';
 import { checkedFields } from '../../scene/figureMistakes';
 
-/** They may stand without a value. */
+/** The options that may be given without a value. */
 const flags: readonly string[] = [
   'loop',
   'autoplay',
@@ -24,13 +24,16 @@ export const optionNames: readonly string[] = [
 
 export interface Option {
   readonly value: string;
-  /** Of the value in the info string, from 1. */
+  /** The column of the value in the info string, from 1. */
   readonly column: number;
 }
 
 const OPTION = /([^\s=]+)(?:=(?:"([^"]*)"(?!\S)|'([^']*)'(?!\S)|(\S*)))?|=/g;
 
-/** A mistake is in line 0, since the transcript begins with line 1. */
+/**
+ * Parses an info string into options by name. A mistake is in line 0, since the transcript begins with line
+ * 1.
+ */
 export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
   const options = new Map<string, Option>();
   for (const { 0: whole, 1: name = whole, 2: double, 3: single, 4: bare, index } of info.matchAll(OPTION)) {
@@ -50,12 +53,15 @@ export function parseInfo(info: string): ReadonlyMap<string, Option> | Mistake {
   return options;
 }
 
-/** `animate` is no parameter of a figure, but takes the values of its other flags. */
+/** Parses a value as a figure's flag. `animate` is no parameter of a figure, but takes the same values. */
 const asFlag = (value: string) => parseQuery(new URLSearchParams({ loop: value }).toString());
 
 export const isOn = (value: string): boolean => asFlag(value).loop === true;
 
-/** What a wrong value should have been. Those that depend on the run are checked with it. */
+/**
+ * Describes the allowed values if an option's value is wrong, or else returns undefined. Options that depend
+ * on the run are checked later.
+ */
 export function allowedInstead(name: string, value: string): string | undefined {
   if (name === 'loading') return loadings.includes(value) ? undefined : loadings.join(', ');
   if (name === 'animate') return asFlag(value).problems[0]?.allowed;
@@ -65,7 +71,10 @@ export function allowedInstead(name: string, value: string): string | undefined 
   return parseQuery(new URLSearchParams({ [name]: value }).toString()).problems[0]?.allowed;
 }
 
-/** Curly quotes around one word stay where they can be meant: in a headline, and in a key that the transcript has. */
+/**
+ * Replaces curly quotes around option values by straight ones. Around a single word they stay where they may
+ * be meant: in a headline, and in a key that the transcript has.
+ */
 export const withStraightQuotes = (info: string, text: string): string =>
   info.replaceAll(
     /"[^"]*"|'[^']*'|(?<!\S)(\w+)=([“”„‘][^“”"]{0,999}?[”“’])(?!\S)/g,

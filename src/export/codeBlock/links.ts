@@ -23,7 +23,7 @@ export interface Link {
 
 export interface Directing {
   readonly attributes: Attributes;
-  /** It replaces the link's own. */
+  /** The text that replaces the link's own. */
   readonly text?: string;
 }
 
@@ -44,7 +44,7 @@ const checkMoment: Check = (value, { run }) => {
 };
 
 type Printed = ReadonlyMap<string, string>;
-/** By figure and instant. */
+/** A cache of printed totals, by figure and instant. */
 const known = new WeakMap<Embedded, Map<number, Printed>>();
 
 function totalsAt({ config, seed, timeline }: Embedded['run'], end: number): Printed {
@@ -69,7 +69,10 @@ const checkTotal: Check = (value, figure) => {
   return text === undefined ? { wrong: `expected ${[...totals.keys()].join(', ')}, not ${name}` } : { text };
 };
 
-/** The slider starts at the link's text, so that has to be what the figure starts with. */
+/**
+ * Checks a `set:` link. Its slider starts at the link's text, so that has to be the value with which the
+ * figure starts.
+ */
 const checkSetting: Check = (value, { player, query, run }, text) => {
   const [name = '', ...values] = value.split(/\s+/);
   if (values.length < 2)
@@ -96,7 +99,10 @@ const checks = new Map<string, Check>([
   ['set', checkSetting],
 ]);
 
-/** Null for an ordinary link, and a string for a mistake. `figures` are those of the page, by id. */
+/**
+ * Turns a link into the attributes of a `<hashslot-link>`. Returns null for an ordinary link, and a message
+ * for a mistake. `figures` are those of the page, by id.
+ */
 export function direct(
   { href, title, text }: Link,
   figures: ReadonlyMap<string, Embedded>,
@@ -128,7 +134,7 @@ export function nearMissOf(
   return `this is an ordinary link; to direct the figure, write (#${id} "${verb}: ${value || '…'}")`;
 }
 
-/** A mistake in a link is at its title, which is in line `from` or below. */
+/** Returns a mistake at the position of a link's title, which is searched from line `from` on. */
 export function locateLink(message: string, { title }: Link, source: string, from: number): Mistake {
   const lines = linesOf(source);
   const index = lines.findIndex((line, i) => i >= from - 1 && line.includes(title));

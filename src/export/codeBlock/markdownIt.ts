@@ -9,7 +9,7 @@ import type { Link } from './links';
 import type { PluginOptions } from './options';
 import { warnIn } from './warn';
 
-/** As much of markdown-it as is used, so that the package's types do not need it. */
+/** The subset of markdown-it that is used, so that the package's types do not depend on it. */
 interface MarkdownIt {
   readonly core: { readonly ruler: { push(name: string, rule: (state: State) => void): void } };
   readonly renderer: { readonly rules: object };
@@ -31,7 +31,7 @@ interface Token {
   readonly nesting: number;
   readonly children: Token[] | null;
   readonly info: string;
-  /** VitePress takes {…} out of the info string. */
+  /** The token's attributes. VitePress moves {…} here from the info string. */
   attrs?: readonly (readonly (string | number)[])[] | null;
   readonly map: readonly number[] | null;
 }
@@ -65,7 +65,7 @@ const textIn = (tokens: readonly Token[]): string => tokens.map(({ content }) =>
 interface Page {
   readonly figures: Map<string, Embedded>;
   readonly isVue: boolean;
-  /** `line` counts from 0, as in a token. */
+  /** Throws the error for a wrong link. `line` counts from 0, as in a token. */
   fail(message: string, link: Link, line: number): never;
   warn(message: string, link: Link, line: number): void;
 }
@@ -116,7 +116,10 @@ function boxSteps(state: State, figure: Token, lastStep: Token): void {
   tokens.splice(from, 0, tokenOf(state, 'html_block', `<div class="${STEPS}">\n`));
 }
 
-/** `blocks` are the tokens of the figures, by id. Returns the ids of those that have steps. */
+/**
+ * Turns all links that direct figures into elements, and returns the ids of the figures with steps. `blocks`
+ * are the figures' tokens, by id.
+ */
 function directAll(state: State, page: Page, blocks: ReadonlyMap<string | undefined, Token>): string[] {
   const lastSteps = new Map<string, Token>();
   let line = 0;

@@ -26,7 +26,7 @@ export type MarkedRun = FigureRun & { readonly marks: readonly Mark[] };
 /** The width of a bare figure's picture, px: that of an article's text. */
 const WIDE = 680;
 const ON_PHONES = '(max-width: 559px)';
-/** The element finds a moving picture by this condition. */
+/** The media query of a moving picture. The element finds the picture by it. */
 const WITH_MOTION = 'screen and (prefers-reduced-motion: no-preference)';
 
 const widthOf = ({ width, bare }: Query): number | undefined => width ?? (bare ? WIDE : undefined);
@@ -47,7 +47,7 @@ const optionsOf = (
   mesh,
 });
 
-/** It stands in for the live figure, where the headline of a mark comes first. */
+/** Draws the still that substitutes for the live figure. As there, a mark's headline takes precedence. */
 function stillOf(run: MarkedRun, query: Query, width = widthOf(query)): Figure {
   const headline =
     query.headline === NO_HEADLINE ? NO_HEADLINE : (headlineAt(run.marks, run.at) ?? query.headline);
@@ -58,7 +58,10 @@ const sizeOf = ({ width, height }: Figure): Attributes => ({ width: `${width}`, 
 
 const base64 = ({ svg }: Figure): string => `data:image/svg+xml;base64,${btoa(toBytes(svg))}`;
 
-/** A moving picture repeats itself, and base64 would hide that from gzip. */
+/**
+ * Returns a figure as a percent-encoded data URL. A moving picture is repetitive, and base64 would hide that
+ * from gzip.
+ */
 const escaped = ({ svg }: Figure): string => `data:image/svg+xml,${encodeURIComponent(svg)}`;
 
 const stillForPhones = (run: MarkedRun, query: Query, addressOf = base64): Attributes => {
@@ -66,7 +69,10 @@ const stillForPhones = (run: MarkedRun, query: Query, addressOf = base64): Attri
   return { media: ON_PHONES, srcset: addressOf(still), ...sizeOf(still) };
 };
 
-/** On a screen, a figure waits on the instant at which it begins. A sequence diagram would be empty there. */
+/**
+ * Returns the `<source>` elements for screens, which show the instant at which the figure begins. A sequence
+ * diagram would be empty there, and shows its end.
+ */
 function waitingSources(run: MarkedRun, query: Query, hasNarrow: boolean): Attributes[] {
   const at = query.t ?? query.from ?? leadIn(run.timeline);
   if (at >= run.at || run.timeline.length === 0 || query.view === 'sequence')
@@ -78,7 +84,10 @@ function waitingSources(run: MarkedRun, query: Query, hasNarrow: boolean): Attri
   return [...(hasNarrow ? [source(`screen and ${ON_PHONES}`, NARROW)] : []), source('screen')];
 }
 
-/** The image is the outcome, which is printed. */
+/**
+ * Returns a block's title, its `<img>` and its `<source>` elements. The image shows the outcome, and is used
+ * for print.
+ */
 export function stillsOf(run: MarkedRun, query: Query) {
   const still = stillOf(run, query);
   return {

@@ -7,7 +7,7 @@ import { LINK, STEPS, direct, locateLink, nearMissOf, register } from './links';
 import type { PluginOptions } from './options';
 import { warnIn } from './warn';
 
-/** As much of mdast and vfile as is used, so that the package's types need neither. */
+/** The subset of mdast and vfile that is used, so that the package's types depend on neither. */
 interface Tree {
   readonly type: string;
   readonly lang?: string | null | undefined;

@@ -2,7 +2,9 @@
 import type { Mistake } from '../../runs/transcript';
 import { describeIn } from './block';
 
-/** Sites render a page several times, and with several instances of a plugin. */
+/**
+ * The warnings already printed. Sites render a page several times, and with several instances of a plugin.
+ */
 const printed = new Set<string>();
 
 export function warnIn(file: string | undefined, warning: Mistake): void {

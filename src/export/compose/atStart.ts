@@ -41,7 +41,7 @@ function sentinelsOf(config: Config, servers: readonly ExportedServer[]): readon
   });
 }
 
-/** Every node joins through the first one, and the first through the second. */
+/** Returns the node through which a node joins: the first one, or the second for the first. */
 const peerOf = (index: number, names: readonly string[]): string | null => names[index === 0 ? 1 : 0] ?? null;
 
 function listed({ servers, deployment }: Config): readonly Role[] {
@@ -58,7 +58,10 @@ function listed({ servers, deployment }: Config): readonly Role[] {
     }));
 }
 
-/** Masters first, then the replicas of the first master, and so on. Behind them are nodes that have met no other. */
+/**
+ * Returns the roles of a world that gives only counts: masters, then the replicas of each in turn, then nodes
+ * that have met no other.
+ */
 function counted(config: Config): readonly Role[] {
   const { masters, replicas, spares, formed, deployment } = config;
   const isCluster = deployment === 'cluster';
@@ -79,7 +82,10 @@ function counted(config: Config): readonly Role[] {
   });
 }
 
-/** redis-cli adds up in single precision, which moves some borders by one slot. */
+/**
+ * Returns a master's first slot as redis-cli deals them. It adds up in single precision, which moves some
+ * borders by one.
+ */
 function firstSlot(index: number, masters: number): number {
   if (index === 0 || index === masters) return index === 0 ? 0 : SLOTS;
   const each = Math.fround(SLOTS / masters);
@@ -88,7 +94,7 @@ function firstSlot(index: number, masters: number): number {
   return Math.round(Math.fround(Math.fround(cursor + each) - 1)) + 1;
 }
 
-/** Redis's own default is 15 s, that of a world is shorter. */
+/** Settings that are written even at their default: Redis's own is 15 s, and that of a world is shorter. */
 const always: readonly string[] = ['cluster-node-timeout'];
 const inCluster = [
   'cluster-node-timeout',

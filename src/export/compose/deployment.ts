@@ -25,7 +25,7 @@ export interface ExportedSentinel {
 /** Something on the screen that the real servers of compose.yaml will not have. */
 export type Omission =
   | { readonly type: 'keys' | 'workload' | 'network' | 'speed' | 'zones' | 'chaos' | 'operation' }
-  /** `names` are those of processes, of removed servers, or of settings. */
+  /** Stopped processes, removed servers or omitted settings, by name. */
   | { readonly type: 'stopped' | 'removed' | 'settings'; readonly names: readonly string[] }
   /** The server's role is out of date, so it gets another one. `master` is null if it copies no server. */
   | { readonly type: 'role'; readonly name: string; readonly master: string | null };

@@ -13,7 +13,7 @@ import { comment, key, literal, quoted } from './yaml';
 
 export interface Home {
   readonly compose: string;
-  /** What has to lie beside compose.yaml, by name. There is nothing: it contains everything. */
+  /** Further files that compose.yaml needs, by name. Always empty, since it contains everything. */
   readonly files: Readonly<Record<string, string>>;
   /** The lines that put the servers together, for a shell. */
   readonly steps: readonly string[];
@@ -21,7 +21,7 @@ export interface Home {
 
 /** What a pasted text did not show. */
 export interface Guesses {
-  /** Each is marked where it is set. */
+  /** The names of the guessed settings. Each gets a comment where it is set. */
   readonly settings: readonly string[];
   /** The comment at the top. */
   readonly lines: readonly string[];
@@ -40,7 +40,10 @@ function omissionLines({ omissions }: ExportedDeployment, language: Language): r
   return items.length > 0 ? [composeTexts[language].omitted, ...items] : [];
 }
 
-/** `language` is that of the comment about what is left out. */
+/**
+ * Returns the compose.yaml for a deployment, and the commands that join its servers. `language` is that of
+ * the comment on what is left out.
+ */
 export function composeOf(
   deployment: ExportedDeployment,
   language: Language = 'en',
@@ -67,7 +70,7 @@ export function composeOf(
   return { compose: withGuessesMarked(parts.join('\n'), guesses.settings), files: {}, steps };
 }
 
-/** Puts a comment above each line that sets one of them. */
+/** Puts a comment above each line that sets a guessed setting. */
 const withGuessesMarked = (compose: string, assumed: readonly string[]): string =>
   compose.replaceAll(/^( +).*$/gm, (line, indent: string) => {
     const isSet = (name: string): boolean =>
@@ -95,7 +98,10 @@ const wordsOf = (directives: Directives): readonly string[] =>
 const prepare = (version: Version): string =>
   `touch redis.conf${traitsOf({ version }).imageLoadsModules ? ' && sed -i /^loadmodule/d redis.conf' : ''}`;
 
-/** The arguments that all have in common. The file, which a server rewrites, keeps its role for the next start. */
+/**
+ * Prints a YAML anchor with the image and the arguments that servers share. Their redis.conf, which they
+ * rewrite, keeps their role for the next start.
+ */
 const anchor = (
   kind: string,
   version: Version,
@@ -118,14 +124,17 @@ function serviceOf(kind: string, { name, ip, port, directives }: ServerPlace, co
 `;
 }
 
-/** Nobody else may have it. */
+/** Returns a name for the build service that no server has. */
 function nameBeside(servers: readonly ServerPlace[]): string {
   let name = 'build';
   while (servers.some((server) => server.name.toLowerCase() === name)) name += '-it';
   return name;
 }
 
-/** Runs the lines once. Servers that are not up yet refuse the first tries. */
+/**
+ * Prints the service that runs the setup commands once. It retries, since servers that are not up yet refuse
+ * them.
+ */
 const builder = (
   name: string,
   deployment: ExportedDeployment,

@@ -17,12 +17,17 @@ export interface ServerPlace {
 export type RealServer = ServerPlace & ExportedServer;
 export type RealSentinel = ServerPlace & ExportedSentinel;
 
-/** Not 7000, which macOS uses for AirPlay. Each server has a port of its own, since all of them share those of the host. */
+/**
+ * The port of the first server; not 7000, which macOS uses for AirPlay. Each server has its own, since all
+ * share the host's ports.
+ */
 const FIRST_PORT = 7101;
-/** Below are the gateway and whatever else Docker places there. */
+/**
+ * The host number of the first server. Lower ones are for the gateway and whatever else Docker places there.
+ */
 const FIRST_HOST = 11;
 
-/** Third and fourth part of the address count on: 10.177.0.255, 10.177.1.0. */
+/** Returns the IP address of the process with this index. They count on: 10.177.0.255, 10.177.1.0. */
 const addressOf = (index: number): string =>
   `10.177.${(FIRST_HOST + index) >> 8}.${(FIRST_HOST + index) & 255}`;
 
@@ -39,8 +44,8 @@ export const serversOf = ({ servers, isCluster }: ExportedDeployment): readonly 
   });
 
 /**
- * The host reaches the servers through its own ports only, on macOS and Windows. So clients are sent to 127.0.0.1, while the
- * servers use the addresses of their network among themselves.
+ * The directives of every cluster node. On macOS and Windows, the host reaches servers only through its own
+ * ports. So clients are sent to 127.0.0.1, while servers use their network's addresses among themselves.
  */
 const clustered: Directives = {
   'cluster-enabled': 'yes',
@@ -55,7 +60,7 @@ export const sentinelsOf = ({ servers, sentinels }: ExportedDeployment): readonl
     return { ...sentinel, ip: addressOf(servers.length + index), port, password: '', directives };
   });
 
-/** What is in every redis.conf. */
+/** Returns the directives that all servers have in common. */
 export const commonOf = ([first, ...others]: readonly ServerPlace[]): Directives =>
   Object.fromEntries(
     Object.entries(first?.directives ?? {}).filter(

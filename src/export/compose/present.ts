@@ -18,7 +18,7 @@ import type {
 } from './deployment';
 import { mastersOf } from './roles';
 
-/** `past` are the actions of the run up to that instant. */
+/** Returns the deployment to export for an instant of a run. `past` are the actions up to that instant. */
 export function presentDeployment(snapshot: DeploymentSnapshot, past: readonly Action[]): ExportedDeployment {
   const { config, survey, peers } = snapshot;
   const nodes = survey.nodes.filter((node) => !isRemoved(node, snapshot));
@@ -48,7 +48,7 @@ export function presentDeployment(snapshot: DeploymentSnapshot, past: readonly A
   return { isCluster, version, servers, sentinels, omissions: omissionsOf(snapshot, servers) };
 }
 
-/** A removed server no longer runs, and the others have let it go. */
+/** Whether a server was removed: it no longer runs, and the others have forgotten it. */
 function isRemoved(node: ServerView, { config, survey, peers }: DeploymentSnapshot): boolean {
   const isForgotten = node.knows > 1 && !peers.has(node.name) && !hasSlots(node);
   return (
@@ -83,7 +83,7 @@ const SENTINEL_STATE = /^(?:myid|deny-scripts-reconfig|\w+-epoch|known-\w+)$/;
 const isExported = ([option = '', group]: readonly string[]): boolean =>
   group === GROUP && (option === 'monitor' || GROUP_OPTION.test(option));
 
-/** The result is empty if the sentinel does not monitor the group. */
+/** Returns a sentinel's settings for the group. Empty if it does not monitor the group. */
 function sentinelSettings(
   node: SentinelView,
   snapshot: DeploymentSnapshot,
@@ -104,7 +104,10 @@ function sentinelSettings(
   return Object.fromEntries([...defaults, ...own, ...missed]);
 }
 
-/** A value from a command is bytes, and one from the world's configuration is text already. */
+/**
+ * Decodes settings to text. A value from a command is bytes, while one from the world's configuration is text
+ * already.
+ */
 const asText = (settings: Directives): Directives =>
   Object.fromEntries(
     Object.entries(settings).map(([name, value]) => [

@@ -19,7 +19,7 @@ export function mastersOf(
     return isReplaced ? nodes.find((other) => other.shard === node.shard && hasSlots(other)) : undefined;
   }
 
-  /** A cluster has no replicas of replicas, so this follows the chain to its end. */
+  /** Returns a node's master. A cluster has no replicas of replicas, so this follows the chain to its end. */
   function masterInCluster(node: ServerView): ServerView | undefined {
     const chain = new Set([node]);
     for (const link of chain) {

@@ -6,10 +6,10 @@ import type { ExportedDeployment } from './deployment';
 import { sentinelsOf, serversOf } from './places';
 import type { RealSentinel, RealServer, ServerPlace } from './places';
 
-/** Without its master's password, for example, a replica never gets the data. */
+/** The timeout of WAIT. Without its master's password, for example, a replica never gets the data. */
 const PATIENCE_MS = 60_000;
 
-/** One client talks to all: that of the deployment's version. */
+/** Returns the name of the command-line client, that of the deployment's version. It talks to all servers. */
 export const clientOf = (deployment: ExportedDeployment): string =>
   `${traitsOf(deployment).programPrefix}-cli`;
 
@@ -29,7 +29,7 @@ export function stepsOf(deployment: ExportedDeployment): readonly string[] {
     : [...copySteps(servers), ...syncSteps(servers), ...watchSteps(sentinels, servers)];
 }
 
-/** As one word of a shell. */
+/** Quotes a text as one word for a shell. */
 const word = (text: string): string =>
   /^[\w.,:/@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
@@ -43,7 +43,10 @@ const cli = (
     ...words,
   ].join(' ');
 
-/** Epochs come first: a node that knows others refuses to be given one. */
+/**
+ * Returns the commands that form a cluster. Epochs come first, since a node that knows others refuses to be
+ * given one.
+ */
 function clusterSteps(servers: readonly Server[]): readonly string[] {
   const epochs = epochsOf(servers);
   const owners = servers.filter(({ slots }) => slots.length > 0);
@@ -63,7 +66,7 @@ function clusterSteps(servers: readonly Server[]): readonly string[] {
   ];
 }
 
-/** Two nodes that are each other's peer meet once. */
+/** Returns the CLUSTER MEET commands. Two nodes that are each other's peer meet once. */
 function meetSteps(servers: readonly Server[]): readonly string[] {
   const byName = new Map(servers.map((server) => [server.name, server]));
   return servers.flatMap(({ name, ip, port, peer: peerName }) => {
@@ -72,7 +75,10 @@ function meetSteps(servers: readonly Server[]): readonly string[] {
   });
 }
 
-/** A replica that never had its master's data cannot take over. A master takes 5 s before it sends them. */
+/**
+ * Returns a WAIT for each master's replicas, which cannot take over before they have its data. A master takes
+ * 5 s before it sends them.
+ */
 const syncSteps = (servers: readonly Server[]): readonly string[] =>
   servers.flatMap((server) => {
     const replicas = servers.filter(({ master }) => master === server.name).length;
@@ -80,8 +86,8 @@ const syncSteps = (servers: readonly Server[]): readonly string[] =>
   });
 
 /**
- * A replica shows its master's epoch. Until it is one it needs another, else the two would settle whose it is, and the master's
- * could change.
+ * Returns the config epoch to set on each node. A replica shows its master's epoch, but needs an unused one
+ * until it is a replica: a collision could change the master's.
  */
 function epochsOf(servers: readonly Server[]): ReadonlyMap<string, number> {
   const masters = servers.filter(({ master }) => master === null);
@@ -108,7 +114,7 @@ function withMaster<Process extends Pick<Server, 'master'>>(
   });
 }
 
-/** Rewritten, its redis.conf says so after a restart, too. */
+/** Returns REPLICAOF for each replica, and CONFIG REWRITE so that the role survives a restart. */
 const copySteps = (servers: readonly Server[]): readonly string[] =>
   withMaster(servers, servers).flatMap(([server, { ip, port }]) => [
     cli(server, 'REPLICAOF', ip, port),

@@ -1,17 +1,17 @@
 // Texts in YAML, as Docker Compose reads them. Boundary: single values; index.ts knows the file.
 
-/** JSON escapes the other control characters. YAML allows these only in writing, too. */
+/** Matches characters that YAML allows only as escapes, but that JSON does not escape. */
 const unprintable = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 const escaped = (sign: string): string => String.raw`\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** Half of a surrogate pair is no character. */
+/** Replaces each lone surrogate, which is not a character, by U+FFFD. */
 const whole = (text: string): string => text.replace(/\p{Surrogate}/gu, '\ufffd');
 
-/** Any text, on one line. */
+/** Quotes any text as a YAML string on one line. */
 export const quoted = (text: string): string => JSON.stringify(whole(text)).replaceAll(unprintable, escaped);
 
-/** The same where Compose would put a variable in the place of `$NAME`. */
+/** Quotes a text, and doubles each `$`, so that Compose does not substitute a variable. */
 export const literal = (text: string): string => quoted(text.replaceAll('$', '$$$$'));
 
 /** Any text as a comment of one line. */
@@ -22,5 +22,5 @@ export const comment = (text: string): string =>
 
 export const list = (items: readonly string[]): string => `[${items.join(', ')}]`;
 
-/** A name that YAML could take for a number or for `no` is quoted. */
+/** Prints a name as a YAML key. It is quoted if YAML could take it for a number or for `no`. */
 export const key = (name: string): string => (/^[a-z]+[-_]?\d+$/.test(name) ? name : quoted(name));

@@ -7,13 +7,13 @@ export const figureThemes = ['light', 'dark', 'auto'] as const;
 export type FigureTheme = (typeof figureThemes)[number];
 
 export interface FigureRun extends WatchedRun {
-  /** Its end, µs. */
+  /** The end of the run, µs. */
   readonly at: number;
 }
 
 export interface FigureOptions {
   readonly words: Catalogue;
-  /** Light by default. */
+  /** The colour theme; light by default. */
   readonly theme?: FigureTheme;
   /** The instant to show, or to end at (µs); by default the end of the run. */
   readonly at?: number;
@@ -21,15 +21,18 @@ export interface FigureOptions {
   readonly from?: number;
   /** The followed key, or several with spaces between them, as bytes. */
   readonly follow?: string | null;
-  /** As the parameters of the same names. */
+  /** The processes to draw. This and the next options mean the same as the URL parameters of those names. */
   readonly only?: readonly string[] | null;
-  /** In a still, it replaces the headlines of marks. In a moving figure, it is shown where they have none. */
+  /**
+   * The author's headline. In a still, it replaces those of marks. In a moving figure, it is shown where they
+   * have none.
+   */
   readonly headline?: string | null;
   readonly mesh?: boolean | null;
   readonly bare?: boolean | null;
-  /** Of the run's transcript, for their headlines. */
+  /** The marks of the run's transcript, for their headlines. */
   readonly marks?: readonly Mark[];
-  /** px. */
+  /** The width, px. */
   readonly width?: number;
 }
 
@@ -37,13 +40,13 @@ export interface Figure {
   readonly svg: string;
   readonly width: number;
   readonly height: number;
-  /** The headline; of a moving figure, the last one. */
+  /** The headline. For a moving figure, it is the last one. */
   readonly title: string;
   /** For the alt attribute of an image: what happens, and the result. */
   readonly alt: string;
-  /** Of a sequence diagram: the same as Mermaid text. */
+  /** A sequence diagram as Mermaid text. */
   readonly mermaid?: string;
-  /** Of a sequence diagram: it has no row. */
+  /** Whether a sequence diagram has no rows. */
   readonly isEmpty?: boolean;
   /** The hash of the run at its last instant. */
   readonly hash: string | null;
@@ -54,17 +57,17 @@ export interface MovingFigure extends Figure {
 }
 
 export interface FigureFrame {
-  /** µs of virtual time. */
+  /** The instant that is shown, µs of virtual time. */
   readonly at: number;
   /** How long it is shown. */
   readonly ms: number;
-  /** As a file of its own. */
+  /** Returns this image as an SVG file of its own. */
   readonly svg: () => string;
 }
 
 export const movingLimits = { nodes: 100, seconds: 90, kilobytes: 2000 } as const;
 
-/** Why there is no moving figure. */
+/** The limit that a run exceeds, so that there is no moving figure. */
 export interface TooMuch {
   readonly exceeds: keyof typeof movingLimits;
 }

@@ -1,12 +1,13 @@
-// Many frames as one SVG. Each element is written once, and a CSS animation shows it during the frames that have it.
-// Without animations (reduced motion, librsvg) the last frame is shown. Boundary: printed elements in, text out.
+// Merges many animation frames into one SVG. Each element is written once, and a CSS animation shows it while
+// it is due. Without animations (reduced motion, librsvg) the last one is shown.
+// Boundary: printed elements in, text out.
 
 type Layers = readonly (readonly string[])[];
 
 export interface Flipbook {
-  /** Each frame has the same layers, or none. */
+  /** Merges the animation frames into SVG markup. Each has the same layers, or none. */
   readonly body: (frames: readonly Layers[]) => string;
-  /** After all bodies. */
+  /** Returns the CSS animations. Call it after all bodies. */
   readonly css: () => string;
 }
 
@@ -30,7 +31,7 @@ function piecesOf(frames: readonly (readonly string[])[]): Piece[] {
   return pieces;
 }
 
-/** `durations` has the ms of each frame. */
+/** Creates a builder for an animated SVG. `durations` has the ms of each animation frame. */
 export function createFlipbook(durations: readonly number[]): Flipbook {
   let total = 0;
   const starts = durations.map((ms) => (total += ms) - ms);

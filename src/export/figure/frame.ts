@@ -1,4 +1,5 @@
-// What stands around every view of a run: the headline and the quiet line above it, the time and the version below. Pure.
+// The texts around the picture in a figure: the headline and its second line above, the time and the version
+// below. Pure.
 import { clock } from '../../i18n';
 import type { Said } from '../../i18n';
 import { NO_HEADLINE } from '../../runs/share/query';
@@ -9,11 +10,11 @@ import { SheetElement } from '../../scene/draw/sheet';
 import type { FigureOptions } from './figure';
 import { wrap } from '../../scene/diagram/wrap';
 
-/** px. As wide as the text of a README, and as that of a phone. */
+/** The default widths, px: that of a README's text, and that of a phone. */
 const WIDTH = 760;
 export const NARROW = 350;
 const FOOT = 30;
-/** A bare figure has room for two lines, as on a page. */
+/** The height of a bare figure's header, px: two lines, as on a page. */
 const BARE_HEAD = 46;
 const MARGIN = 18;
 const TOP = 14;
@@ -34,7 +35,7 @@ export const widthOf = ({ width, bare }: FigureOptions): number => width ?? (bar
 /** The room below the view, px. */
 export const footHeight = ({ bare }: FigureOptions): number => (bare ? 0 : FOOT);
 
-/** The author's words take the place of the run's own. */
+/** Returns the author's headline for an instant, if there is one, or else the run's own texts. */
 export function authored(said: Said, at: number, { headline: given, marks = [] }: FigureOptions): Said {
   const own = headlineAt(marks, at) ?? (given === NO_HEADLINE ? null : given);
   return own ? { headline: own, line: '' } : said;
@@ -71,7 +72,7 @@ function write(
   element.textContent = text;
 }
 
-/** The printed texts of a figure that is `height` px high. */
+/** Prints the SVG texts above and below the picture, for a figure that is `height` px high. */
 export function frameOf(
   said: Said,
   { at, height, versions }: { at: number; height: number; versions: string },

@@ -26,11 +26,14 @@ export { carryOutOn } from './work';
 
 interface View {
   readonly still: (run: FigureRun, options: FigureOptions) => Work<Figure>;
-  /** Absent if the view does not move. */
+  /** Draws the moving figure. Absent if the view does not move. */
   readonly moving?: (run: FigureRun, options: FigureOptions) => Work<MovingFigure | TooMuch>;
 }
 
-/** A still shows one instant, so a headline that is given for it replaces those of marks. */
+/**
+ * Wraps a view's `still` so that a given headline replaces those of marks, since a still shows only one
+ * instant.
+ */
 const withGivenHeadline =
   (still: View['still']): View['still'] =>
   (run, options) => {
@@ -59,18 +62,18 @@ export const views = {
 export type ViewName = keyof typeof views;
 export const viewNames = Object.keys(views) as ViewName[];
 
-/** A sequence diagram does not move. */
+/** Returns the view to use for a moving figure. A sequence diagram does not move, and gets another. */
 export const movingView = (view?: ViewName) => views[stageViewIn(view)];
 
 /** The view of a figure that names none. */
 export const releasedView = (run: FigureRun, follow: string | null = null): StageViewName =>
   defaultView({ ...run, follow }, 'released');
 
-/** The run, paused at an instant. */
+/** Draws a still figure of the run at one instant. */
 export const figureOf = (run: FigureRun, options: FigureOptions & { readonly view?: ViewName }): Figure =>
   carryOut<Figure>(views[options.view ?? releasedView(run, options.follow)].still(run, options));
 
-/** The run from `from` to `at`, as an SVG that moves without scripts. */
+/** Draws the run from `from` to `at` as an SVG that moves without scripts, or says which limit it exceeds. */
 export const movingFigureOf = (
   run: FigureRun,
   options: FigureOptions & { readonly view?: ViewName },

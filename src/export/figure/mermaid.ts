@@ -7,7 +7,7 @@ import { paragraphOf } from './frame';
 
 const arrows = { arrived: '->>', underWay: '--)', lost: '-x' } as const;
 
-/** Keys and values are text: all that Mermaid or HTML could take for syntax becomes an entity code. */
+/** Escapes a text for Mermaid: all that it or HTML could take for syntax becomes an entity code. */
 function escaped(text: string): string {
   const isKeyword = /wrap:|style|classDef/.test(text);
   const special = isKeyword ? /[^\p{L}\p{N} .,]/gu : /[^\p{L}\p{N} .,:?!()'"×…’–/_-]/gu;

@@ -16,16 +16,19 @@ export interface Beat {
   ms: number;
 }
 
-/** Twenty frames a second while a message travels. A GIF counts in hundredths. */
+/**
+ * The shortest time that an image is shown: twenty a second while a message travels. A GIF counts in
+ * hundredths.
+ */
 const TICK_MS = 50;
 /** In a wait, the clock and the client's request change this often. */
 const WAIT_MS = 800;
-/** While requests are drawn as dots. */
+/** How often the image changes while requests are drawn as dots. */
 const DOTS_MS = 100;
-/** The first picture can be read, and the outcome stays. */
+/** How long the first image is held, so that it can be read, and how long the last one stays. */
 const FIRST_MS = 1200;
 const LAST_MS = 4000;
-/** What is left of a wait in which nothing happens. */
+/** A wait in which nothing happens is cut to this length. */
 const IDLE_MS = 1600;
 /** The time to read a mark's headline. */
 const readingMs = (headline: string): number => Math.min(LAST_MS, 1200 + TICK_MS * headline.length);
@@ -36,7 +39,10 @@ export const startOf = ({ timeline, view }: FigureRun, end: number): number =>
     timeline.filter(({ at, action }) => at <= end && action.type !== 'socket' && !view?.setUp?.includes(at)),
   );
 
-/** A message that decides something is under way, or another one that is drawn, while time is slow enough to follow it. */
+/**
+ * Whether a message in flight should be animated: one that decides something, or another drawn one if time is
+ * slow enough to follow it.
+ */
 function isTravelling({ flights, at, speed }: Frame): boolean {
   for (let i = 0; i < flights.length; i += flightStride) {
     const [, , number = 0, sentAt = 0, arrivesAt = 0, suspicion] = flights.subarray(i, i + flightStride);
@@ -47,7 +53,7 @@ function isTravelling({ flights, at, speed }: Frame): boolean {
   return false;
 }
 
-/** What a person has asked, and what has come of it. */
+/** Returns a key that changes with a person's requests, their replies and the followed key. */
 const askedIn = ({ exchanges, keyView }: Frame): string =>
   JSON.stringify([exchanges.filter(({ client }) => !isWorkloadName(client)), keyView]);
 
@@ -61,7 +67,7 @@ interface Span {
   readonly marks?: readonly Mark[];
 }
 
-/** Gives each mark with a headline a frame of its own, which stands until that is read. */
+/** Gives each mark with a headline an image of its own, which is held long enough to read it. */
 function withMarks(beats: readonly Beat[], { from, until, marks = [] }: Span): readonly Beat[] {
   const durations = new Map(beats.map(({ at, ms }) => [at, ms]));
   for (const { at, headline } of marks)
@@ -70,10 +76,10 @@ function withMarks(beats: readonly Beat[], { from, until, marks = [] }: Span): r
   return [...durations].map(([at, ms]) => ({ at, ms })).toSorted((a, b) => a.at - b.at);
 }
 
-/** A frame counts as held from this length. */
+/** An image that is shown at least this long counts as held. */
 const HELD_MS = 1000;
 
-/** Moves each hold to where `restOf` says. The frames on the way stay. */
+/** Moves each hold to the instant that `restOf` returns. The images on the way stay. */
 export function restingOnResults(beats: readonly Beat[], restOf: (at: number) => number): readonly Beat[] {
   const durations = new Map(beats.map(({ at, ms }) => [at, ms]));
   for (const { at, ms } of beats.slice(1)) {
@@ -83,7 +89,10 @@ export function restingOnResults(beats: readonly Beat[], restOf: (at: number) =>
   return [...durations].map(([at, ms]) => ({ at, ms })).toSorted((a, b) => a.at - b.at);
 }
 
-/** Null if it would last longer than the limit. */
+/**
+ * Plays the run, and returns the instants to draw with their durations. Null if the figure would last longer
+ * than the limit.
+ */
 export function* beatsOf(watcher: Watcher, span: Span): Work<readonly Beat[] | null> {
   const { from, until, hasDots = false, marks = [] } = span;
   let before = yield* watcher.play(from, until);

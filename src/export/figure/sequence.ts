@@ -18,7 +18,7 @@ import { watch } from './watch';
 import type { Work } from './work';
 
 const FONT_SIZE = 13;
-/** Rows are this close before the figure grows, px. */
+/** The height into which rows are fitted before the figure grows, px. */
 const USUAL_HEIGHT = 620;
 
 const layerIn = (sheet: SheetElement) => select(sheet as unknown as SVGGElement).append('g');

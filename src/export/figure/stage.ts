@@ -28,7 +28,7 @@ interface Shot extends Pick<Drawing, 'layers' | 'patterned'>, Pick<Moment, 'at' 
 
 const USUAL_HEIGHT = 440;
 
-/** px. `last` is the moment at which the picture ends. */
+/** Returns the height of the stage in a figure, px. `last` is the moment at which the picture ends. */
 function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions, view: StageView): number {
   if (!bare) return USUAL_HEIGHT;
   const nodes = last.nodes.filter(({ name }) => only?.includes(name) ?? true);
@@ -37,14 +37,20 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
   return view.bareHeight({ nodes, data: last.data, isParted, isEmpty });
 }
 
-/** `height` is that of the stage, px. */
+/**
+ * Returns the functions that draw single moments of a figure, and print them as a file. `height` is that of
+ * the stage, px.
+ */
 function createStudio(options: FigureOptions, watcher: Watcher, height: number, view: StageView) {
   const { words, theme = 'light', only } = options;
   const width = widthOf(options);
   const isBare = options.bare === true;
   const printer = stagePrinter(theme);
   const draw = createDrawer({ width, height }, printer, view);
-  /** `moment` is the watcher's last one. A view knows from its first drawing which data it has room for. */
+  /**
+   * Draws the watcher's last moment. A view may be drawn twice, since the first drawing tells which data it
+   * has room for.
+   */
   function* shoot(moment: Moment, isEnd = true): Work<Shot> {
     const { at, hash } = moment;
     const news = saidAt(moment, words, isEnd);
@@ -61,7 +67,10 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
       : first;
     return { at, hash, said, versions, layers, patterned, seen: seenIn(scene, input) };
   }
-  /** `head` is the room above the stage. */
+  /**
+   * Returns the figure's size, and functions that print its texts and files. `head` is the room above the
+   * stage, px.
+   */
   function sheet(head: number) {
     const size = { width, height: head + height + footHeight(options) };
     const texts = ({ said, at, versions }: Shot): string[] =>

@@ -10,7 +10,7 @@ import type { Frame } from '../../worker/protocol';
 import { shownClients, shownExchanges } from '../../worker/messages/wording';
 import type { Message, Work } from './work';
 
-/** A shared run is one, and so is the triple of a transcript. */
+/** The run to draw. A shared run fits this type, and so does the triple of a transcript. */
 export interface WatchedRun {
   readonly config: Config;
   readonly seed: number;
@@ -24,14 +24,14 @@ export interface Moment extends Pick<
   'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges' | 'clientDetails'
 > {
   readonly known: Known;
-  /** In the whole run. */
+  /** The number of lost writes in the whole run. */
   readonly writesLost: number;
   readonly keyView: KeyView | null;
   readonly hash: string | null;
 }
 
 export interface Watcher {
-  /** `timeline` replaces the run's own from now on. */
+  /** Jumps to an instant, and returns its state. `timeline` replaces the run's own from now on. */
   momentAt(at: number, timeline?: readonly TimedAction[]): Work<Moment>;
   /** The data of the last moment, with what a view wants. */
   dataWith(wanted: DataWanted): Work<Moment['data']>;
@@ -41,7 +41,10 @@ export interface Watcher {
 
 const JUMP_TICK_MS = 100;
 
-/** `follow` is a key, as bytes. One watcher belongs to one piece of work. */
+/**
+ * Creates a watcher, which reads a run's state at any instant. `follow` is a key, as bytes. Each piece of
+ * work needs its own.
+ */
 export function watch(run: WatchedRun, follow: string | null): Watcher {
   const { seed, timeline } = run;
   let { config } = run;
@@ -49,7 +52,10 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
     { type: 'open', config, seed, timeline, from: 0 },
     { type: 'follow', key: follow },
   ];
-  /** The frame at the end of a jump is complete. Only the configuration, which changes in the lab, is not sent again. */
+  /**
+   * Sends messages, and ticks until the jump has ended. That last frame is complete, except for the
+   * configuration, which changes in the lab and is not sent again.
+   */
   function* jump(...messages: Message[]): Work<Frame> {
     let waiting = [...opening.splice(0), ...messages];
     for (;;) {

@@ -24,7 +24,10 @@ function send(receive: (message: ToWorker) => void, { messages, elapsed }: Step)
   for (const message of [...messages, { type: 'tick', elapsed } as const]) receive({ ...message, run: 1 });
 }
 
-/** The host's clock stands still, so the result does not depend on the speed of the computer. */
+/**
+ * Runs the work synchronously on an engine of its own. The host's clock is stopped, so the result does not
+ * depend on the computer's speed.
+ */
 export function carryOut<T>(work: Work<T>): T {
   const answers: FromWorker[] = [];
   const wall = { now: () => 0, sliceMs: Infinity, share: 0 };
@@ -41,7 +44,10 @@ export function carryOut<T>(work: Work<T>): T {
   return step.value;
 }
 
-/** Takes the engine over. Rejects with the signal's reason when that is aborted. */
+/**
+ * Runs the work on a remote engine, whose listener it replaces. Rejects with the signal's reason when that is
+ * aborted.
+ */
 export async function carryOutOn<T>(engine: Remote, work: Work<T>, signal: AbortSignal): Promise<T> {
   let hear = (_: FromWorker): void => undefined;
   engine.listen((answer) => hear(answer));

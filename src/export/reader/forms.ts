@@ -1,15 +1,18 @@
-// Finds the figures in a text: code blocks, elements, frames and links. Pure.
+// Finds the figures in a text: code blocks, elements, iframes and links. Pure.
 // Boundary: unpacks nothing, and does not look into a transcript.
 import { beginsWithWorld, linesOf, unfenced } from '../../runs/transcript';
 import { isFirstWord } from '../../runs/transcript/tidyText';
 
 export type Form =
-  /** `line` is that of the opening fence, from 1. */
+  /** A Markdown code block. `line` is that of the opening fence, from 1. */
   | { readonly form: 'block'; readonly text: string; readonly info: string; readonly line: number }
   | { readonly form: 'element'; readonly text: string; readonly search: string }
-  /** `hash` is without its #. A `runLink` is the playground's own, and has no choices for a figure. */
+  /**
+   * A link, with its `hash` without the #. A `runLink` is the playground's own, and has no choices for a
+   * figure.
+   */
   | { readonly form: 'link' | 'runLink'; readonly hash: string; readonly search: string }
-  /** A `reference` is an element or a frame that only names a scenario or a file. */
+  /** Forms without a run. A `reference` is an element or an iframe that only names a scenario or a file. */
   | { readonly form: 'picture' | 'reference' };
 
 const OPENING = /^(\s*(?:>\s*){0,9})(`{3,}|~{3,})\s*hashslot(?:\s(.*))?$/i;
@@ -48,7 +51,7 @@ const unescapeHtml = (text: string): string =>
       code ? String.fromCodePoint(Number(`0${code}`)) : (entities[name ?? ''] ?? whole),
   );
 
-/** Without the indentation of the HTML around it. */
+/** Removes the indentation that a transcript has from the surrounding HTML. */
 function dedented(text: string): string {
   const [first = '', ...rest] = linesOf(text.trimEnd());
   const least = rest.reduce((min, line) => (line.trim() ? Math.min(min, line.search(/\S/)) : min), Infinity);
@@ -57,7 +60,7 @@ function dedented(text: string): string {
 
 const ATTRIBUTE = /\s*([^\s=<>"'/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|[“”]([^”]{0,9999})”|([^\s>"']+)))?/gy;
 
-/** `html` begins after the name of the tag. */
+/** Reads a `<hashslot-player>` element. `html` begins after the name of the tag. */
 function elementOf(html: string): Form {
   const values = new URLSearchParams();
   for (const [, name = '', double, single, curly, bare] of html.matchAll(ATTRIBUTE))
@@ -76,11 +79,14 @@ function elementOf(html: string): Form {
 }
 
 const HASH = /(?:^|#)(?=[dfj]1(?::|%(?:25)*3a))/i;
-/** So much of a hash has its length and its checksum. */
+/** How many characters of a hash identify it: they contain its length and its checksum. */
 const IDENTITY = 12;
 const LONGEST_ADDRESS = 8000;
 
-/** Mail may have broken a link into lines, so its hash goes on to the next link. The codec knows where it ends. */
+/**
+ * Finds the distinct links in a text. Mail may have broken one into lines, so its hash goes on to the next
+ * link; the codec knows where it ends.
+ */
 function linksIn(text: string): Form[] {
   const parts = text.replace(/^(?=[dfj]1[:%])/i, '#').split(HASH);
   const links = parts.slice(1).map((hash, i): [string, Form] => {
@@ -101,13 +107,19 @@ function linksIn(text: string): Form[] {
 
 const PICTURE = /^(?:<[?!][^>]*>\s*){0,9}<svg[\s>]|^sequenceDiagram\s/;
 
-/** A line of a transcript may have a link or HTML as a value, and a comment may name its source. */
+/**
+ * Whether a line belongs to a transcript. Links or HTML in it are then values, or a comment that names its
+ * source.
+ */
 const isOfTranscript = (line: string): boolean => {
   const [word = ''] = line.trimStart().split(/\s/, 1);
   return isFirstWord(word) || word === '#' || word === '$';
 };
 
-/** All of the first kind that the text has. None in a transcript, in lines of one, or in a run file. */
+/**
+ * Returns all figures of the first kind that a text has. There are none in a transcript, in lines of one, or
+ * in a run file.
+ */
 export function formsIn(whole: string): readonly Form[] {
   const lines = linesOf(whole);
   const text = lines.join('\n').trim();
@@ -125,7 +137,10 @@ export function formsIn(whole: string): readonly Form[] {
   return links.length === 0 && /^<iframe\s/i.test(text) ? [{ form: 'reference' }] : links;
 }
 
-/** For the playground and the command line, which have their own readers for transcripts, lessons and shared runs. */
+/**
+ * Returns the figures in a text, except in transcripts, lessons and shared runs. The playground and the
+ * command line have their own readers for those.
+ */
 export const figuresIn = (text: string): readonly Form[] =>
   beginsWithWorld(text) || /^ *[`~]{3,} *world\b/m.test(text)
     ? []

@@ -30,7 +30,7 @@ export interface WrittenFigure {
 
 export type ReadFigure = WrittenFigure | { readonly run: SharedRun; readonly options: Options };
 
-/** A live figure ignores the others, too. */
+/** Returns the valid figure options in a query string. A live figure ignores the others, too. */
 const optionsIn = (search: string): Options =>
   Object.fromEntries(
     [...new URLSearchParams(search)].filter(
@@ -46,7 +46,10 @@ export function readBlock(text: string, info: string, line = 0): WrittenFigure {
   return { text, options, linesBefore: line };
 }
 
-/** A code block has no option for the version, so that goes into the text. */
+/**
+ * Combines a transcript with the options in a query string. A code block has no option for the version, so
+ * that goes into the text.
+ */
 function written(text: string, search: string): WrittenFigure {
   const { version } = parseQuery(search);
   return { text: withSettings(text, version ? [['version', version]] : []), options: optionsIn(search) };

@@ -7,7 +7,7 @@ import { signPlaces } from './signs';
 
 export interface Thumbnails {
   readonly size: typeof SIZE;
-  /** SVG files. With the fragment #dark they are dark. */
+  /** The SVG file of each topic. With the fragment #dark it is dark. */
   readonly pictures: Readonly<Record<TopicName, string>>;
   readonly signs: Readonly<Record<Sign, { readonly topic: TopicName; readonly viewBox: string }>>;
 }

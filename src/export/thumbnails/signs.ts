@@ -38,7 +38,7 @@ const leftOf =
     return { left: x - r - 24, right: x - r - 1, top: y - 16, bottom: y + 20 };
   };
 
-/** On the way from the ring's middle to a node. `radius` is in radii of the ring. */
+/** Finds a box on the line from the ring's middle to a node. `radius` is in radii of the ring. */
 const towards =
   (name: string, radius: number, size: number): Find =>
   (scene) => {

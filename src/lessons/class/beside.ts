@@ -2,18 +2,20 @@
 
 /** A line of a pasted list, split at its links: there is one piece of text more than there are links. */
 export interface SplitLine {
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line: number;
   readonly pieces: readonly string[];
 }
 
-/** Whose link it is. With `near`, that is unclear, and these texts are around it. */
+/** The name beside a link. If it is unclear whose link it is, `near` has the surrounding texts instead. */
 export interface Owner {
   readonly beside: string;
   readonly near?: readonly string[];
 }
 
-/** Without addresses, tags and the signs of tables, lists and Markdown. */
+/**
+ * Strips URLs, tags and the signs of tables, lists and Markdown from a text. Cells are joined with commas.
+ */
 export const wordsOf = (text: string): string =>
   text
     .replaceAll(/https?:\/\/[^\s,;|"<>]*|<[^<>]*>|[[\]<>"*`]/g, ' ')
@@ -26,7 +28,7 @@ export const wordsOf = (text: string): string =>
 const trimmed = (cell: string): string => cell.replace(/^[\s:>–-]+|(?<![\s:–-])[\s:–-]+$/g, '');
 
 export const TIME = '(?:오[전후] ?)?\\d{1,2}:\\d\\d(?::\\d\\d)?(?:\\s?[ap]\\.?m\\b\\.?)?';
-/** Times and dates; and "my" where it is not the name My. */
+/** Matches times and dates, and "my" where it is not the name My. */
 const STAMP = new RegExp(`(?:(?<=\\d)T)?${TIME}|\\d{1,4}[년월일]|\\bmy (?=link|run|homework)`, 'gi');
 
 /** What people and forms write beside a link, other than a name. */
@@ -47,7 +49,10 @@ export const nameWordsIn = (text: string): readonly string[] =>
       .match(/[\p{L}\p{M}]+/gu) ?? []
   ).filter((word) => !labels.has(word));
 
-/** A number may stand for a student, unless it is part of a date or counts the items of a list. */
+/**
+ * Whether a text has a name, or a number that may mean a student. Dates and the numbering of a list do not
+ * count.
+ */
 export function hasName(text: string): boolean {
   const words = wordsOf(text);
   return nameWordsIn(words).length > 0 || /(?:^|\s)\d+(?:,|\s|$)/.test(words.replaceAll(STAMP, ' '));
@@ -56,11 +61,16 @@ export function hasName(text: string): boolean {
 const HEADING =
   /(?:^|[,;|\t]) *"?(?:(?:full |first |last |student )?name|student|link|이름|성명|링크)"? *(?:[,;|\t]|$)/i;
 
-/** The first line of a table that can be a student's. Titles and notes may stand above its headings. */
+/**
+ * Returns the index of the first line below a table's headings, or 0 without any. Titles and notes may come
+ * before them.
+ */
 export const firstEntry = (lines: readonly string[]): number =>
   lines.findIndex((line) => HEADING.test(line.slice(0, 1000)) && !/\d/.test(line)) + 1;
 
-/** For a link between these texts. Without any text, it has no name and nothing is unclear. */
+/**
+ * Returns an unclear owner for a link between these texts. If none has a name, the link simply has no owner.
+ */
 export function unclear(...texts: readonly (string | undefined)[]): Owner {
   const near = texts.flatMap((text) => (text !== undefined && hasName(text) ? [wordsOf(text)] : []));
   return near.length > 0 ? { beside: '', near } : { beside: '' };

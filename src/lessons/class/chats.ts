@@ -5,9 +5,11 @@ import type { SplitLine } from './beside';
 
 export interface Message {
   readonly sender: string;
-  /** The sender has a line of its own, so this may also be a list with names below the links. */
+  /**
+   * Whether the sender has a line of its own. The text may then also be a list with names below the links.
+   */
   readonly isAbove: boolean;
-  /** The first line has the sender, and may have links. */
+  /** The message's lines. The first has the sender, and may have links. */
   readonly lines: SplitLine[];
 }
 
@@ -17,7 +19,7 @@ const MAIL = /^(?:From|보낸 ?사람): /i;
 const LONGEST_HEAD = 200;
 const anyOf = (...forms: readonly string[]) => new RegExp(`^(?:${forms.join('|')})`, 'i');
 
-/** The message goes on in the same line. */
+/** Matches a message header that the text follows on the same line. */
 const IN_FRONT = anyOf(
   `\\[[^\\]]+\\] \\[${TIME}\\]`, // KakaoTalk on a PC
   `\\[?${DATE},? ${TIME}(?:\\]|, | -)[^:,\\t]+:`, // KakaoTalk on a phone, WhatsApp
@@ -35,7 +37,10 @@ const headOf = (line: SplitLine | undefined): string => line?.pieces[0]?.slice(0
 const isTime = (line: SplitLine | undefined): boolean =>
   line?.pieces.length === 1 && ONLY_TIME.test(headOf(line));
 
-/** Slack puts the time below the sender. The sender's next messages have only a shorter time, which is not indented. */
+/**
+ * Returns the sender if a line has only a message header, or else null. Slack puts the time below the sender;
+ * that sender's next messages have only a shorter time, which is not indented.
+ */
 function senderAbove(line: SplitLine, next: SplitLine | undefined): string | null {
   const head = headOf(line);
   if (line.pieces.length > 1 || !hasName(head)) return null;
@@ -43,7 +48,10 @@ function senderAbove(line: SplitLine, next: SplitLine | undefined): string | nul
   return isTime(next) && /^\s|[ap]m|오[전후]/i.test(headOf(next)) ? wordsOf(`${head},${headOf(next)}`) : null;
 }
 
-/** `before` has the lines in front of the first message: all of them, if the text is no chat. */
+/**
+ * Splits lines into chat messages. `before` has the lines before the first message: all of them, if the text
+ * is no chat.
+ */
 export function messagesIn(lines: readonly SplitLine[]) {
   const before: SplitLine[] = [];
   const messages: Message[] = [];
@@ -72,7 +80,7 @@ function senderIn(message: Readonly<Record<string, unknown>>): string {
   return names.find((name): name is string => typeof name === 'string' && name !== '') ?? '';
 }
 
-/** An export as JSON, as a table with one message a line. Null for any other text. */
+/** Converts a chat's JSON export to a table with one message a line. Returns null for any other text. */
 export function tableOfExport(text: string): string | null {
   if (!/^\s*[[{]/.test(text)) return null;
   try {

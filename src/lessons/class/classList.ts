@@ -8,7 +8,10 @@ import { columnOf } from './columns';
 import type { Column } from './columns';
 import type { Student } from './roster';
 
-/** Spreadsheets save in the code page of their computer, so a file that is not Unicode is read in the likely one. */
+/**
+ * Decodes a class list. Spreadsheets save in their computer's code page, so a file that is not Unicode is
+ * read in the likely one.
+ */
 export function readClassFile(bytes: Uint8Array, encoding: string | null = null): string | NotText {
   const text = readText(bytes);
   if (!isNotText(text) || text.why !== 'encoding') return text;
@@ -27,7 +30,7 @@ export function readStudents(text: string): readonly Student[] {
   return isTable ? students : studentsInLines(lines.slice(firstEntry(lines)));
 }
 
-/** One student a line. A single line has commas between its students. */
+/** Reads one student from each line, or several from a single line with commas. */
 function studentsInLines(lines: readonly string[]): readonly Student[] {
   const cells = lines.length === 1 ? (lines[0] ?? '').split(/[,;]/) : [];
   const isOneLine = cells.length > 0 && cells.every((cell) => nameWordsIn(cell).length > 0);
@@ -36,12 +39,15 @@ function studentsInLines(lines: readonly string[]): readonly Student[] {
 
 const MAIL_ADDRESS = /(?<![^\s,;])[^\s,;@]+@[^\s,;]+/;
 const NUMBER = /(?<![\p{L}\d@.-])(\d{1,10})(?:번|\.0+|[.)])?(?![\p{L}\d@-])/gu;
-/** A longer number is a student ID, and no position on a list. */
+/** Whether a number is so long that it is a student ID, not a position on a list. */
 const isId = (number: number): boolean => number >= 10_000;
 
 const numbersIn = (text = ''): number[] => [...text.matchAll(NUMBER)].map(([, digits]) => Number(digits));
 
-/** A name with or without a number. Of two numbers, either may be the one that was given out. */
+/**
+ * Reads a student's name and number from a line. With two numbers, either may be the one that was given out,
+ * so neither is taken.
+ */
 function studentIn(whole: string): Student | null {
   const line = whole.replace(MAIL_ADDRESS, ' ');
   const numbers = numbersIn(line);
@@ -53,7 +59,7 @@ function studentIn(whole: string): Student | null {
   return { name, number: other === undefined ? number : null, id: numbers.find(isId) };
 }
 
-/** Runs of blanks separate the columns of a table that was copied from a page. */
+/** The possible separators of columns. Runs of spaces are those of a table that was copied from a page. */
 const separators = ['\t', ';', ',', '|', '  '];
 const MOST_TITLE_ROWS = 50;
 
@@ -84,12 +90,12 @@ function headingsIn(lines: readonly string[]): Headings | undefined {
 const rowsOf = (lines: readonly string[], separator: string): readonly (readonly string[])[] =>
   separator === '  ' ? lines.map((line) => line.trim().split(/ {2,}/)) : fromCsv(lines.join('\n'), separator);
 
-/** Sums, and the rows that Canvas adds to its grade book. */
+/** Matches rows that are not students: sums, and the rows that Canvas adds to its grade book. */
 const NO_STUDENT =
   /^(?:points possible|student, test|test student|(?:totals?|count|average|합계|총계|계|총원|총 ?인원|총|평균)(?![ ]?\p{L}).*|\d+ ?(?:students|명))$/iu;
 const STAFF = /teacher|instructor|professor|assistant|observer|designer|^ta\b|교수|교사|강사|조교/i;
 
-/** Spreadsheets write 1 also as 1.0 or 1E+00. */
+/** Parses a cell as a list of one whole number, or none. Spreadsheets write 1 also as 1.0 or 1E+00. */
 const numberCell = (cell = ''): number[] =>
   [Number(cell.replace(/^['#]|[번.]$/g, '') || NaN)].filter(
     (number) => Number.isSafeInteger(number) && number >= 0,
@@ -119,7 +125,10 @@ function studentsInTable(
     });
 }
 
-/** Beside a column for one half of the name, "Name" and "이름" are the other half, unless they have both. */
+/**
+ * Returns a row's full name. Beside a column for one half of it, "Name" and "이름" are the other half, unless
+ * they have both.
+ */
 function nameIn(cell: (column: Column) => string | undefined): string {
   const [whole = '', given, family] = [cell('name'), cell('first'), cell('last')];
   if (given === undefined && family === undefined) return whole;

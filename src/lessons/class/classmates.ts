@@ -25,7 +25,10 @@ export interface Likeness {
   readonly row: number;
 }
 
-/** Digits tell "Student 1" from "Student 2", but not those of a time or a date. */
+/**
+ * Returns the normalised name beside a link. Digits stay, to tell "Student 1" from "Student 2", but not those
+ * of a time or a date.
+ */
 const nameOf = ({ beside }: Author): string =>
   [...nameWordsIn(beside), ...(beside.match(/(?<=\p{L} ?)\d+(?![\d:./년월일-])/gu) ?? [])].join(' ');
 
@@ -33,7 +36,10 @@ const isSameNumber = (a: Author, b: Author): boolean => a.number !== null && a.n
 const isSameBrowser = (a: Author, b: Author): boolean => a.by !== undefined && a.by === b.by;
 const isSameName = (a: Author, b: Author): boolean => nameOf(a) !== '' && nameOf(a) === nameOf(b);
 
-/** In a chat, the sender comes first, and what she has written follows. */
+/**
+ * Whether two names may be the same: one is empty, or begins the other. Only the first cell counts, since in
+ * a chat the message follows the sender.
+ */
 function mayBeSameName(a: Author, b: Author): boolean {
   const [ours = '', theirs = ''] = [a, b].map((one) =>
     nameOf({ ...one, beside: one.beside.split(',')[0] ?? '' }),
@@ -43,7 +49,10 @@ function mayBeSameName(a: Author, b: Author): boolean {
   );
 }
 
-/** Two signs must agree, since each alone may be a mistake or a shared tablet. */
+/**
+ * Whether two links are by one student. Two of name, number and browser must agree, since each alone may be a
+ * mistake or a shared tablet.
+ */
 export function isSameStudent(a: Author, b: Author): boolean {
   if (a.number !== b.number && !isSameBrowser(a, b)) return false;
   if (isSameBrowser(a, b) && a.number === b.number && nameOf(a) === '' && nameOf(b) === '') return true;
@@ -52,7 +61,10 @@ export function isSameStudent(a: Author, b: Author): boolean {
   return isSameName(a, b) && (isSameBrowser(a, b) || isSameNumber(a, b) || isOld);
 }
 
-/** Time stands still until a student does something, so first actions come at the same instant. Later ones do so only in a copy. */
+/**
+ * Whether one run is a copy of the other. Time is paused until a student acts, so first actions always come
+ * at the same instant; later ones do so only in a copy.
+ */
 function isCopy(a: Submitted, b: Submitted): boolean {
   if (a.own.length === 0 || JSON.stringify(a.own) !== JSON.stringify(b.own)) return false;
   return new Set(a.own.map(({ at }) => at)).size > 1 || (a.seed === b.seed && a.at === b.at && a.by === b.by);
@@ -66,7 +78,7 @@ const tests = [
   ['sameName', isSameName],
 ] as const;
 
-/** The strongest one, if any. */
+/** Returns the strongest likeness to an earlier submission, as a list of one or none. */
 export function likenessOf(work: Submitted, earlier: readonly Submitted[]): readonly Likeness[] {
   for (const [kind, isAlike] of tests) {
     const alike = earlier.filter((each) => isAlike(work, each));

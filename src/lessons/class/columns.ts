@@ -5,7 +5,7 @@ const OWNER = '(?:students?|learners?|pupils?|participants?|legal|official|학�
 const FIRST = '(?:first(?:names?)?|givennames?|forenames?)';
 const LAST = '(?:last(?:names?)?|familyname|surname)';
 
-/** Without blanks and signs. The first that fits counts. */
+/** The pattern of each column's heading, without spaces and signs. The first that fits counts. */
 const headings = {
   first: `${OWNER}${FIRST}|name(?:first|given)|이름firstname`,
   last: `${OWNER}(?:${LAST}|성|성씨)|name(?:last|family)`,
@@ -24,7 +24,10 @@ const patterns = Object.entries(headings).map(
   ([column, words]) => [column as Column, new RegExp(`^(?:${words})$`)] as const,
 );
 
-/** A heading may be in two languages, or have a remark in brackets: "성명(Name)", "Name (English)". */
+/**
+ * Returns the column that a heading names, or null. It may be in two languages, or have a remark in brackets:
+ * "성명(Name)", "Name (English)".
+ */
 export function columnOf(heading: string): Column | null {
   const text = heading.slice(0, 200).toLowerCase();
   const words = [text, ...text.split(/[(/[\n]/, 1)].map((each) => each.replaceAll(/[^\p{L}\d#]/gu, ''));

@@ -3,7 +3,10 @@
 import { crc32 } from '../../runs/share/crc32';
 import type { Lesson } from '../lesson';
 
-/** Of the worlds, events, questions, answers and goals. Other text, and all white space, may change. The lesson is as written, not rotated. */
+/**
+ * Returns a checksum of a lesson's worlds, events, questions, answers and goals. Other text, and all white
+ * space, may change. Pass the lesson as written, not rotated.
+ */
 export function fingerprintOf({ parts, rotation = [] }: Lesson): string {
   const texts = parts.flatMap(({ world, steps }) => [
     world.lines.join(''),

@@ -18,7 +18,10 @@ export interface GoalRemark {
     /** The run does not begin as the part does: another world, or its own actions are missing. */
     | 'otherWorld'
     | 'otherBeginning'
-    /** The run comes to another hash than it says, under the same rules or under those of another release. */
+    /**
+     * Replaying gives another hash than the link states, under the same rules or under those of another
+     * release.
+     */
     | 'otherHash'
     | 'otherRules'
     /** The goal has a number that was counted differently then. */
@@ -32,7 +35,10 @@ export interface Played {
   readonly remarks: readonly GoalRemark[];
 }
 
-/** `step` is the name of the task's step, if the link has it. */
+/**
+ * Replays a handed-in run, and says whether it reaches its goal. `step` is the name of the task's step, if
+ * the link has it.
+ */
 export async function play(
   part: RubricPart,
   step: string | null,
@@ -76,7 +82,10 @@ export async function play(
   return { goal: goal(), own, remarks: kinds.flatMap((kind) => (kind ? [{ kind }] : [])) };
 }
 
-/** These cannot be computed any more as they were before service was judged by clients. `unserved` can. */
+/**
+ * Quantities that can no longer be computed as they were before service was judged by clients. `unserved`
+ * still can.
+ */
 const redefined: ReadonlySet<string> = new Set(['outage', 'at-risk']);
 
 const asMeantBy = ({ rules }: SharedRun, fact: Fact): Fact =>
@@ -121,7 +130,10 @@ const firstOther = ({ timeline }: Triple, done: readonly TimedAction[], timesCou
       JSON.stringify(action) !== JSON.stringify(done[i]?.action) || (timesCount && at !== done[i]?.at),
   );
 
-/** The student's actions after today's beginning, as long after its last action as they were. */
+/**
+ * Moves the student's actions in time, so that they follow today's beginning of the task with the same delay
+ * as before.
+ */
 function rebased(run: SharedRun, { timeline }: Triple, own: readonly TimedAction[]): SharedRun {
   const shift = (timeline.at(-1)?.at ?? 0) - (run.timeline[timeline.length - 1]?.at ?? 0);
   const moved = own.map(({ at, action }) => ({ at: (at + shift) as Instant, action }));

@@ -14,7 +14,7 @@ export interface Task {
   readonly part: string | number;
   /** The answer (its name, or from 0) that was chosen for each question of the lesson, in order; null: none. */
   readonly said: readonly (string | number | null)[];
-  /** Of an own lesson. */
+  /** The checksum that identifies a teacher's own lesson. */
   readonly fingerprint?: string;
   /** A random mark of the student's browser. Links of earlier releases have none, and their number is the seed of their run. */
   readonly by?: string;
@@ -24,9 +24,9 @@ export interface Task {
   readonly formerNumber?: number;
   /** The step, from 1, at which work without a run of a task was handed in. */
   readonly leftAt?: number;
-  /** The student has looked at the solution. */
+  /** Whether the student has looked at the solution. */
   readonly hasSeen?: boolean;
-  /** Work on this lesson was erased in this browser, to begin as a new student. */
+  /** Whether work on this lesson was erased in this browser, to begin as a new student. */
   readonly isAnew?: boolean;
 }
 
@@ -46,13 +46,16 @@ export function lessonAddress(page: string, id: string, isNumbered: boolean): st
   return `${page.split(/[?#]/)[0]}${query && `?${query}`}${isOwn ? `#${id}` : ''}`;
 }
 
-/** `page` is the address of the page. Null when the run is too large for a link. */
+/**
+ * Returns the link that a student hands in, or null if the run is too large for one. `page` is the address of
+ * the page.
+ */
 export async function printHandedIn(page: string, task: Task, run: SharedRun): Promise<string | null> {
   const link = await printLink(run);
   return link && handedInAddress(page, task, link);
 }
 
-/** `link` is the run, as codec.ts prints it. */
+/** Builds the hand-in URL from the page's address and the task. `link` is the run, as codec.ts prints it. */
 export function handedInAddress(page: string, task: Task, link: string): string {
   const { lesson, version, part, said } = task;
   const fields = {
@@ -73,7 +76,7 @@ export function handedInAddress(page: string, task: Task, link: string): string 
   return `${page.split(/[?#]/)[0]}?${query.join('&')}#${link}`;
 }
 
-/** `query` is that of a link. Null when it names no task. */
+/** Reads the task from the query string of a handed-in link. Returns null if it names none. */
 export function readTask(query: string): Task | null {
   const input = new URLSearchParams(query);
   const [, lesson = '', word = ''] = /^([\w-]+)\.([\w-]+)$/.exec(input.get('handed') ?? '') ?? [];

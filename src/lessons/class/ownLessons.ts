@@ -14,7 +14,10 @@ export interface OwnLesson {
 
 const LINK = /(?:^|[\s#]|%23)(l\d{1,3}(?::|%3a)\S*)/gi;
 
-/** The first thing that is wrong, or all lessons. */
+/**
+ * Reads a teacher's lessons from a text: one in Markdown, or any number as links. Returns the first error, if
+ * there is one.
+ */
 export async function ownLessonsIn(text: string): Promise<readonly OwnLesson[] | Mistake | ShareRefusal> {
   const whole = parseLesson(text);
   if (!isMistake(whole)) return [{ lesson: whole, text }];

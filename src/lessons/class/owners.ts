@@ -11,7 +11,7 @@ export interface Unlinked {
   readonly text: string;
 }
 
-/** One for each link, in the order of the text. */
+/** Returns the owner of each link in the order of the text, and the students' lines that have no link. */
 export function ownersOf(lines: readonly SplitLine[]): { owners: Owner[]; unlinked: Unlinked[] } {
   const { before, messages } = messagesIn(lines);
   if (messages.length === 0) return { owners: inList(lines), unlinked: unlinkedIn(lines) };
@@ -34,7 +34,7 @@ const hasLink = ({ pieces }: SplitLine): boolean => pieces.length > 1;
 const isEmpty = (line: SplitLine): boolean => !hasLink(line) && /^[\s>=_-]*$/.test(textOf(line));
 const each = (line: SplitLine, owner: Owner): Owner[] => line.pieces.slice(1).map(() => owner);
 
-/** A row of a table says whose it is even if that cell is empty. */
+/** Whether a line is a row of a table. Such a row decides the owner even if the name's cell is empty. */
 const isRow = (line: SplitLine): boolean =>
   hasLink(line)
     ? /[,;|]|\S\s?\t/.test(line.pieces[0] ?? '')
@@ -46,7 +46,10 @@ const ownOr = (line: SplitLine, owner: Owner): Owner[] => (isBare(line) ? each(l
 /** Texts and links in their order. A link is null. */
 type Sequence = readonly (string | null)[];
 
-/** Names are in front of their links if the sequence begins with a text and ends with a link, and behind them if it is the reverse. */
+/**
+ * Pairs each link with a name. Names come first if the sequence begins with a text and ends with a link, and
+ * follow their links if it is the reverse.
+ */
 function paired(items: Sequence): Owner[] {
   const links = items.flatMap((item, i) => (item === null ? [i] : []));
   const [begins, ends] = [items[0], items.at(-1)].map((item) => item !== null);
@@ -73,7 +76,10 @@ function inLine(line: SplitLine): Owner[] {
   return paired(pieces.flatMap((piece, i) => [...(i > 0 ? [null] : []), ...(hasName(piece) ? [piece] : [])]));
 }
 
-/** A line with a name and a link, or a row of a table, ends a stretch of loose names and links. */
+/**
+ * Returns the owners of the links in a list. A line with a name and a link, or a row of a table, ends a
+ * stretch of loose names and links.
+ */
 function inList(lines: readonly SplitLine[]): Owner[] {
   const owners: Owner[][] = [];
   let stretch: SplitLine[] = [];
@@ -88,7 +94,10 @@ function inList(lines: readonly SplitLine[]): Owner[] {
 const sequenceOf = (lines: readonly SplitLine[]): Sequence =>
   lines.flatMap((line) => (isText(line) ? [textOf(line)] : line.pieces.slice(1).map(() => null)));
 
-/** Empty lines group a name with its link, unless they leave a link alone. */
+/**
+ * Returns the owners of links that have lines of their own. Empty lines group a name with its link, unless
+ * they leave a link alone.
+ */
 function inStretch(lines: readonly SplitLine[]): Owner[] {
   const paragraphs: SplitLine[][] = [[]];
   for (const line of lines)
@@ -111,7 +120,10 @@ function inStretch(lines: readonly SplitLine[]): Owner[] {
   });
 }
 
-/** Text among several links may be other people's names: a list that was forwarded, or one that follows the chat. */
+/**
+ * Returns the owners of a message's links, usually its sender. Text among several links makes that unclear:
+ * it may be the names of a forwarded list, or of one that follows the chat.
+ */
 function inMessage({ sender, lines }: Message): Owner[] {
   const first = lines.findIndex(hasLink);
   const between = lines.findLastIndex(isBare) > first ? lines.slice(first + 1).find(isText) : undefined;
@@ -124,7 +136,10 @@ function inMessage({ sender, lines }: Message): Owner[] {
 
 const MOST_NAME_WORDS = 5;
 
-/** Only in a list whose names are beside their links; in any other, a loose line may be anything. */
+/**
+ * Returns the lines that look like a student's but have no link. This works only if names are beside their
+ * links; in other lists, a loose line may be anything.
+ */
 function unlinkedIn(lines: readonly SplitLine[]): Unlinked[] {
   const first = lines.findIndex(hasLink);
   if (lines.some(isBare)) return [];

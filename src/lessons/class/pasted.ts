@@ -25,7 +25,7 @@ interface Row {
 // A sign of an address may be escaped, and its escape as well.
 const COLON = '(?::|%(?:25)*3a)';
 const DOT = '(?:\\.|%(?:25)*2e)';
-/** A link that was cut short may lack its payload. */
+/** Matches the fragment of a run's link. One that was cut short may lack its payload. */
 const LINK = new RegExp(`(?:#|%(?:25)*23)([dj]\\d{1,3}${COLON}([0-9a-z]{0,6})(?:${DOT}([\\w-]*))?)`, 'i');
 const LAST_LINK = new RegExp(`${LINK.source}\\s*$`, 'i');
 const HANDED = '[?&](?:handed)(?:=|%(?:25)*3d)';
@@ -56,7 +56,7 @@ export function readList(text: string): PastedList {
 export const linksIn = (text: string): readonly Pasted[] => readList(text).links;
 
 const BLOCK_END = /<\/(?:li|tr|p|div)>|<br ?\/?>/i;
-/** A name may stand in front of an address without a blank. */
+/** Matches a name that directly precedes a URL, without a space. */
 const IN_FRONT = /^(?:(?!(?:https?|file)(?::|%)).)*(?=https?|file)/i;
 
 /** The links of a line, and the texts around them. HTML and Markdown may have a link twice: as the target and as its text. */
@@ -84,7 +84,7 @@ function split(text: string) {
 const MOST_CELL_LINES = 30;
 const hasOddQuotes = (text: string): boolean => text.split('"').length % 2 === 0;
 
-/** A quoted cell of a CSV file may have line breaks. */
+/** Joins the lines of a quoted CSV cell that has line breaks. */
 function rejoinCells(rows: readonly Row[]): readonly Row[] {
   const all: Row[] = [];
   for (let i = 0; i < rows.length; i++) {
@@ -103,7 +103,7 @@ function rejoinCells(rows: readonly Row[]): readonly Row[] {
 
 const entities: Readonly<Record<string, string>> = { amp: '&', quot: '"', lt: '<', gt: '>', nbsp: ' ' };
 
-/** Without the escapes of HTML and Markdown, and of mail that was saved as a file (quoted-printable). */
+/** Removes the escapes of HTML and Markdown, and of mail that was saved as a file (quoted-printable). */
 function plain(text: string): string {
   const isQuoted = /handed=3D/i.test(text);
   const unquoted = isQuoted
@@ -127,7 +127,10 @@ function decoded(text: string): string | null {
   }
 }
 
-/** A payload says how long it is, so its next lines are known by their length. */
+/**
+ * Joins the lines of links that were wrapped. A payload states its length, which tells how many lines belong
+ * to it.
+ */
 function rejoinLines(rows: readonly Row[]): readonly Row[] {
   const all: Row[] = [];
   for (let i = 0; i < rows.length; i++) {
@@ -154,7 +157,9 @@ function linesOfHead(text: string, next: readonly Row[]): number {
   return 0;
 }
 
-/** No program breaks lines after less than 50 characters; 10 KB are 200 such lines. */
+/**
+ * The most lines of one wrapped link. No program wraps before 50 characters, and 10 KB are 200 such lines.
+ */
 const MOST_LINES = 400;
 const unindented = (row: Row | undefined): string => (row?.text ?? '').replace(/^[>\s]+/, '');
 

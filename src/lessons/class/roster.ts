@@ -37,7 +37,10 @@ export type Match =
 const joined = (words: readonly string[]): readonly string[] =>
   words.slice(1).flatMap((word, i) => [words[i] + word, word + words[i]]);
 
-/** Names match as whole words in any order. "Ada King" is not also "Ada". */
+/**
+ * Returns the students whose names are in a text, as whole words in any order. "Ada King" does not also match
+ * "Ada".
+ */
 function namedIn(beside: string, students: readonly Student[]): readonly Student[] {
   const words = nameWordsIn(beside);
   const known = new Set([...words, ...joined(words)]);

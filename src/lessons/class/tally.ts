@@ -43,7 +43,10 @@ export function lessonTitle(
   return lesson ? plainText(lesson.title) : verdict.lesson;
 }
 
-/** One for each lesson and version that has questions. `builtIn` has the words of today's lessons. */
+/**
+ * Counts the answers, with one result for each lesson and version that has questions. `builtIn` has the texts
+ * of today's lessons.
+ */
 export function tally(
   rows: readonly Row[],
   course: Pick<Course, 'versionsOf' | 'own'>,
@@ -75,11 +78,14 @@ export function tally(
   });
 }
 
-/** Links that a device has kept have no names. */
+/** Whether two links have the same number and no names, as do those that a device has kept. */
 const isSameByNumberAlone = (a: Author, b: Author): boolean =>
   a.number !== null && a.number === b.number && a.beside === '' && b.beside === '';
 
-/** A student with several links counts once, with the first answer to each question. */
+/**
+ * Adds a student's answers to the list. A student with several links counts once, with the first answer to
+ * each question.
+ */
 function add(sheet: Sheet, sheets: Sheet[]): void {
   const known = sheets.find((other) => isSameStudent(other, sheet) || isSameByNumberAlone(other, sheet));
   if (known) known.answers = known.answers.map((answer, i) => answer ?? sheet.answers[i] ?? null);
@@ -91,7 +97,10 @@ interface Worded {
   readonly answers: readonly { readonly text: string; readonly isRight: boolean }[];
 }
 
-/** The words of an earlier version are not kept. What is left of it has today's words, and the rest its name. */
+/**
+ * Returns the texts of a question and its answers. Those of earlier versions are not kept, so what still
+ * exists gets today's text, and the rest its name.
+ */
 function wordsOf(
   { name, answers = [] }: RubricStep,
   index: number,

@@ -24,13 +24,13 @@ export type WorkVerdict =
   | { readonly kind: 'refused'; readonly refusal: ShareRefusal }
   /** A shared run that was not handed in from a lesson. */
   | { readonly kind: 'noLesson' }
-  /** None of the lessons that count here. */
+  /** The link names a lesson or part that is not among those being marked. */
   | { readonly kind: 'unknownLesson'; readonly lesson: string; readonly part: Task['part'] }
   /** The lesson is known, but not in the version with which the work was made. */
   | { readonly kind: 'unknownVersion'; readonly lesson: string; readonly version: number }
   /** Work for an own lesson, but not for the one that was given; or, in an older link, not surely so. */
   | { readonly kind: 'otherLesson' }
-  /** Longer than an hour of virtual time. */
+  /** The run is longer than an hour of virtual time. */
   | { readonly kind: 'tooLong'; readonly at: number }
   /** The engine cannot replay it. */
   | { readonly kind: 'broken' }
@@ -40,9 +40,9 @@ export interface Judged {
   readonly kind: 'judged';
   readonly lesson: string;
   readonly version: number;
-  /** Of the own lesson by which it was judged. */
+  /** The checksum of the teacher's own lesson by which it was judged. */
   readonly fingerprint?: string;
-  /** Its position in that version, from 1. */
+  /** The part's position in that version, from 1. */
   readonly part: number;
   readonly seed: number;
   /** Whether the goal is reached at the end of the run. Null: the part has no task, or it cannot be judged. */
@@ -72,7 +72,7 @@ export type Remark =
   | Likeness;
 
 export interface Row extends Pick<Pasted, 'line' | 'beside' | 'near' | 'link'>, Author {
-  /** From 1. */
+  /** The row number, from 1. */
   readonly row: number;
   readonly verdict: WorkVerdict;
 }
@@ -86,7 +86,7 @@ export interface Course extends Roster {
 
 export const LONGEST_US = 3_600_000_000;
 
-/** One row for each link, as soon as it has been replayed. */
+/** Replays and judges each pasted link, and yields its row as soon as it is done. */
 export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGenerator<Row> {
   const isUsual = usualIn(pasted, course);
   const engine = memoized(course.engine);
@@ -117,7 +117,10 @@ export function checkNumber(row: Row, roster: Roster): Row {
   return { ...row, verdict: { ...verdict, remarks: [...verdict.remarks, { kind }] } };
 }
 
-/** In an older link it is the seed, but the lesson's own seed is also that of every student without a number. */
+/**
+ * Returns the student's number in a link, or null. In an older link it is the seed, unless that is the
+ * lesson's own, which every student without a number has.
+ */
 function numberOf(task: Task, run: SharedRun | null, course: Course): number | null {
   if (task.by !== undefined || !run) return task.number ?? null;
   const { part } = locate(task, course);
@@ -126,7 +129,9 @@ function numberOf(task: Task, run: SharedRun | null, course: Course): number | n
     : null;
 }
 
-/** Many runs of a class may begin in the same way. */
+/**
+ * Wraps an engine so that it caches the results of transcripts. Many runs of a class begin in the same way.
+ */
 function memoized(engine: Engine): Engine {
   const known = new Map<string, ReturnType<Engine['carryOut']>>();
   return {
@@ -170,14 +175,17 @@ interface Located {
   readonly part: RubricPart;
 }
 
-/** Of several, the first. */
+/** Returns the name that occurs most often; the first one in a tie. */
 function mostFrequent(names: readonly string[]): string | undefined {
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0];
 }
 
-/** Whether a link names the lesson that most links name, and their task if it has one. A task is the same in all versions. */
+/**
+ * Returns a test of whether a link names the lesson that most links name, and their task if it has one. A
+ * task is the same in all versions.
+ */
 function usualIn(pasted: readonly Pasted[], course: Course): (task: Task) => boolean {
   const lessonOf = (task: Task): string => {
     const located = locate(task, course);
@@ -255,7 +263,10 @@ async function judgeRun(
 const numberOfRun = ({ number }: Task, part: RubricPart, { seed }: SharedRun): number =>
   hasFixedSeed(part) ? (number ?? seed) : seed;
 
-/** The run of work that was handed in away from the task is the lesson's own, and is not replayed. */
+/**
+ * Replays a task's run, and judges its goal. Work that was handed in from another step has the lesson's own
+ * run, which is not replayed.
+ */
 async function playTask(
   task: Task,
   { rubric, part }: Located,

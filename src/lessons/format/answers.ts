@@ -14,7 +14,9 @@ export interface OpenQuestion {
 
 type Asking = Pick<Step, 'does'> & { readonly question: OpenQuestion | null };
 
-/** Editors turn the star into another bullet, or into a checkbox. */
+/**
+ * Matches the star that marks the right answer. Editors may turn it into another bullet, or into a checkbox.
+ */
 const RIGHT = /^(?:\\?[-*+]|\\?\[[xX]\\?\])\s+/;
 
 export function answer({ question, does }: Asking, segment: Segment, names: Set<string>): void {
@@ -36,7 +38,7 @@ export function answer({ question, does }: Asking, segment: Segment, names: Set<
   });
 }
 
-/** A single fact may have a comma in its value. */
+/** Parses the facts of an answer. It tries a single fact first, since that may have a comma in its value. */
 const factsOfAnswer: typeof factsIn = (text, before, place) => {
   try {
     return [writtenFact(text, before, place)];
@@ -46,7 +48,9 @@ const factsOfAnswer: typeof factsIn = (text, before, place) => {
   }
 };
 
-/** A `why:` line belongs to the answer above it. Before the first answer, it is the rest of a wrapped question. */
+/**
+ * Adds a `why:` line to the answer above it. Before the first answer, it is the rest of a wrapped question.
+ */
 export function explain(question: OpenQuestion | null, line: string, why: string): void {
   const last = question?.answers.at(-1);
   if (last?.why !== undefined) throw new Wrong(1, 'an answer has one why:');
@@ -54,7 +58,7 @@ export function explain(question: OpenQuestion | null, line: string, why: string
   else if (question) question.text += ` ${line}`;
 }
 
-/** Facts are on lines of their own, or with commas between them; a comma may also be in a number. */
+/** Parses facts that are separated by commas. A comma before three digits is part of a number. */
 export const factsIn = (
   text: string,
   before: number,
@@ -73,7 +77,7 @@ export function deadEnd(segment: Segment): DeadEnd {
   return { text: text.slice(begin, found?.index).trimEnd(), facts };
 }
 
-/** `before` is how many characters come before the fact. */
+/** Parses one fact, and records its position. `before` is how many characters come before it. */
 export function writtenFact(
   text: string,
   before: number,

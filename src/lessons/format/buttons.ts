@@ -7,7 +7,10 @@ import type { Segment } from './outline';
 
 const LIST = /^(?:[^`]*`[^`]+`)+[\s,]*$/;
 
-/** `check` gets each line with its column, and throws Wrong. */
+/**
+ * Parses a list of labelled buttons, or throws. `check` gets each transcript line with its column, and throws
+ * if it is invalid.
+ */
 export function readButtons(
   segment: Segment,
   check?: (code: string, column: number) => void,

@@ -17,7 +17,7 @@ export type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
   buttons: Button[];
   deadEnds: DeadEnd[];
   puzzle: OpenPuzzle | null;
-  /** A do block is still to come, or has come. */
+  /** Whether the step has a do block, even if that has not been read yet. */
   hasEvent: boolean;
 };
 export interface OpenPart {
@@ -33,7 +33,7 @@ export interface Draft {
   version: number;
   rotation?: Rotation;
   isTour?: true;
-  /** Each part begins in Shards. */
+  /** The view in which each part begins. */
   view?: Step['view'];
   readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
   readonly summary: string[];
@@ -46,12 +46,12 @@ export interface Draft {
 
 export interface Passage {
   readonly into: string[];
-  /** Of its first line. */
+  /** The indentation of its first line. */
   readonly indent: number;
   readonly nextLine: number;
 }
 
-/** Stays before the text that follows a comment on its line. Such a line alone makes no step. */
+/** The marker put before the text that follows a comment on its line. Such a line alone makes no step. */
 export const COMMENT = '<!---->';
 
 export function finish(
@@ -118,7 +118,7 @@ function finishStep(open: OpenStep): Step {
   return { ...step, challenge };
 }
 
-/** Any world: a line reads the same in each of them. */
+/** A world for checking the syntax of a block. A line parses the same in every world. */
 const SOME_WORLD: readonly Block[] = [{ line: 1, lines: ['cluster', ''] }];
 
 function check(block: Block, before = SOME_WORLD): void {

@@ -7,7 +7,7 @@ import { Wrong } from '../../runs/transcript/script';
 import type { Token } from '../../runs/transcript/script';
 import { versions } from '../../engine/versions';
 
-/** States that are said of something else, too, and how they are written. */
+/** The states that take an object, such as a master or a key, each with the object's pattern. */
 const objects: Readonly<Partial<Record<State, RegExp>>> = {
   replica: /^(?:n[1-9]\d*|[1-9]\d{3,4})$/,
   has: /^\S+$/,
@@ -15,11 +15,11 @@ const objects: Readonly<Partial<Record<State, RegExp>>> = {
   runs: new RegExp(`^(?:${versions.join('|').replaceAll('.', '\\.')})$`),
 };
 
-/** The lab names a server by its port. */
+/** Matches a process's name, or a port, by which the lab names a server. */
 const PROCESS = /^(?:[ns][1-9]\d*|[1-9]\d{3,4})$/;
 const COMPARISON = /^(=|!=|<|>|<=|>=)$/;
 
-/** A comparison, or a word. Editors escape signs of Markdown and HTML. */
+/** Matches a comparison or a word, also where an editor has escaped signs for Markdown or HTML. */
 const TOKEN = /\\?(?:[!<>=]=|[=<>≤≥≠])|&[lg]t;=?|(?:\\.|[^\s=<>!≤≥≠\\])+/g;
 const QUOTES = /^["'`“”‘’]+|["'`“”‘’]+$/g;
 const spellings: Readonly<Record<string, string>> = {
@@ -41,13 +41,13 @@ function tokensOf(text: string): readonly Token[] {
   return tokens.filter(({ text: word }, i) => i !== 1 || word !== 'is');
 }
 
-/** The fact as this page writes it, with one space between its words. */
+/** Normalises a fact's spelling, with one space between its words. */
 export const plainFact = (text: string): string =>
   tokensOf(text)
     .map((token) => token.text)
     .join(' ');
 
-/** Throws Wrong with the column, which counts from the beginning of `text`. */
+/** Parses a fact. Throws an error with the column, which counts from the beginning of `text`. */
 export function parseFact(text: string): Fact {
   const tokens = tokensOf(text);
   const [first, second] = tokens;

@@ -26,21 +26,27 @@ interface Context {
   readonly isInLink: boolean;
 }
 
-/** Headings and rules are markers of the lesson, and a line of HTML is text like any other. */
+/**
+ * Markdown constructs that are turned off in prose. Headings and rules are markers of the lesson, and a line
+ * of HTML is ordinary text.
+ */
 const notInProse = ['headingAtx', 'setextUnderline', 'thematicBreak', 'htmlFlow'];
 const notInLine = [...notInProse, 'list', 'blockQuote', 'codeFenced', 'codeIndented'];
 
-/** The parser's time grows with the square of the syntax characters: 5,000 nested lists take it nine seconds. */
+/**
+ * Limits beyond which text is shown unformatted. The parser's time grows with the square of the syntax
+ * characters: 5,000 nested lists take it nine seconds.
+ */
 const limits = { characters: 30_000, syntax: 1000, depth: 24 };
 const SYNTAX = /[*_[<>\n]|(?:[-+]|\d[.)])\s/g;
 
-/** `[spec]: https://…`, but not `[n1]: dead`, which is text. */
+/** Matches a link definition such as `[spec]: https://…`, but not `[n1]: dead`, which is text. */
 const DEFINITION = /^ {0,3}\[[^\]\n]+\]:[ \t]*(?=\S*?(?:\/|[.:?#]\w)).*/gm;
 export const definitionsIn = (text: string): string => text.match(DEFINITION)?.join('\n\n') ?? '';
 
 /**
- * CommonMark ends no emphasis between punctuation and a letter, as before the particle in `**마스터(n1)**가`. It takes a word joiner for a
- * letter, so one is put inside the stars while the text is parsed.
+ * The word joiner that is put inside the stars of emphasis while a text is parsed. CommonMark ends no
+ * emphasis between punctuation and a letter, as in `**마스터(n1)**가`, but takes the joiner for a letter.
  */
 const JOINER = '\u2060';
 const EMPHASIS = /\\.|`[^`]+`|\*\*(?!\*)(?:.\n?)+?\*\*|(?<!\S)\*(?!\s)[^*\n]+[^*\s]\*(?=\p{Lo})/gu;
@@ -61,19 +67,19 @@ const unwrapParagraph = (node: Markup): readonly Markup[] =>
 const textOf = (nodes: readonly Markup[]): string =>
   nodes.map((node) => (typeof node === 'string' ? node : textOf(node.children))).join('');
 
-/** Paragraphs, lists, quotations and code blocks. */
+/** Parses Markdown texts into paragraphs, lists, quotations and code blocks. */
 export const parseBlocks = (texts: readonly string[], links: Links = {}): readonly Markup[] =>
   parse(texts, notInProse, links).flat();
 
-/** The content of each line, such as a question and its answers. */
+/** Parses each text as inline Markdown, such as a question and its answers. */
 export const parseLines = (texts: readonly string[], links: Links = {}): readonly (readonly Markup[])[] =>
   parse(texts, notInLine, links).map((nodes) => nodes.flatMap(unwrapParagraph));
 
-/** For places that can hold no markup, such as the title of a tab. */
+/** Strips the Markdown from a text, for places that can hold no markup, such as the title of a tab. */
 export const plainText = (text: string, links: Links = {}): string =>
   parseLines(text.split('\n\n'), links).map(textOf).join(' ');
 
-/** Texts that are shown together share the limits. */
+/** Parses each text into markup. They are shown together, so they share the limits. */
 function parse(texts: readonly string[], disabled: string[], { definitions = '', root = '' }: Links) {
   let { characters, syntax } = limits;
   const prefix = definitions.length < characters ? addJoiners(definitions) : '';
@@ -145,7 +151,7 @@ function convert(node: Nodes, context: Context): Markup | readonly Markup[] {
   }
 }
 
-/** An image becomes a link to it. Null if the address is not safe. */
+/** Converts a link, or an image into a link to it. Returns null if the address is not safe. */
 function convertLink(node: Link | LinkReference | Image | ImageReference, context: Context) {
   const target =
     'url' in node ? node : context.targets.find(({ identifier }) => identifier === node.identifier);
@@ -161,7 +167,10 @@ function convertLink(node: Link | LinkReference | Image | ImageReference, contex
 
 const SITE = 'https://site.invalid';
 
-/** The browser's own parser decides what the scheme is. */
+/**
+ * Returns a link's address if it is relative, http, https or mailto, or else null. The browser's own parser
+ * decides what the scheme is.
+ */
 function safeUrl(url: string, root: string): string | null {
   try {
     const { protocol, origin, href } = new URL(url, SITE);

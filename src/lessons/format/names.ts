@@ -1,7 +1,7 @@
 // The stable names of steps and answers, written as {#name}. Source: docs/reference/lessons.md.
 import { Wrong } from '../../runs/transcript/script';
 
-/** A name begins with a letter, so that it is never taken for a position. */
+/** Whether a word is a valid name. It must begin with a letter, so that it is never taken for a position. */
 export const isName = (word: string): boolean => /^[a-z][a-z0-9-]{0,39}$/.test(word);
 
 /** Splits off the name at the end of a text, and adds it to `taken`. Anything else in braces stays text. */

@@ -2,7 +2,7 @@
 // Source: docs/reference/lessons.md. Boundary: parse.ts gives the markers their meaning, and markdown.ts reads the prose between them.
 import type { Mistake } from '../../runs/transcript';
 
-/** `$1` of a fence is its backticks, `$2` its name and `$3` its label. */
+/** Matches a code fence: `$1` is its backticks, `$2` its name and `$3` its label. */
 export const FENCE = /^(`{3,}|~{3,})\s*(\S*)\s*(.*)$/;
 export const blockNames = ['world', 'do', 'goal', 'solution'];
 
@@ -51,7 +51,7 @@ export interface Segment {
   readonly begin: number;
 }
 
-/** Thrown inside the parser only, with its position in the file. */
+/** A syntax error with its position in the file. It is thrown only inside the parser. */
 export class WrongLine extends Error {
   readonly mistake: Mistake;
   constructor(line: number, column: number, message: string) {

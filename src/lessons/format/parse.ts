@@ -14,13 +14,13 @@ import type { Segment } from './outline';
 import { readMoves } from './puzzle';
 import { parseRotation } from '../play/rotate';
 
-/** Four hundred times as long as a long lesson. */
+/** The most characters of a lesson: four hundred times as many as a long one has. */
 export const LONGEST = 1_000_000;
 
-/** Pages on the web put them between words. */
+/** Matches zero-width spaces and joiners, which web pages put between words. */
 const NO_WIDTH = /[\u200b\u2060]/g;
 
-/** Lines and columns are those of the text, from 1. */
+/** Parses a lesson, or returns its first mistake. Lines and columns count from 1. */
 export function parseLesson(text: string): Lesson | Mistake {
   if (text.length > LONGEST)
     return { line: 1, column: 1, message: `expected a lesson of at most ${LONGEST} characters` };
@@ -53,7 +53,7 @@ export function parseLesson(text: string): Lesson | Mistake {
   }
 }
 
-/** Those that a do block follows in the same step. */
+/** Returns the segments that a do block follows in the same step. */
 function segmentsBeforeEvents(segments: readonly Segment[]): ReadonlySet<Segment> {
   let isBefore = false;
   return new Set(
@@ -243,12 +243,18 @@ function skipComment(draft: Draft, text: string, open: Passage | null): void {
   else draft.into.push(COMMENT + rest);
 }
 
-/** A list item that ends with a fact is a misplaced answer. A hash tag such as {user} is no fact. */
+/**
+ * Matches a list item that ends with a fact, and so is a misplaced answer. A hash tag such as {user} is no
+ * fact.
+ */
 const ANSWER = /\{\s*(?:[ns]\d+ |[\w-]+ *[=!<>])[^{}]*\}(?: \{#[\w-]+\})?$/;
 
 const indentOf = (line = ''): number => line.length - line.trimStart().length;
 
-/** A blank line ends a hint. Other passages go on until the next marker. */
+/**
+ * Adds a segment to the open passage, or begins a new one. A blank line ends a hint; other passages go on
+ * until the next marker.
+ */
 function addProse(draft: Draft, { marker, line, lines }: Segment, open: Passage | null): void {
   const step = draft.parts.at(-1)?.steps.at(-1);
   if (step?.question?.answers.length && !step.hasEvent) draft.into = step.because; // below a question of knowledge
@@ -262,7 +268,10 @@ function addProse(draft: Draft, { marker, line, lines }: Segment, open: Passage 
   draft.open = { into, indent, nextLine: line + lines.length };
 }
 
-/** Also with a typo, which must not pass as a code block. Many languages are one letter from `do`, but have no label. */
+/**
+ * Whether a fence names one of our blocks, even with a typo, which must not pass as a code block. Many
+ * languages are one letter from `do`, but have no label.
+ */
 function isBlockName(name: string, label: string): boolean {
   if (name === 'do') return true;
   const typos = shortened(name.slice(0, 20));
@@ -281,7 +290,7 @@ function isAsking({ parts, into }: Draft): boolean {
   return step?.question != null && into !== step.because;
 }
 
-/** A heading may end with # signs. */
+/** Removes the # signs with which a heading may end. */
 const withoutEnd = (text: string): string => text.replace(/(?<!\s)\s+#+$/, '');
 
 function readTitle(draft: Draft, text: string, begin: number): void {
@@ -320,7 +329,7 @@ function readBlock(draft: Draft, { line, lines }: Segment, name: string, label: 
   }
 }
 
-/** What `hashslot run` has written into a block ends with it. */
+/** Adds a blank line to a block with results of `hashslot run`, so that these end with the block. */
 const withEnd = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => line.trimEnd() === '----') ? [...lines, ''] : lines;
 

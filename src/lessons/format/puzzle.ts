@@ -11,7 +11,7 @@ export const MOST_MOVES = 5;
 
 export type OpenPuzzle = Omit<Puzzle, 'best'>;
 
-/** moves (8s): `kill n1`, Write a key `client c1 SET a 1` */
+/** Parses the moves of a puzzle, such as: moves (8s): `kill n1`, Write a key `client c1 SET a 1` */
 export function readMoves(segment: Segment): OpenPuzzle {
   const { text } = segment;
   const waitUs = parseTime(text.slice(text.indexOf('(') + 1, text.indexOf(')')));
@@ -37,7 +37,7 @@ export function bestOf(moves: readonly Button[], { line, lines }: Block): readon
   return best;
 }
 
-/** Null unless the lesson begins with a puzzle. */
+/** Returns the puzzle with which a lesson begins, or null. */
 export const puzzleOf = ({ parts }: Lesson): Puzzle | null => parts[0]?.steps[0]?.challenge?.puzzle ?? null;
 
 /** Whether moves from a link could be a solution. */

@@ -11,7 +11,7 @@ const cellsOf = (line: string): Row =>
 
 const isRule = (cells: Row): boolean => cells.length > 0 && cells.every((cell) => /^:?-+:?$/.test(cell));
 
-/** Null unless the paragraph is a table. */
+/** Parses a Markdown table into its head and rows. Returns null if the paragraph is not one. */
 export function tableIn(paragraph: string): { readonly head: Row; readonly rows: readonly Row[] } | null {
   const [head = [], rule = [], ...rows] = paragraph.split('\n').map(cellsOf);
   return paragraph.startsWith('|') && isRule(rule) ? { head, rows } : null;

@@ -14,14 +14,17 @@ export interface Complaint extends Mistake {
   readonly seed: number;
 }
 
-/** What does not hold under this seed. */
+/** Runs a lesson with one seed, and returns the answers and goals that do not hold. */
 export function checkLesson(lesson: Lesson, seed: number): readonly Complaint[] {
   const { parts } = lessonFor(lesson, seed);
   const found = parts.flatMap((part) => runsOf(part).flatMap((steps) => checkSteps(part, steps, seed)));
   return found.map((mistake) => ({ ...mistake, seed }));
 }
 
-/** How many steps to run: all of them, and before that up to each challenge, whose solution no later step knows. */
+/**
+ * Returns the number of steps for each run that checks a part: one run up to each challenge, whose solution
+ * later steps do not include, and one of all steps.
+ */
 const runsOf = ({ steps }: Part): readonly number[] => [
   ...steps.slice(0, -1).flatMap(({ challenge }, i) => (challenge ? [i + 1] : [])),
   steps.length,

@@ -8,7 +8,7 @@ import { isTrue } from './check';
 import type { Lesson, Part } from '../lesson';
 import { scriptOf } from './script';
 
-/** Any solution of at most that many moves, or null. `index` is that of the puzzle's step. */
+/** Returns any solution of at most `most` moves, or null. `index` is that of the puzzle's step. */
 export function findSolution(part: Part, index: number, most: number): readonly number[] | null {
   const { goal = [], puzzle } = part.steps[index]?.challenge ?? {};
   const scriptWith = (moves: readonly number[]): Script => {
@@ -20,7 +20,7 @@ export function findSolution(part: Part, index: number, most: number): readonly 
   const moves = (puzzle?.moves ?? []).map((_, i) => scriptWith([i]).lines.slice(start.lines.length));
   const simulation = create(start.world.config, start.world.seed, {});
 
-  /** Carries out lines from where the simulation stands. */
+  /** Carries out lines from the simulation's present state, then tries up to `left` more moves. */
   function search(lines: Script['lines'], before: readonly Note[], left: number): readonly number[] | null {
     const notes = [...before];
     const finished = runTranscript(
@@ -47,7 +47,7 @@ export function findSolution(part: Part, index: number, most: number): readonly 
   return search(start.lines, [], most);
 }
 
-/** One for each puzzle that can be solved in fewer moves than its solution has. */
+/** Returns a mistake for each puzzle that can be solved in fewer moves than its solution has. */
 export const shortcutsIn = ({ parts }: Lesson): readonly Mistake[] =>
   parts.flatMap((part) =>
     part.steps.flatMap(({ challenge }, index) => {

@@ -13,7 +13,7 @@ const growing: ReadonlySet<string> = new Set<Quantity>([
   'outage',
 ]);
 
-/** Any other word counts notes. */
+/** Whether a count can only grow. A word that is not a quantity counts notes, and so does grow. */
 const grows = (count: string): boolean =>
   growing.has(count) || !(quantities as readonly string[]).includes(count);
 

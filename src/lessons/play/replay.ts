@@ -8,20 +8,20 @@ import type { Remote } from '../../worker/page/remote';
 
 export interface Replayed {
   readonly hash: string;
-  /** In the order in which they were asked. */
+  /** Whether each fact holds, in the order in which they were asked. */
   readonly holds: readonly boolean[];
 }
 
 export interface Engine {
   carryOut(script: Script): Promise<CarriedOut>;
-  /** The run at its instant. */
+  /** Replays a run up to its instant, and returns its hash and which facts hold there. */
   replay(run: SharedRun, facts: readonly Fact[]): Promise<Replayed>;
   close(): void;
 }
 
 type Answer<T extends FromWorker['type']> = Extract<FromWorker, { type: T }>;
 
-/** One question at a time. A panic of the engine is thrown. */
+/** Wraps a worker as an Engine. It takes one request at a time, and throws if the engine panics. */
 export function engineOver(remote: Remote): Engine {
   let onMessage: (message: FromWorker) => void = () => undefined;
   let runs = 0;
@@ -36,7 +36,7 @@ export function engineOver(remote: Remote): Engine {
       remote.send(message);
     });
 
-  /** A tick brings the run as far as it gets in a second. */
+  /** Ticks until the run has reached an instant. Each tick brings it as far as it gets in a second. */
   async function arrive(run: number, at: number): Promise<void> {
     const { frame } = await ask({ type: 'tick', run, elapsed: 1000 }, 'frame');
     if (frame.at < at || frame.behind) await arrive(run, at);

@@ -11,13 +11,16 @@ const NAME = /\b[ns][1-9]\d*\b/g;
 const particles = ['이 가', '을 를', '은 는', '과 와', '으로 로'].map((pair) => pair.split(' '));
 const WITH_PARTICLE = new RegExp(`(${NAME.source})(?:(${particles.flat().join('|')})(?![가-힣]))?`, 'g');
 
-/** A name ends in a digit, which is read in Korean. */
+/** Returns the form of a Korean particle that fits after a name, by how its last digit is read. */
 function particleAfter(name: string, particle: string): string {
   const [closed = '', open = ''] = particles.find((pair) => pair.includes(particle)) ?? [];
   return (open === '로' ? /[036]$/ : /[013678]$/).test(name) ? closed : open;
 }
 
-/** `begin` is how many characters of the line come before the text. */
+/**
+ * Parses the lists of a `rotate:` line, or throws. `begin` is how many characters of the line come before the
+ * text.
+ */
 export function parseRotation(text: string, begin: number): Rotation {
   const lists = text.split(',').map((list) => list.trim().split(/\s+/));
   const names = lists.flat();

@@ -6,9 +6,9 @@ import type { Block, Part, Puzzle } from '../lesson';
 export interface Upto {
   /** How many steps have been done. */
   readonly steps: number;
-  /** With the solution of the last of them, if that is a challenge. */
+  /** Whether to add the solution of the last step, if that is a challenge. */
   readonly solved?: boolean;
-  /** With these moves, if the last of them is a puzzle. */
+  /** The moves to add, if the last step is a puzzle. */
   readonly moves?: readonly number[];
   /** Replaces the seed in the lesson, except in a puzzle: in a class, each student may have one. */
   readonly seed?: number;
@@ -29,7 +29,7 @@ function blocksOf({ world, steps }: Part, { steps: count, solved, moves = [] }: 
   return solved && solution ? [...blocks, solution] : blocks;
 }
 
-/** A mistake has the line of the lesson's file. */
+/** Parses the transcript of a part, up to a step. A mistake has its line in the lesson's file. */
 export function scriptOf(part: Part, upto: Upto): Script | Mistake {
   const script = scriptOfBlocks(blocksOf(part, upto));
   const hasPuzzle = part.steps.some(({ challenge }) => challenge?.puzzle);
@@ -37,7 +37,10 @@ export function scriptOf(part: Part, upto: Upto): Script | Mistake {
   return { ...script, world: { ...script.world, seed: upto.seed } };
 }
 
-/** Mistakes and hints have their lines in the file; the lines themselves are numbered as in the transcript. */
+/**
+ * Parses blocks as one transcript. Mistakes and hints have their lines in the file; the lines themselves are
+ * numbered as in the transcript.
+ */
 export function scriptOfBlocks(blocks: readonly Block[]): Script | Mistake {
   const script = parseTranscript(blocks.flatMap(({ lines }) => lines).join('\n'));
   if (isMistake(script)) return { ...script, line: lineInFile(blocks, script.line) };

@@ -1,7 +1,10 @@
 // The order in which the answers of a question are shown. Boundary: stored work names an answer, never its place on the screen.
 import { seededShare } from '../../engine';
 
-/** The indexes of the answers. The same lesson, step and seed give the same order in every language. */
+/**
+ * Returns the indexes of a question's answers in shuffled order. The same lesson, step and seed give the same
+ * order in every language.
+ */
 export function answerOrder(count: number, { id, step, seed }: QuestionPlace): readonly number[] {
   const lesson = Array.from(id.slice(0, 100)).reduce(
     (sum, letter) => (31 * sum + letter.charCodeAt(0)) % 9973,
@@ -13,7 +16,7 @@ export function answerOrder(count: number, { id, step, seed }: QuestionPlace): r
 
 export interface QuestionPlace {
   readonly id: string;
-  /** From 1. */
+  /** The step's number, from 1. */
   readonly step: number;
   /** The student's number. */
   readonly seed: number | null;

@@ -9,18 +9,18 @@ import { toText } from '../../runs/transcript/bytes';
 import { firstButtonIn } from '../format/buttons';
 import type { Block, Part, Step } from '../lesson';
 
-/** A button with its lines read. */
+/** A button of a task, with its lines parsed into actions. */
 export interface TaskButton {
   readonly label: string | null;
   readonly actions: readonly Action[];
 }
 
 export type Move =
-  /** Until a replica has become master. */
+  /** Wait until a replica has become master. */
   | { readonly type: 'await' }
   | { readonly type: 'type'; readonly lines: readonly string[] }
   | ({ readonly type: 'press' } & TaskButton)
-  /** The Traffic slider. */
+  /** Move the Traffic slider. */
   | { readonly type: 'slide'; readonly rate: number };
 
 export interface Server {
@@ -31,7 +31,7 @@ export interface Server {
   readonly process?: string;
 }
 
-/** One for each line; null for a line that does nothing. */
+/** Returns the statement of each line of a block; null for a line that does nothing. */
 function statementsOf({ world }: Part, { lines }: Pick<Block, 'lines'>): readonly (Statement | null)[] {
   const script = parseTranscript([...world.lines, ...lines].join('\n'));
   const all = isMistake(script) ? [] : script.lines;
@@ -60,7 +60,10 @@ function inputFor(action: Action, { hasSlider }: Task): Input {
   return isTyped ? { type: 'type', action } : { type: 'press', label: null, actions: [action] };
 }
 
-/** One for each line of the solution; null for a wait, and for the further lines of a button. */
+/**
+ * Returns what a student does for each line of the solution; null for a wait, and for the further lines of a
+ * button.
+ */
 function inputsOf(part: Part, task: Task): readonly (Input | null)[] {
   const { buttons = [], solution: { lines } = { lines: [] } } = task.challenge ?? {};
   let next = 0;
@@ -89,11 +92,14 @@ export function buttonsOf(part: Part, task: Task): readonly TaskButton[] {
 export const typedIn = (part: Part, task: Task): readonly Action[] =>
   inputsOf(part, task).flatMap((input) => (input?.type === 'type' ? input.action : []));
 
-/** A task with the slider has a terminal only if something is to be typed. */
+/** Whether a task shows a terminal. One with the slider does so only if something is to be typed. */
 export const hasTerminal = (part: Part, task: Task): boolean =>
   !task.hasSlider || task.chips !== undefined || typedIn(part, task).length > 0;
 
-/** `<n4>` stands for the id of n4. A server that cannot be asked for it has it written out. */
+/**
+ * Replaces each `<n4>` in a line by a shell command that asks n4 for its id, or by the id itself if n4 does
+ * not run.
+ */
 export const withIds = (line: string, servers: readonly Server[]): string =>
   line.replaceAll(/<([\w.-]+)>/g, (word, name) => {
     const server = servers.find((one) => one.name === name);
@@ -132,10 +138,15 @@ function linesOf(action: Action, servers: readonly Server[]): readonly string[] 
   return server ? [`${openingLine(server, isClient)} ${words.join(' ')}`] : [];
 }
 
-/** An event comes a little earlier or later when a person does the same. */
+/**
+ * The seconds added to a wait for a note, which comes a little earlier or later when a person does the same.
+ */
 const MARGIN_S = 2;
 
-/** `lengths` says how long each line of the solution took, µs. */
+/**
+ * Converts a task's solution into the moves that a student makes. `lengths` says how long each of its lines
+ * took, µs.
+ */
 export function movesOf(
   part: Part,
   task: Task,

@@ -1,4 +1,5 @@
-// How things stand where a goal is not reached: for a fact that does not hold, one about the same thing that does. Pure.
+// Describes the actual state where a goal is not reached: for a fact that does not hold, one about the same
+// thing that does. Pure.
 import type { Fact, State } from '../../engine';
 import type { NodeView } from '../../engine/survey/view';
 
@@ -14,7 +15,10 @@ function stateOf({ state, of }: Extract<Fact, { kind: 'state' }>, node: NodeView
   return is(node.role, of !== null && node.role === 'replica' ? node.master : null);
 }
 
-/** `number` is what the run has counted for the fact. Null where no fact can say it. */
+/**
+ * Returns a true fact to show instead of a missing one, or null if there is none. `number` is what the run
+ * has counted for it.
+ */
 export function standingOf(missing: Fact, number: number | null, nodes: readonly NodeView[]): Fact | null {
   const node = nodes.find(({ name }) => name === missing.name);
   if (missing.kind === 'state') return node ? stateOf(missing, node) : null;
