@@ -1,8 +1,10 @@
-// The pump: ticks of wall time in, one frame of each run out. Real time exists in src/worker and src/node/bridge only.
-// Boundary: no DOM and no worker; the clock and the engine are handed in, so it runs in a worker, on a page and in tests.
+// The engine's host: it handles the page's messages, keeps the open runs, and answers each tick with one
+// frame per run. Real time exists only in src/worker and src/node/bridge.
+// Boundary: uses no DOM or worker API. The wall clock and the engine are passed in, so it runs in a worker,
+// on a page and in tests.
 import type { CreateSimulation } from '../runs/timeline';
 import { createClock, join, settle, tick } from './time/clock';
-import type { Clock, Wall } from './time/clock';
+import type { Clock, Wall } from './time/clockState';
 import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
 import { followKey, wantData } from './frames/frames';
@@ -44,7 +46,7 @@ export function createHost(options: HostOptions): Host {
           options.post({ type: 'traced', run: message.run, trace: trace(message.wanted) });
         else if (isJob(message)) options.post(runJob(message, options.post));
         else if (held) answer(holding, held, message);
-        // The page matches answers to questions by their order, so none may stay unanswered.
+        // The page matches answers to queries by their order, so every query must get an answer.
         else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
       } catch (error) {
         holding.runs.delete(message.run);
@@ -64,7 +66,7 @@ export function createHost(options: HostOptions): Host {
 function open(holding: Holding, message: Extract<ToWorker, { type: 'open' }>): void {
   const { runs, create, wall, post } = holding;
   const clock = runs.get(message.beside ?? 0)?.clock;
-  // The new run stands alone, or beside the first one only: all others are closed.
+  // Close all other runs, except the first one if the new run is compared with it.
   for (const [number, { side }] of runs) if (side !== clock?.sides[0]) runs.delete(number);
   const held = clock
     ? { clock, side: join(clock, message, create) }
@@ -133,7 +135,10 @@ function answer(
   }
 }
 
-/** The frame of the run that the tick named comes last, so the page has all frames when it arrives. */
+/**
+ * Advances the clock and posts one frame per run. The first run's frame comes last, so the page has all
+ * frames when that one arrives.
+ */
 function answerTick({ runs, post }: Holding, clock: Clock, elapsed: number): void {
   const frames = tick(clock, elapsed);
   const numbers = new Map([...runs].map(([number, { side }]) => [side, number]));

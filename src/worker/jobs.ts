@@ -1,4 +1,5 @@
-// Jobs compute a run of their own from start to end, and show nothing on the way: a transcript, the samples of a chart, or trials.
+// Runs background jobs in the engine's worker: running or printing a transcript, sampling a chart, and
+// trials. A job computes its own run from start to end, and sends no frames.
 import { sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import { describeMistake, isMistake, runTranscript } from '../runs/transcript';
@@ -22,7 +23,10 @@ export function runJob(job: Job, post?: (message: FromWorker) => void): FromWork
   return { type: 'studied', run, outcomes: runTrials(job.transcript, job.seeds) };
 }
 
-/** The page writes these transcripts itself, so a mistake in one is a fault of the page. */
+/**
+ * Runs a transcript once for each seed. Throws if it has a mistake: the page generates these transcripts, so
+ * that is a bug.
+ */
 function runTrials(transcript: string, seeds: readonly number[]): readonly Outcome[] {
   const runner = runnerOf(transcript);
   return seeds.map((seed) => {
@@ -32,7 +36,7 @@ function runTrials(transcript: string, seeds: readonly number[]): readonly Outco
   });
 }
 
-/** A shorter transcript does not tell how far it is. */
+/** A running transcript reports its progress after this many lines. A shorter one reports none. */
 const LINES_BETWEEN_REPORTS = 500;
 
 function runScript(script: Script, tell: (percent: number) => void): CarriedOut {

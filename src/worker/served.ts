@@ -1,22 +1,27 @@
-// A run that `hashslot serve` computes. Here it is only replayed: it grows, and time never passes the servers' own.
-// Boundary: the page reads the stream and sends actions to the servers; no action is carried out here first.
+// The worker's copy of a run that `hashslot serve` computes. Actions are appended as they stream in, and the
+// replay never passes the servers' present.
+// Boundary: the page reads the stream and sends the user's actions to the servers. No action is applied here
+// first.
 import { failureIn } from '../engine';
 import type { Note, TimedAction } from '../engine/record';
 
 export interface Served {
-  /** The player has this very array. */
+  /** All actions so far. The player shares this array. */
   readonly actions: TimedAction[];
-  /** Without those of real programs, which are too many to be sent with frames. */
+  /** The actions without those of real programs, which are too many to send with frames. */
   acted: readonly TimedAction[];
   /** Every action before this instant is known. */
   until: number;
-  /** The run will not grow any more. */
+  /** Whether the run has ended, so that no more actions will come. */
   isOver: boolean;
 }
 
-/** The picture stays so far behind at most, so that it moves evenly between two lines of the stream, µs. */
+/**
+ * How far live playback may lag behind the servers, so that it moves smoothly between two lines of the
+ * stream.
+ */
 export const SLACK_US = 150_000;
-/** From so far behind, it jumps. */
+/** If live playback lags by more than this, it jumps to the present. */
 export const JUMP_US = 5_000_000;
 
 const isByPerson = ({ action: { type } }: TimedAction): boolean => type !== 'socket' && type !== 'bus';
@@ -28,7 +33,10 @@ export const createServed = (actions: readonly TimedAction[], until: number): Se
   isOver: false,
 });
 
-/** True if a person has acted. */
+/**
+ * Appends streamed actions to a served run, and extends it to `until`. Returns whether any of them is a
+ * user's action.
+ */
 export function grow(served: Served, actions: readonly TimedAction[], until: number): boolean {
   for (const timed of actions) served.actions.push(timed);
   served.until = Math.max(served.until, until);
@@ -37,6 +45,9 @@ export function grow(served: Served, actions: readonly TimedAction[], until: num
   return acted.length > 0;
 }
 
-/** A busy program would push the story out of the log within minutes. */
+/**
+ * Whether a served run's log keeps this note. Real programs' commands and successful replies are dropped, or
+ * a busy program would push the story out of the log within minutes.
+ */
 export const isWorthKeeping = (note: Note): boolean =>
   note.type === 'socketReply' ? failureIn(note.reply) !== null : note.type !== 'socketSaid';

@@ -1,5 +1,6 @@
-// One run as the clock holds it: its player and what is drawn of it. It runs alone or is one of two that are compared.
-// Boundary: virtual time only; the clock says how fast it flows.
+// One open run in the worker: its player, its branches, and the state for building its frames. It runs alone,
+// or as one of two runs that are compared.
+// Boundary: knows only virtual time. The clock decides how fast that passes.
 import { configAtStart } from '../engine/config';
 import { answer, overLiveConnection } from '../engine';
 import type { Answer, Question } from '../engine';
@@ -45,9 +46,9 @@ export interface Side {
   readonly framing: Framing;
   readonly branching: Branching;
   readonly outlasts: Outlasts;
-  /** The strips of the branches that are not shown. */
+  /** The timeline strips of the other branches, by branch id. */
   readonly strips: Map<number, StripLog>;
-  /** Null unless the run is computed by `hashslot serve`. */
+  /** The state of the stream if `hashslot serve` computes the run, or else null. */
   readonly served: Served | null;
   /** When the latest message was sent. */
   sentAt: number;
@@ -55,7 +56,9 @@ export interface Side {
 
 export type Opening = Extract<ToWorker, { type: 'open' }>;
 
-/** Hears every note (and whether the page shows it) and every message. */
+/**
+ * The callbacks for each note and each message of a run. `isInStory` says whether the page shows the note.
+ */
 export interface Ear {
   note(side: Side, note: Note, isInStory: boolean): void;
   flight(): void;
@@ -107,7 +110,9 @@ export function createSide(
   return side;
 }
 
-/** For a checkpoint: returns how to come back to it. */
+/**
+ * Snapshots the traffic and the user's writes for a checkpoint, and returns a function that restores them.
+ */
 function saveFraming(framing: Framing): () => void {
   const restoreTraffic = saveTraffic(framing.traffic);
   const writes = new Map(framing.ownWrites);
@@ -117,9 +122,14 @@ function saveFraming(framing: Framing): () => void {
   };
 }
 
+/** Returns the action as it must be recorded: a command gets `reuse=no` if the server has closed the idle connection that it would use. */
 export const asSent = ({ player }: Side, action: Action): Action =>
   action.type === 'command' ? player.simulation.read(({ run }) => overLiveConnection(run, action)) : action;
 
+/**
+ * Applies a user's action at the current instant, which may start a new branch. Returns the reason if it is
+ * refused, or else null.
+ */
 export function actOn(side: Side, action: Action): Refusal {
   const { player, framing, branching, outlasts, strips } = side;
   const sent = asSent(side, action);
@@ -139,7 +149,10 @@ export function actOn(side: Side, action: Action): Refusal {
 
 export type Turn = Extract<ToWorker, { type: 'restart' | 'replaceTimeline' | 'undo' | 'redo' | 'switchTo' }>;
 
-/** Sets out for another branch; returns the instant to go to, or null when there is no such branch. */
+/**
+ * Switches the run to the branch that the message asks for. Returns the instant to seek to, or null if there
+ * is no such branch.
+ */
 export function turn(side: Side, message: Turn): number | null {
   const { player, framing, branching, strips } = side;
   const from = branching.branches.current;
@@ -174,7 +187,10 @@ function turned({ player, branching, outlasts }: Side, message: Turn): number | 
 export const nameBranch = ({ branching }: Side, branch: number, name: string): void =>
   renameOn(branching, branch, name);
 
-/** Sets out for another instant, so what was drawn is no longer true. */
+/**
+ * Prepares a seek to `at`: restores an earlier checkpoint if that helps, and makes the next frame replace what
+ * the page has.
+ */
 export function leave({ player, framing }: Side, at: number): void {
   jumpBefore(player, at);
   startOver(framing);
@@ -197,14 +213,17 @@ export const lookAt = ({ player: { simulation, log } }: Side, question: Question
 export const totalsAt = ({ player, framing }: Side): ClientTotals =>
   totalsOf(player.simulation, lastSurvey(framing, player));
 
-/** What is needed to compute the run again up to its present instant. */
+/** Returns the configuration, seed and timeline that reproduce the run up to its current instant. */
 export function tripleOf({ player, served }: Side): RunSoFar {
   const { config, seed, actions } = timelineOf(player);
   const timeline = served ? actions.filter(({ at }) => at <= player.end) : actions; // no more than was shown
   return { config, seed, timeline, end: player.simulation.now };
 }
 
-/** The triple and its hash, from a run of its own: a slice may have left half of this instant undone in the one that is shown. */
+/**
+ * Returns the run's triple and its hash at the end of the current instant. The hash comes from a copy of the
+ * simulation, since a time slice may have stopped the original halfway through that instant.
+ */
 export function recordOf(
   side: Side,
   create: CreateSimulation,

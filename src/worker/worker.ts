@@ -1,10 +1,14 @@
-// The worker's entry: messages in, frames out. The engine lives here, off the page's thread.
+// The entry point of the Web Worker that runs the engine off the main thread. It passes the page's messages
+// to the host, and posts the answers back.
 import { create, promises } from '../engine';
 import { showLife } from './page/life';
 import { createHost } from './host';
 import type { FromWorker, ToWorker } from './protocol';
 
-/** The part of a worker's global scope that is used here; the compiler's DOM library knows only the page's. */
+/**
+ * The members of a worker's global scope that are used here. The compiler's DOM library knows only the page's
+ * scope.
+ */
 interface WorkerScope {
   postMessage(message: FromWorker, transfer?: Transferable[]): void;
   addEventListener(type: 'message', listener: (event: MessageEvent<ToWorker>) => void): void;

@@ -1,7 +1,8 @@
 // The director without an engine: the tests put in notes and waits, count wall time by hand and look at the pace.
 import { describe, expect, test } from 'vitest';
 import type { Note, NoteType } from '../../engine/record';
-import { CALM_PACE, createDirector, hear, isStill, look, pace, reset, spend } from './director';
+import { hear, isStill, look, pace, reset, spend } from './director';
+import { CALM_PACE, createDirector } from './directorState';
 import { briefFor } from './haste';
 import { FLIGHT_PACE, STILL_PACE } from './weight';
 import { weights } from './weights';

@@ -1,131 +1,76 @@
-// The director sets the pace: it runs through waiting fast and slows down where something happens, so that one action tells its
-// whole story in about a quarter of a minute. Pure: wall time is handed in, so that tests drive it by hand.
+// The director chooses the playback speed. It fast-forwards through waits and slows down ("holds") at
+// important notes, so that the consequences of one action (a "story") play in about 15 seconds.
+// A "pace" is virtual seconds per second of wall time, which is real time. A "turning point" is a note with
+// its own headline.
+// Boundary: pure. The caller passes wall time in, so tests can drive it.
 import { isLoss, isAction } from '../../engine/actions/notes';
 import { isLabName } from '../../engine/names';
 import type { Note } from '../../engine/record';
+import { CALM_PACE, LAB_PACE } from './directorState';
+import type { Director } from './directorState';
 import { hasteAfter, isExchange, isNews } from './haste';
-import type { Brief } from './haste';
 import { isTurnComing, KEY_BY_KEY_PACE } from './situation';
 import type { Situation } from './situation';
 import { FLIGHT_PACE, STILL_PACE, VOTE_PACE } from './weight';
 import { weightOf } from './weights';
 
-export interface Director {
-  nodeTimeoutMs: number;
-  /** The pace while nothing happens. */
-  usual: number;
-  situation: Situation;
-  /** Where the pace is heading while nothing happens; chosen once for each wait. */
-  cruise: number;
-  /** The present wait will end. */
-  isWaiting: boolean;
-  /** The instant at which play will pause (virtual µs), and the pace towards it while nothing is expected. */
-  end: number;
-  calm: number;
-  /** Number of the note that the picture holds at, or 0; its weight, the wall ms that are left, and whether time stands still. */
-  holding: number;
-  weight: number;
-  left: number;
-  still: boolean;
-  /** The pace after the last note of weight, and the wall ms since the picture moved on from it. */
-  start: number;
-  quiet: number;
-  /** Wall ms since a person's last action, and the virtual µs of that action or of the last note of weight. */
-  age: number;
-  changedAt: number;
-  /** Wall ms of waiting since that action, or since the last turning point. */
-  waited: number;
-  /** The node that took over in this story, and whether a person's command is part of it. Both decide which redirects matter. */
-  promoted: string | null;
-  commanded: boolean;
-  /** The kinds of notes that have held the picture in this story, and the notes about each process. */
-  readonly held: Set<string>;
-  /** Wall ms in all, and when a redirect of each kind last held the picture. */
-  wall: number;
-  readonly redirects: Map<'MOVED' | 'ASK', number>;
-  /** The instant until which a scenario's script has something to show, whether it sets the pace now, and the wall ms since its last news. */
-  scriptEnd: number;
-  isScripted: boolean;
-  stale: number;
-  hasWorkload: boolean;
-  /** Load is felt only in real time, so only a failover is directed. */
-  isRealTime: boolean;
-  brief: Brief | null;
-}
-
-/** Nothing happens: heartbeats can be watched, a few a second. */
-export const CALM_PACE = 1 / 4;
-/** A tutorial's waits are meant in real time, and so is load. */
-export const LAB_PACE = 1;
-/** The pace at the beginning of a run, from which it speeds up: the first 20 ms take two seconds. */
+/** The pace at the start of a run, from which it accelerates. The first 20 ms take two seconds. */
 const OPENING_PACE = 1 / 20_000;
-/** Time speeds up: its pace doubles every so many wall ms. */
+/** While time accelerates, the pace doubles after this many wall ms. */
 const DOUBLING_MS = 200;
-/** If play pauses at a known instant, as at the end of a lesson's step, a calm until then passes in so many wall ms. */
+/**
+ * The wall ms that a quiet period takes if play pauses at a known instant, such as the end of a lesson's
+ * step.
+ */
 const CALM_MS = 4000;
-/** The wall ms in which a silence of one node timeout passes. */
+/** The wall ms that it takes to play one node timeout. */
 const SILENCE_MS = 2000;
 const ELECTION_DELAY_MS = 700;
 const RETRY_MS = 2500;
-/** A copy begins up to five virtual seconds after it was asked for (the master waits for others who want one). */
+/**
+ * The pace while waiting for a full sync. It begins up to five virtual seconds after the request, since the
+ * master waits for other replicas.
+ */
 const COPY_PACE = 2;
-/** Sentinels notice a master that is back only at their next INFO, and demote it at the one after. */
+/**
+ * The pace while a master rejoins. Sentinels notice it only at their next INFO, and demote it at the one
+ * after.
+ */
 const RETURN_PACE = 8;
-/** The first slots that move are watched one by one. Then time speeds up, so that thousands take about as long as a failover. */
+/**
+ * The top pace of a `redis-cli --cluster` operation. The first slots can be watched one by one. Then time
+ * accelerates, so that thousands take about as long as a failover.
+ */
 const OPERATION_PACE = 12;
 const OPERATION_DOUBLING_MS = 800;
 const FASTEST = 100;
-/** No headline should stand for 5 s while more is to come. Between these wall ms after a turning point, holds shrink to a tenth. */
+/**
+ * Between these two times after a turning point, holds shrink to a tenth. The aim is that no headline stays
+ * for 5 s while more is to come.
+ */
 const TURN_HURRY_FROM_MS = 1500;
 const TURN_HURRY_FULL_MS = 3000;
-/** From so many wall ms after a turning point, the pace of a wait doubles again and again. */
+/** Once a wait has lasted this many wall ms since a turning point, its pace keeps doubling. */
 const PATIENCE_MS = 2400;
 const IMPATIENT_DOUBLING_MS = 200;
-/** The longest wait that depends on no setting: three of Sentinel's INFO periods. */
+/** The longest wait for a returning master, whatever the settings are: three of Sentinel's INFO periods. */
 const LONGEST_RETURN_MS = 30_000;
-/** A story older than this is hurried: holds shrink, down to a quarter at the second age. */
+/** While a story's age grows from the first value to the second, holds shrink to a quarter. */
 const HURRY_FROM_MS = 12_500;
 const HURRY_FULL_MS = 17_000;
-/** The share of its weight that a note keeps when the same was shown about another process. */
+/** The share of its hold that a note gets if the same type was already shown for another process. */
 const ANOTHER = 0.35;
-/** A redirect that belongs to no story holds the picture again after this long. */
+/** A redirect outside a story causes another hold only after this many wall ms. */
 const REDIRECT_AGAIN_MS = 90_000;
-/** How long a vote, or the request for one, is seen flying. */
+/** The wall ms for which a vote, or a request for one, is shown in flight. */
 const VOTE_FLIES_MS = 1400;
-/** What a lighter note that comes during a hold may add. */
+/** The wall ms to which a less important note may extend the current hold. */
 const SHARE_MS = 350;
 
-export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Director => ({
-  nodeTimeoutMs,
-  usual,
-  situation: { waiting: 'nothing' },
-  cruise: usual,
-  isWaiting: false,
-  end: Infinity,
-  calm: usual,
-  holding: 0,
-  weight: 0,
-  left: 0,
-  still: false,
-  start: CALM_PACE,
-  quiet: 0,
-  age: 0,
-  changedAt: 0,
-  waited: 0,
-  promoted: null,
-  commanded: false,
-  held: new Set(),
-  wall: 0,
-  redirects: new Map(),
-  scriptEnd: 0,
-  isScripted: false,
-  stale: 0,
-  hasWorkload: true,
-  isRealTime: false,
-  brief: null,
-});
-
-/** Takes a note in; true when it has weight, so that the slice of virtual time ends here. */
+/**
+ * Updates the director with a new note. Returns true if the note causes a hold, so the current time slice
+ * must end.
+ */
 export function hear(director: Director, note: Note): boolean {
   const { opens, from, still } = weightOf(note.type);
   if (opens && !('by' in note && note.by === 'operator')) openStory(director);
@@ -151,7 +96,7 @@ export function hear(director: Director, note: Note): boolean {
   return true;
 }
 
-/** The first note of its kind in a story changes the headline. While a master is unnoticed, a suspicion may be about another node. */
+/** Whether the note is the first turning point of its type in this story, and so changes the headline. */
 const isTurn = ({ held }: Director, { type }: Note): boolean =>
   weightOf(type).turns === true && !held.has(type);
 
@@ -159,7 +104,10 @@ const isOfFailover = ({ situation }: Director, note: Note): boolean =>
   note.type !== 'redirected' &&
   (isLoss(note) || weightOf(note.type).turns === true || isTurnComing(situation));
 
-/** Some notes matter only in some stories: redirects, answers to clients, votes refused by a node that has none. */
+/**
+ * Whether the note may cause a hold now. Some notes matter only in certain stories, such as redirects and
+ * replies to clients. A vote that a replica refuses never does.
+ */
 function isMeant(director: Director, note: Note): boolean {
   if (note.type === 'conversionStep') return true;
   if ('pace' in director.situation && !isAction(note)) return false;
@@ -181,8 +129,8 @@ function isMeant(director: Director, note: Note): boolean {
 }
 
 /**
- * Traffic is redirected all the time. The picture holds at a redirect of a person's own command, at one to a new master, and at
- * the first in a while when all is well.
+ * Whether a redirect may cause a hold. The workload is redirected all the time, so only three cases count: a
+ * user's own command, a redirect to a new master, and the first one in a while when all is well.
  */
 function isRedirectMeant(director: Director, { how, to, causes }: Redirect): boolean {
   const { promoted, commanded, held, situation, wall, redirects } = director;
@@ -204,7 +152,10 @@ function openStory(director: Director): void {
   director.held.clear();
 }
 
-/** Nothing for a note that has been shown, less for the same about another process, and less in a long story. */
+/**
+ * Returns the wall ms to hold at a note, and records the note as shown. A repeated note gets 0. The hold is
+ * shorter if the type was shown for another process, or if the story is long.
+ */
 function holdFor(director: Director, note: Note): number {
   const { hold, from } = weightOf(note.type);
   if (hold === 0) return 0;
@@ -223,18 +174,25 @@ function holdFor(director: Director, note: Note): number {
   return share * hold * (isSpared ? calmness(director) : leisure(director));
 }
 
+/** Returns the factor (0.25 to 1) by which holds shrink as a story gets long. */
 function calmness({ age }: Director): number {
   const hurry = (age - HURRY_FROM_MS) / (HURRY_FULL_MS - HURRY_FROM_MS);
   return 1 - 0.75 * Math.min(1, Math.max(0, hurry));
 }
 
-/** Also less when the next turning point is overdue. */
+/**
+ * Returns the factor (0.1 to 1) by which holds shrink when the story is long or the next turning point is
+ * overdue.
+ */
 function leisure(director: Director): number {
   const hurry = (director.waited - TURN_HURRY_FROM_MS) / (TURN_HURRY_FULL_MS - TURN_HURRY_FROM_MS);
   return Math.min(calmness(director), 1 - 0.9 * clamp(hurry, 0, 1));
 }
 
-/** Learns what the run is waiting for, and when play will pause. */
+/**
+ * Tells the director what the run is waiting for and when play will pause (`end`), so that it can choose a
+ * pace.
+ */
 export function look(director: Director, situation: Situation, now: number, end = Infinity): void {
   keepTime(director, situation, now, end);
   const before = director.situation;
@@ -260,7 +218,10 @@ export function look(director: Director, situation: Situation, now: number, end 
   director.cruise = isWaiting ? cruiseFor(director, now) : director.calm;
 }
 
-/** A failover keeps its own pace, also in a script. */
+/**
+ * Applies the time budget of a scenario's script or of a tour's event. A failover keeps its own pace, even in
+ * a script.
+ */
 function keepTime(director: Director, situation: Situation, now: number, end: number): void {
   director.isScripted = !director.isRealTime && now < director.scriptEnd && !isTurnComing(situation);
   if (!director.isScripted) director.stale = 0;
@@ -271,7 +232,10 @@ function keepTime(director: Director, situation: Situation, now: number, end: nu
   director.left = 0;
 }
 
-/** A wait that lasts longer than detection ever takes will not end: a minority suspects for ever. */
+/**
+ * Whether the run is waiting for something that will come. A wait that has lasted longer than detection ever
+ * takes will not end: for example, a minority suspects the other nodes for ever.
+ */
 export function willEnd(
   { changedAt, nodeTimeoutMs }: Director,
   { waiting }: Situation,
@@ -310,10 +274,13 @@ const paceFor = (due: number | null, now: number, wallMs: number): number =>
 
 const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
 
-/** Time stands still until the hold is over, so that notes of the same microsecond are shown one after the other. */
+/**
+ * Whether virtual time is stopped for the current hold. This shows notes of the same microsecond one after
+ * the other.
+ */
 export const isStill = ({ left, still }: Director): boolean => still && left > 0;
 
-/** Virtual seconds per wall second right now. */
+/** Returns the director's current playback speed, in virtual seconds per wall second. */
 export const pace = (director: Director): number =>
   director.brief?.even ?? Math.min(FASTEST, usualPace(director) * hasteAfter(director.stale));
 
@@ -334,20 +301,20 @@ function usualPace(director: Director): number {
   return cruise < director.start ? cruise : Math.min(cruise, gathered);
 }
 
-/** The cruising pace, which grows in a long wait. That of a retry is chosen for its whole length. */
+/** Returns the cruising pace, which grows during a long wait. A retry keeps one pace for its whole length. */
 function impatient({ cruise, situation, waited }: Director): number {
   if (situation.waiting === 'retry') return cruise;
   return Math.min(FASTEST, cruise * 2 ** (Math.max(0, waited - PATIENCE_MS) / IMPATIENT_DOUBLING_MS));
 }
 
-/** Wall time passes. */
+/** Advances the director's timers by `wallMs`, and ends the hold when it has run out. */
 export function spend(director: Director, wallMs: number): void {
   const elapsedMs = wallMs * hasteAfter(director.stale);
   if (director.isScripted) director.stale += wallMs;
   if (director.brief) director.brief.directedMs -= wallMs;
   director.age += elapsedMs;
   director.wall += elapsedMs;
-  // An operation shows its progress, and has a pace of its own.
+  // An operation shows its progress and has its own pace, so it does not count as waiting.
   if (director.situation.waiting === 'operation') director.waited = 0;
   else if (director.isWaiting) director.waited += elapsedMs;
   const ofHold = Math.min(director.left, elapsedMs);
@@ -359,7 +326,10 @@ export function spend(director: Director, wallMs: number): void {
   }
 }
 
-/** Forgets the story, because another instant of the run is shown. A run begins slowly, so that its first picture can be read. */
+/**
+ * Clears the current story and hold after a jump in time. At instant 0 the run starts slowly, so that its
+ * first picture can be read.
+ */
 export function reset(director: Director, now: number): void {
   openStory(director);
   director.redirects.clear();
@@ -374,7 +344,10 @@ export function reset(director: Director, now: number): void {
   });
 }
 
-/** Queues are watched in real time. A pool may come or go during a run. */
+/**
+ * Turns real-time playback on while the workload has a connection pool, so that its queues can be watched. A
+ * pool can be added or removed during a run.
+ */
 export function followPool(director: Director, hasPool: boolean): void {
   if (director.isRealTime === hasPool) return;
   director.isRealTime = hasPool;

@@ -1,13 +1,16 @@
-// The two cases in which the director is short of time: a scenario's script, and an event of a tour. Pure.
-// Boundary: director.ts keeps the wall time, and applies these.
+// Time budgets that speed the director up in two cases: a scenario's script, and an event of a tour.
+// Boundary: pure. director.ts tracks the wall time and applies the budgets.
 import type { Action, Note, TimedAction } from '../../engine/record';
 import { makesCluster } from '../../runs/timeline/growth';
 
-/** A script's headline gets so many wall ms at the usual pace. Then all goes twice as fast, again and again. */
+/**
+ * The wall ms for which a script's headline plays at the usual pace. After that, the speed keeps doubling.
+ */
 const READING_MS = 2800;
 const DOUBLING_MS = 250;
 const MOST_HASTE = 32;
 
+/** Returns the factor by which a script is sped up after `wallMs` without a new headline. */
 export const hasteAfter = (wallMs: number): number =>
   Math.min(MOST_HASTE, 2 ** (Math.max(0, wallMs - READING_MS) / DOUBLING_MS));
 
@@ -27,25 +30,35 @@ const news: ReadonlySet<Note['type']> = new Set([
   'fullResync',
 ] as const);
 
-/** Whether a note that holds the picture also brings another headline. That of a promotion stays until the next action. */
+/**
+ * Whether a note that causes a hold also brings a new headline. A promotion's headline stays until the next
+ * action.
+ */
 export const isNews = ({ type }: Note, promoted: string | null): boolean =>
   promoted === null ? news.has(type) : type === 'promoted';
 
-/** Without a workload, each command and each reply has a headline. */
+/** Whether the note is a command or a reply. In a run without a workload, each of them has a headline. */
 export const isExchange = ({ type }: Note): boolean => type === 'command' || type === 'reply';
 
-/** An event of a tour is directed for so many wall ms. The rest then passes at an even pace. */
+/**
+ * The time budget of a tour's event. The director sets the pace for `directedMs` of wall time, and the rest
+ * plays at a constant pace in `restMs`.
+ */
 export interface Brief {
   directedMs: number;
   readonly restMs: number;
-  /** That pace, once it is chosen. */
+  /** The constant pace for the rest, once it has been chosen. */
   even?: number;
 }
 
 const isOperation = (action: Action): boolean =>
   action.type === 'operate' || (action.type === 'command' && /^cluster$/i.test(action.argv[0] ?? ''));
 
-/** An operator's work passes evenly from the start, since the director would dwell on its first commands. `make-cluster` has its own pace. */
+/**
+ * Returns the time budget for a tour's event, based on the actions at or after `from`. An operator's work
+ * plays at a constant pace from the start, since the director would linger on its first commands.
+ * `make-cluster` has its own pace.
+ */
 export const briefFor = (timeline: readonly TimedAction[], from: number): Brief =>
   timeline.some(({ at, action }) => at >= from && makesCluster(action))
     ? { directedMs: 7500, restMs: 1000 }

@@ -1,4 +1,5 @@
-// How much each note of a sentinel weighs: see weights.ts. Where several sentinels say the same, only the first are shown.
+// The playback weights of Sentinel's notes: see weights.ts. If several sentinels report the same event, only
+// the first few are shown.
 import type { NoteType } from '../../engine/record';
 import { VOTE_PACE } from './weight';
 import type { Weight } from './weight';

@@ -1,21 +1,23 @@
-// What the run is waiting for, read from a survey. The director runs through a wait, so it must know whether one will end.
+// Works out from a survey what the run is waiting for, such as failure detection or votes. The director
+// fast-forwards through waits, so it must know whether one will end.
 // Source: the outlook that the engine derives from its rules. Pure.
 import type { Config } from '../../engine/config';
 import type { NodeView, Survey } from '../../engine/survey/view';
 import { traitsOf } from '../../engine/versions';
 
+/** What a run is waiting for. */
 export type Situation =
   /** Nothing is expected to happen. */
   | { readonly waiting: 'nothing' }
   /** A process is silent, and the others are about to notice it or to agree on it. */
   | { readonly waiting: 'detection'; readonly isUnnoticed?: true }
-  /** A replica waits for its delay, or for the next try: until `due` (virtual µs). */
+  /** A replica waits until `due` (virtual µs) to start its election, or to retry it. */
   | { readonly waiting: 'election' | 'retry'; readonly due: number | null }
-  /** A master that is back will be accepted, or made a replica. */
+  /** A master has come back, and will be accepted again or made a replica. */
   | { readonly waiting: 'return' }
   /** Votes are on the wire. */
   | { readonly waiting: 'votes' }
-  /** A redis-cli --cluster is at work: hundreds of slots, one after the other. */
+  /** A `redis-cli --cluster` operation is running, such as moving hundreds of slots one by one. */
   | { readonly waiting: 'operation'; readonly isKeyByKey?: true; readonly pace?: number }
   /** A queue grows or drains, or memory fills up, after a change. */
   | { readonly waiting: 'load' }
@@ -32,7 +34,10 @@ const turning: ReadonlySet<Situation['waiting']> = new Set([
   'return',
 ]);
 
-/** Whether a turning point will come without an action. A copy or an operation only comes to its end. */
+/**
+ * Whether a turning point, such as a suspicion or a promotion, will come without another action. The end of a
+ * sync or of an operation is not one.
+ */
 export const isTurnComing = (situation: Situation): boolean =>
   turning.has(situation.waiting) || 'isPromoting' in situation;
 
@@ -54,10 +59,14 @@ type Seen = Pick<Survey, 'outlook' | 'nodes' | 'isSettling'> & {
   readonly operating?: boolean;
 };
 
-/** Virtual seconds per wall second for thousands of slots that move key by key on slowed servers. */
+/** The pace (virtual seconds per wall second) while thousands of slots move key by key on slowed servers. */
 export const KEY_BY_KEY_PACE = 40;
 
-/** O17. The outage passes in real time. An atomic migration would be over before it is seen. */
+/**
+ * Returns the pace for the current step of `make-cluster` (O17), or null if it is not running or a node is
+ * unreachable. The outage plays in real time. An atomic migration is slowed down, or it would be over before
+ * it is seen.
+ */
 function conversionPace({ nodes }: Seen): number | null {
   const master = nodes.find(({ growth }) => growth?.isRunning);
   const step = master?.growth?.step;
@@ -67,6 +76,7 @@ function conversionPace({ nodes }: Seen): number | null {
   return traitsOf(master).migrationStarter ? 0.2 : Math.min(KEY_BY_KEY_PACE, 1 + master.commandTime / 500);
 }
 
+/** Returns the most urgent thing that the run is waiting for. */
 export function situationOf(seen: Seen, deployment: Config['deployment'] = 'cluster'): Situation {
   const pace = conversionPace(seen);
   if (pace !== null) return { waiting: 'operation', pace };
@@ -106,7 +116,9 @@ const beforePromotion: ReadonlySet<string> = new Set([
   'wait_promotion',
 ]);
 
-/** Without a cluster, only sentinels notice a silent server. */
+/**
+ * Returns what a deployment without a cluster is waiting for. There, only sentinels notice a silent server.
+ */
 function groupWait({ nodes, sentinels = [] }: Seen): Situation {
   const running = sentinels.filter(({ process }) => process === 'up');
   const steps = running.flatMap(({ failover }) => failover ?? []);
@@ -130,17 +142,25 @@ function groupWait({ nodes, sentinels = [] }: Seen): Situation {
 type Node = Survey['nodes'][number];
 type Nodes = ReadonlyMap<string, Node>;
 
-/** It can be reached again, and the others still doubt it, or it still has to wait before it serves. */
+/**
+ * Whether a node is reachable again, but is still suspected by others or must still wait before it serves.
+ */
 const isReturning = ({ process, cutOff, condition, state, downBecause }: Node): boolean =>
   process === 'up' && !cutOff && condition === null && (state !== 'up' || downBecause === 'waiting');
 
-/** Silent, and not yet agreed to be so. Suspicions of a node that has failed itself do not count: it misses all the others. */
+/**
+ * Whether a node is down or suspected, but not yet marked FAIL. Suspicions from a failed node do not count,
+ * since it suspects all the others.
+ */
 const isMissed = (node: Node, byName: Nodes): boolean =>
   !node.failed &&
   (node.process !== 'up' ||
     (node.suspicions > 0 && node.suspectedBy.some((name) => !byName.get(name)?.failed)));
 
-/** An added master that has met the cluster, and cannot take slots yet: not all members know each other, or its state is still `fail`. */
+/**
+ * Returns the newly added master that has met the cluster but cannot take slots yet, or null. Either not all
+ * members know each other (`isKnown` is false), or its cluster state is still `fail`.
+ */
 export function newcomerIn(
   nodes: readonly Node[],
 ): { readonly name: string; readonly isKnown: boolean } | null {
@@ -178,7 +198,8 @@ function waitOf({ state, due, master, willFail }: Survey['outlook'][number], byN
     case 'retry':
       return { waiting: 'retry', due };
     default:
-      // No promotion is in sight. Agreement on the failure may be; without it, all that is left is that every node notices.
+      // No promotion is coming. The nodes may still agree on the failure. Otherwise, the wait ends when all
+      // have noticed it.
       if (willFail) return { waiting: node?.failed === false ? 'detection' : 'nothing' };
       if (node?.process === 'up') return { waiting: node.state === 'up' ? 'detection' : 'nothing' };
       return { waiting: node && isUnknownToSome(node, byName) ? 'detection' : 'nothing' };

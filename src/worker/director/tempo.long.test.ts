@@ -7,7 +7,7 @@ import { create, parseConfig } from '../../engine';
 import type { Config } from '../../engine';
 import type { Note } from '../../engine/record';
 import { createHost } from '../host';
-import { CALM_PACE } from './director';
+import { CALM_PACE } from './directorState';
 import type { Frame, FromWorker } from '../protocol';
 
 const TICKS_PER_SECOND = 30;

@@ -1,26 +1,30 @@
-// What a kind of note weighs: how long the picture holds at it, and how many of the kind the page shows.
+// The weight of a note type (how long playback slows down for it, and how many the page shows), and the
+// slow-motion paces.
 
 export interface Weight {
-  /** Wall ms for which the picture holds at the first such note of a story; 0: it does not hold. */
+  /** The wall ms of slow motion at the first such note of a story. 0 means no hold. */
   readonly hold: number;
-  /** Virtual seconds per wall second with which time starts again after it. */
+  /** The pace (virtual seconds per wall second) from which time accelerates after the hold. */
   readonly from?: number;
-  /** A person's action: a new story begins. */
+  /** Whether the note is a user's action, which begins a new story. */
   readonly opens?: boolean;
-  /** A turning point, which has a headline of its own. */
+  /** Whether the note is a turning point, which has its own headline. */
   readonly turns?: boolean;
-  /** Time stands still during the hold. */
+  /** Whether virtual time stops during the hold. */
   readonly still?: boolean;
-  /** How many of a kind are shown until something changes: traffic and large clusters repeat themselves many times a second. */
+  /**
+   * How many such notes are shown until the world changes. Traffic and large clusters repeat them many times
+   * a second.
+   */
   readonly maxShown?: number;
 }
 
-/** So slow that a message on a 200 µs wire is seen flying for half a second. */
+/** The slow-motion pace at which a message takes half a second to cross a 200 µs link. */
 export const FLIGHT_PACE = 1 / 2500;
-/** Slower still while votes are asked for and given: each way takes about a second. */
+/** The slow-motion pace during an election: a vote request and a vote each take about a second to arrive. */
 export const VOTE_PACE = 1 / 4500;
 /**
- * The pace that the page shows while time stands still, so that the votes of one election, a few µs apart, are counted
- * one at a time.
+ * The pace that the page displays while time is stopped. Time stops so that the votes of one election, which
+ * are a few µs apart, are counted one at a time.
  */
 export const STILL_PACE = 1 / 100_000;

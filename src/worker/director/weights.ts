@@ -1,5 +1,6 @@
-// How much each kind of note weighs: how long the picture holds at it, how slowly time starts again (wall milliseconds), and how
-// many of a kind the page shows. Source: reading times tried on the page. The compiler asks for every kind.
+// The table of playback weights by note type: how long playback holds at a note (wall ms), at what pace it
+// resumes, and how many such notes the page shows. The compiler requires a row for every type except actions.
+// Source: reading times tried on the page.
 import type { ActionNote, NoteType } from '../../engine/record';
 import { sentinelWeights } from './sentinelWeights';
 import { FLIGHT_PACE, VOTE_PACE } from './weight';
@@ -11,7 +12,7 @@ const NEVER = 0;
 
 const passing: Weight = { hold: 0 };
 
-/** The weight of a person's action, unless it has one of its own. */
+/** The default weight of a user's action. */
 const action: Weight = { hold: 300, from: 0.1, opens: true };
 
 type OfActions = ActionNote['type'];
@@ -20,7 +21,7 @@ export const weights: Readonly<
   Record<Exclude<NoteType, OfActions>, Weight> & Partial<Record<OfActions, Weight>>
 > = {
   ...sentinelWeights,
-  // What people did.
+  // The user's actions.
   killed: { hold: 700, from: 0.1, opens: true },
   unplugged: { hold: 700, from: 0.1, opens: true },
   exited: { hold: 700, from: 0.1 },

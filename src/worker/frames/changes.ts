@@ -1,9 +1,11 @@
-// The part of a survey that the page does not have yet, so that a thousand nodes are not sent again with every frame.
-// Boundary: compares values. Offsets and key counts change all the time and are sent as figures instead, except for a master's first keys.
+// Diffs a survey against what the page already has, so that a thousand nodes are not sent again with every
+// frame.
+// Boundary: offsets and key counts change all the time, so they are sent as metrics instead. A master's first
+// keys are an exception.
 import type { NodeView, Survey } from '../../engine/survey/view';
 import type { Frame } from '../protocol';
 
-/** What the page has. */
+/** The last survey, and the last view of each node, that were sent to the page. */
 export interface Sent {
   survey: Survey | null;
   readonly nodes: Map<number, NodeView>;
@@ -11,7 +13,10 @@ export interface Sent {
 
 export const nothingSent = (): Sent => ({ survey: null, nodes: new Map() });
 
-/** The part of a survey that is news; from then on the page has it. With `exact`, offsets and key counts are news, too. */
+/**
+ * Returns what has changed in the survey since the last frame, and records it in `sent`. With `exact`, a new
+ * offset or key count is a change too.
+ */
 export function changesIn(
   sent: Sent,
   survey: Survey,
@@ -28,20 +33,23 @@ export function changesIn(
   };
 }
 
-/** Sent with every frame. */
+/** Node fields that the diff ignores, because every frame sends them as metrics. */
 const moving: ReadonlySet<string> = new Set(['offset', 'lag', 'behind', 'keys', 'memory', 'load']);
 
-/** A replica's figures stand still while it gets nothing from a master, and they decide which replica should take over. */
+/**
+ * Whether the node is a replica that receives nothing from a master. Its offset and key count are then stable
+ * and decide which replica should take over, so the diff includes them.
+ */
 const isUnfed = (node: NodeView): boolean => node.role === 'replica' && node.lag === null;
 const ageing: ReadonlySet<string> = new Set(['behind', 'memory', 'load']);
 
-/** A headline counts them. */
+/** Returns how many whole seconds a replica is behind. A headline shows this number. */
 const secondsBehind = (node: NodeView | undefined): number =>
   node?.role === 'replica' ? Math.floor((node.behind ?? 0) / 1_000_000) : 0;
 
 function isNews({ nodes }: Sent, node: NodeView, exact: boolean): boolean {
   const before = nodes.get(node.index);
-  // They decide which kill is suggested.
+  // A master's first keys decide which kill is suggested.
   const hasFirstKeys =
     node.role === 'master' && before?.role === 'master' && before.keys === 0 && node.keys > 0;
   const isLater = secondsBehind(before) !== secondsBehind(node);
@@ -51,7 +59,7 @@ function isNews({ nodes }: Sent, node: NodeView, exact: boolean): boolean {
   return true;
 }
 
-/** Whether two values of one type are equal, apart from the fields in `but`. */
+/** Whether two values of one type are deeply equal, ignoring the top-level fields in `but`. */
 function isSame(a: unknown, b: unknown, but?: ReadonlySet<string>): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

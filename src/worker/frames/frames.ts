@@ -1,5 +1,6 @@
-// Builds frames: what changed since the last one, what is on the wire, what stands in the middle of the stage.
-// Boundary: reads the player and changes nothing in it; the clock decides when a frame is due.
+// Builds the frames that the worker sends to the page: what has changed since the last frame, the messages in
+// flight, and the featured request. It also throttles the expensive pieces, such as the survey.
+// Boundary: only reads the player. The clock decides when a frame is due.
 import { requestsIn } from '../../engine';
 import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
@@ -26,27 +27,30 @@ import { keyViewOf } from '../key/keyView';
 import type { LostWrites } from '../key/lostWrite';
 import type { OwnWrites } from '../key/record';
 
+/**
+ * The state that a run keeps between frames: what the page has, what is pending, and the throttling timers.
+ */
 export interface Framing {
   readonly traffic: Traffic;
-  /** The instant of the last frame, if the run stood still at it. */
+  /** The instant of the last frame if the run was paused then, or else null. */
   pausedAt: number | null;
-  /** The strip of the branch that is shown. */
+  /** The timeline strip of the current branch. */
   strip: StripLog;
   survey: Survey | null;
-  /** Wall ms since the survey was made, and since the strip and the data were sent. */
+  /** The wall ms since the survey was made, since the strip was sent, and since the data was sent. */
   surveyAge: number;
   stripAge: number;
   dataAge: number;
-  /** The totals that went with the data, with the sum of its writes at risk. */
+  /** The totals that were last sent with the data. Their `writesAtRisk` is the sum over that data. */
   piled: Totals | null;
-  /** A note came that may have changed the survey. */
+  /** Whether a note has arrived since the survey was made, so that it may be out of date. */
   stale: boolean;
-  /** The next frame replaces everything that the page has. */
+  /** Whether the next frame replaces everything that the page has. */
   reset: boolean;
   fresh: Note[];
-  /** See story.ts. */
+  /** Counts of the notes shown so far, by topic: see story.ts. */
   readonly shown: Map<string, number>;
-  /** What the page has. */
+  /** What has already been sent to the page. */
   sent: Sent;
   sentNames: number;
   sentConfig: Config | null;
@@ -55,18 +59,21 @@ export interface Framing {
   /** The followed key, or a text that names several. */
   key: string | null;
   readonly asked: Asked;
-  /** A person's last command, as it stood in the last frame. */
+  /** The user's last command, as of the last frame. */
   own: Request | null;
   ownWrites: OwnWrites;
   lostWrites: LostWrites;
 }
 
-/** A survey looks at every pair of nodes, so clusters above this size are surveyed less often, the larger the less. */
+/**
+ * Clusters with more nodes than this are surveyed less often as they grow, since a survey looks at every pair
+ * of nodes.
+ */
 const SMALL_CLUSTER = 100;
 const SURVEY_EVERY_MS_PER_NODE = 1;
-/** So many pieces of the ring count as much as a node. */
+/** This many segments of the slot ring cost as much to survey as one node. */
 const PIECES_PER_NODE = 30;
-/** After a note, a survey is due after this fraction of the usual time. */
+/** After a note, the interval between surveys is divided by this. */
 const SOONER = 2;
 const STRIP_EVERY_MS = 250;
 const DATA_EVERY_MS = 200;
@@ -109,13 +116,19 @@ export function followKey(framing: Framing, key: string | null): void {
   placeKeysSoon(framing);
 }
 
-/** What a person does to a key shows on its server in the next frame. */
+/**
+ * Makes the next frame include the data if a view shows keys on servers, so that a user's change appears at
+ * once.
+ */
 function placeKeysSoon(framing: Framing): void {
   const { placement, storage } = framing.asked.wanted;
   if (placement || storage) framing.dataAge = Infinity;
 }
 
-/** True when the page shows the note. */
+/**
+ * Updates the strip and the traffic with a note, and queues it for the next frame. Returns whether the page
+ * shows the note.
+ */
 export function hearNote(framing: Framing, note: Note): boolean {
   framing.stale = true;
   framing.reset ||= beginsDeployment(note);
@@ -128,7 +141,9 @@ export function hearNote(framing: Framing, note: Note): boolean {
   return told;
 }
 
-/** Another instant of the run is shown, so nothing of before holds. */
+/**
+ * Makes the next frame replace everything that the page has. Call it when the run jumps to another instant.
+ */
 export function startOver(framing: Framing): void {
   framing.reset = true;
   framing.stale = true;
@@ -137,7 +152,7 @@ export function startOver(framing: Framing): void {
   framing.traffic.jumping = true;
 }
 
-/** The latest survey, or a new one if that is too old for the picture. */
+/** Returns the cached survey, or makes a new one if one is due. */
 function surveyed(framing: Framing, player: Player): Survey {
   if (!framing.survey || isSurveyDue(framing)) {
     framing.survey = player.simulation.survey();
@@ -148,17 +163,19 @@ function surveyed(framing: Framing, player: Player): Survey {
   return framing.survey;
 }
 
-/** Makes a survey due, because a person has acted or paused. */
+/** Forces a new survey for the next frame, for example after the user has acted or paused. */
 export function surveySoon(framing: Framing): void {
   framing.stale = true;
   framing.surveyAge = Infinity;
 }
 
-/** The survey of the last frame, if nothing has happened since. */
+/**
+ * Returns the last frame's survey if no note has arrived since. Otherwise, it makes a new one if one is due.
+ */
 export const lastSurvey = (framing: Framing, player: Player): Survey =>
   framing.survey && !framing.stale ? framing.survey : surveyed(framing, player);
 
-/** Paints the strip up to the present instant. */
+/** Records outages and server conditions on the timeline strip, up to the current instant. */
 export function paintStrip({ strip }: Framing, { simulation }: Player): void {
   paint(strip, simulation.service(), simulation.now);
   simulation.read((seen) => markConditions(strip, seen));
@@ -171,7 +188,7 @@ function isSurveyDue({ survey, stale, reset, surveyAge }: Framing): boolean {
   return surveyAge >= (stale ? every / SOONER : every);
 }
 
-/** Wall time passes. */
+/** Advances the timers that throttle surveys, data and message samples by `elapsedMs` of wall time. */
 export function ageFraming(framing: Framing, elapsedMs: number): void {
   framing.surveyAge += elapsedMs;
   framing.stripAge += elapsedMs;
@@ -189,9 +206,10 @@ interface Framed {
   readonly served?: Served | null;
 }
 
-/** Whether the run is on its way to another instant, lets time pass, or stands still. */
+/** Whether the run is seeking to another instant, playing, or paused. */
 export type Movement = 'jumping' | 'flowing' | 'paused';
 
+/** Builds the next frame of a run, and records in `framing` what it has sent. */
 export function frame(
   { framing, player, branching, served }: Framed,
   tempo: Tempo,
@@ -251,7 +269,10 @@ function followedIn(
   return { keyView: key === text ? view : { ...view, among: { text, keys } } };
 }
 
-/** The story so far, told again from the log. */
+/**
+ * Returns the notes that the page shows up to now (the latest 2,000), read again from the log. It also
+ * rebuilds `framing.shown`.
+ */
 export function storySoFar(framing: Framing, { log }: Player): readonly Note[] {
   framing.shown.clear();
   return ofPresentDeployment(notesSoFar(log))
@@ -291,7 +312,10 @@ const hasTurned = (before: Totals, now: Totals): boolean =>
   before.keysLost !== now.keysLost ||
   before.writesAtRisk > 0 !== now.writesAtRisk > 0;
 
-/** The data is not sent with each frame. The count of writes at risk waits for it, so that it agrees with the piles. */
+/**
+ * Returns a frame's totals, and its data if that is due. The count of writes at risk is updated only with the
+ * data, so that it agrees with the piles of writes that are drawn.
+ */
 function countsOf(
   framing: Framing,
   { simulation, actions }: Player,
@@ -316,7 +340,10 @@ function changedStrip(framing: Framing, actions: Player['actions']): Frame['stri
   return printStrip(strip, actions);
 }
 
-/** The branches, if they changed. Each action that is carried out changes what Undo would take back; without a player, nothing can be undone. */
+/**
+ * Returns the branch list if it has changed, or just `undo` if only that has. Each applied action changes
+ * what Undo would take back. Without a player, nothing can be undone.
+ */
 function changedBranches(
   framing: Framing,
   player: Player | null,

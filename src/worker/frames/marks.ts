@@ -1,6 +1,9 @@
-// Which notes and conditions make a mark on the timeline, what the mark says, and its shape. Pure; e2e/judges/claims/marks checks the words.
+// Decides which notes and server conditions get a mark on the timeline strip, with which label and which
+// shape.
+// Boundary: pure. e2e/judges/claims/marks checks the labels.
 import type { Note } from '../../engine/record';
 
+/** The shape of a timeline mark, by its label. */
 export const shapes = {
   died: 'fault',
   shutDown: 'fault',
@@ -22,7 +25,7 @@ export const shapes = {
   reset: 'action',
   migrated: 'action',
   released: 'fault',
-  // The conditions of a server, which make no notes.
+  // Server conditions, which have no notes.
   busy: 'fault',
   loading: 'fault',
   diskStalled: 'fault',
@@ -37,6 +40,7 @@ export const shapes = {
 
 export type Saying = keyof typeof shapes;
 
+/** Returns the label of a note's mark on the timeline, or null if the note gets no mark. */
 export function sayingOf(note: Note): Saying | null {
   switch (note.type) {
     case 'killed':

@@ -1,4 +1,5 @@
-// The workload's latest requests as one buffer, since each frame has up to a thousand. Pure.
+// Packs the workload's latest requests into one typed array and unpacks them, since a frame has up to a
+// thousand. Pure.
 import type { TracedRequest } from '../../engine/survey/view';
 
 const STRIDE = 8;

@@ -1,11 +1,12 @@
-// Which notes the page shows. weights.ts says how many of a kind.
-// Boundary: decides what the page is sent; the catalogue says how a note reads.
+// Filters the notes that are sent to the page, dropping repeats and routine ones. weights.ts says how many of
+// each type are shown.
+// Boundary: the catalogues have the text of each note.
 import { failureIn } from '../../engine';
 import type { Note, NoteType } from '../../engine/record';
 import { weightOf } from '../director/weights';
 import { isClientName, isWorkloadName } from '../../engine/names';
 
-/** Notes that change the world. After one of them, everything is news again. */
+/** Note types that change the world. After one of them, the counts of repeated notes start again. */
 const changes: ReadonlySet<NoteType> = new Set([
   'killed',
   'unplugged',
@@ -19,16 +20,19 @@ const changes: ReadonlySet<NoteType> = new Set([
   'becameMaster',
 ]);
 
-/** The key under which `before` has the number of the latest command. */
+/** The key in `before` that holds the number of the latest command's note. */
 const COMMAND = 'latest command';
 
-/** A person's command and a node's refusal may end after a change, so they stay known. */
+/**
+ * Clears the counts of shown notes. It keeps the entries for a conversion, a user's command and a node that
+ * refuses requests, since these may end later.
+ */
 function forgetTopics(before: Map<string, number>): void {
   for (const key of before.keys())
     if (!/^(?:converting|asked \d+|(?:refusing|unanswered) .+)$/.test(key)) before.delete(key);
 }
 
-/** O17. Its steps are told in place of these. */
+/** Note types that are hidden during `make-cluster` (O17). The page shows the conversion's steps instead. */
 const routine: ReadonlySet<NoteType> = new Set([
   'exited',
   'loaded',
@@ -70,13 +74,16 @@ function isPartOfConversion(note: Note, before: Map<string, number>): boolean {
   );
 }
 
-/** `before` counts the notes shown since the world last changed; it is updated here. */
+/**
+ * Whether the page shows this note. Call it once for each note, in order: it updates `before`, which counts
+ * the notes shown since the world last changed.
+ */
 export function isShown(note: Note, before: Map<string, number>): boolean {
   if (isPartOfConversion(note, before)) return false;
   if (changes.has(note.type)) forgetTopics(before);
   if (isLateVote(note, before)) return false;
   if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
-  // Of a typed line, the story tells the first answer.
+  // Only the first answer to a typed line is shown.
   if (note.type === 'typed') before.set(`unanswered ${note.process}`, 1);
   if (note.type === 'answered') return before.delete(`unanswered ${note.process}`);
   if (note.type === 'fullResync') before.delete(`replicaLinkUp ${note.process}`);
@@ -93,17 +100,24 @@ export function isShown(note: Note, before: Map<string, number>): boolean {
   const times = before.get(news) ?? 0;
   before.set(news, times + 1);
   if (note.type === 'clusterDown' && times < most) before.set(`refusing ${note.process}`, 1);
-  // The story tells when a refusal that it has told is over.
+  // If a node's `clusterDown` was shown, its `clusterUp` is always shown too.
   return (note.type === 'clusterUp' && before.delete(`refusing ${note.process}`)) || times < most;
 }
 
-/** L4. The servers of before have left the lab, and their story with them. */
+/**
+ * Whether the note starts a new deployment in the lab (L4). The earlier servers are gone, and their notes no
+ * longer apply.
+ */
 export const beginsDeployment = (note: Note): boolean => note.type === 'added' && note.deployment === 'new';
 
+/** Returns the notes since the lab's current deployment began. Outside the lab, that is all notes. */
 export const ofPresentDeployment = (notes: readonly Note[]): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(beginsDeployment)));
 
-/** Votes still arrive after a majority has decided. The next election of the same node counts again. */
+/**
+ * Whether the note counts a vote that arrived after the election was won. Votes in the same node's next
+ * election count again. Updates `before`.
+ */
 function isLateVote({ type, process }: Note, before: Map<string, number>): boolean {
   const decided = `decided ${process}`;
   if (type === 'promoted') before.set(decided, 1);
@@ -111,7 +125,10 @@ function isLateVote({ type, process }: Note, before: Map<string, number>): boole
   return type === 'voteCounted' && before.has(decided);
 }
 
-/** Notes of one topic say the same thing to a reader. What a chapter names or tells apart must be part of the topic. */
+/**
+ * Returns the key by which repeated notes are counted: notes with one topic say the same to a reader. The
+ * topic must include everything that a chapter names or distinguishes.
+ */
 function topicOf(note: Note, command: number): string {
   switch (note.type) {
     case 'pfail':
@@ -119,7 +136,7 @@ function topicOf(note: Note, command: number): string {
     case 'clusterDown':
       return `${note.type} ${note.why}`;
     case 'writeLost':
-      // With the second, because a later loss begins a new chapter.
+      // The topic includes the second, because a later loss begins a new chapter.
       return `${note.type} ${Math.floor(note.at / 1_000_000)} ${note.why} ${note.why === 'copiedOver' || note.why === 'minority' ? `${note.process} ${note.by}` : ''}`;
     case 'slotsUpdated':
       return `${note.type} ${note.context?.master ?? ''}${note.context?.isOutranked ? ` ${note.process} ${note.owner} ${command}` : ''}`;

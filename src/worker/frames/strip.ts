@@ -1,5 +1,5 @@
-// The data of the timeline strip: marks, and stretches without service. It grows while the run moves into new time;
-// running again over known time adds nothing. Pure.
+// Collects the data of the timeline strip: marks for turning points, and outages. The strip grows as the run
+// reaches new time, and replaying known time adds nothing. Pure.
 import { historyOf, strainsIn } from '../../engine';
 import type { Seen, Service } from '../../engine';
 import type { Action, Note, TimedAction } from '../../engine/record';
@@ -13,17 +13,20 @@ type Mark = Strip['marks'][number];
 
 export interface StripLog {
   marks: Mark[];
-  /** The beginnings of servers' conditions, by instant, server and condition. */
+  /** The marks at which server conditions began, keyed by instant, server and condition. */
   readonly conditions: Map<string, { readonly mark: Mark; readonly seenAt: number }>;
   unserved: Strip['unserved'];
-  /** Whether the last look found a slot unserved. */
+  /** Whether the last outage was still going on at `until`. */
   open: boolean;
-  /** The instant up to which it is painted. */
+  /** The instant up to which outages are recorded. */
   until: number;
-  /** The number of the last note that was read. Running again brings the same numbers. */
+  /**
+   * The number of the last note that was read. A replay repeats the same numbers, and those notes are
+   * skipped.
+   */
   lastNote: number;
   changed: boolean;
-  /** Only the last stretch grew: it is sent, but not with every frame. */
+  /** Whether the last outage has grown. If nothing else has changed, sending the strip is throttled. */
   grown: boolean;
 }
 
@@ -38,7 +41,7 @@ export const createStrip = (): StripLog => ({
   grown: false,
 });
 
-/** True when the note is a turning point. */
+/** Adds a mark to the strip if the note is a new turning point. Returns whether it did. */
 export function markNote(strip: StripLog, note: Note): boolean {
   if (note.n <= strip.lastNote) return false;
   strip.lastNote = note.n;
@@ -54,19 +57,24 @@ export function markNote(strip: StripLog, note: Note): boolean {
   return true;
 }
 
-/** Losses of writes or slots so soon after a marked one belong to it, µs. */
+/** Losses of writes or slots within this time of a marked loss share its mark. */
 const ONE_LOSS_US = 1_000_000;
 
-/** A loop in a shell unassigns slots one by one. */
+/**
+ * Whether the note continues the release of slots that `last` marks. A shell loop unassigns slots one by one.
+ */
 const isRepeated = (last: Mark | undefined, { at, process }: Note): boolean =>
   last?.says === 'released' && last.who === process && at - last.at < ONE_LOSS_US;
 
-/** Each lost write has a note. What is lost at the instant of another mark, such as a kill, is found by that mark. */
+/**
+ * Whether a write that was lost at `at` is covered by an existing mark: a recent loss, or any mark at the
+ * same instant, such as a kill. Each lost write has its own note.
+ */
 const isLossMarked = (marks: readonly Mark[], at: number): boolean =>
   marks.at(-1)?.at === at ||
   at - (marks.findLast(({ kind }) => kind === 'lost')?.at ?? -Infinity) < ONE_LOSS_US;
 
-/** The processes that the mark is about: of a cut, the smaller side. */
+/** Returns the names of the processes that a note's mark is about. For a cut, that is the smaller side. */
 function whoIn(note: Note): string {
   if (note.type === 'cut' || note.type === 'healed')
     return (note.to.length < note.from.length ? note.to : note.from).join(', ');
@@ -76,8 +84,8 @@ function whoIn(note: Note): string {
 }
 
 /**
- * A failure is suspected once and agreed on once, however many nodes say so. The beliefs of a node that is at fault
- * itself do not count.
+ * Whether a mark adds information. A failure gets one mark for suspicion and one for agreement, however many
+ * nodes report it. Reports from a node that has a fault itself do not count.
  */
 function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | 'who'> & { by: string }) {
   if (kind !== 'pfail' && kind !== 'fail') return true;
@@ -94,7 +102,7 @@ function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | '
   return before !== 'fail' && before !== kind;
 }
 
-/** Copies the engine's outages up to the present, unless the strip knows more already. */
+/** Copies the engine's outages up to `now` into the strip, unless the strip already reaches further. */
 export function paint(
   strip: StripLog,
   { outages, since }: Pick<Service, 'outages' | 'since'>,
@@ -108,7 +116,7 @@ export function paint(
   Object.assign(strip, { unserved, open, until: now });
 }
 
-/** Marks the conditions that servers have had up to the present. */
+/** Adds a mark for the start of each server condition so far, such as busy, loading or overloaded. */
 export function markConditions(strip: StripLog, { run }: Seen): void {
   function mark(at: number, who: string, says: Saying): void {
     const key = `${at} ${who} ${says}`;
@@ -124,7 +132,10 @@ export function markConditions(strip: StripLog, { run }: Seen): void {
     mark(from, nodes[0] ?? '', kind === 'overload' ? 'overloaded' : 'evicting');
 }
 
-/** The strip of a branch that leaves here, without anything that was painted after this instant. */
+/**
+ * Returns a copy of the strip that ends at the instant `at` and the note `lastNote`, for a branch that starts
+ * there.
+ */
 export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripLog {
   const unserved = strip.unserved
     .filter(([from]) => from <= at)
@@ -132,7 +143,8 @@ export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripL
   const isCut = at < strip.until;
   return {
     marks: strip.marks.filter(({ n }) => n <= lastNote),
-    // A condition that was seen later may end too soon to count. If it does count, it is marked again.
+    // A condition that was noticed after `at` may be too short to count on the new branch. If it counts, it
+    // is marked again.
     conditions: new Map([...strip.conditions].filter(([, { seenAt }]) => seenAt <= at)),
     unserved,
     open: isCut ? unserved.at(-1)?.[1] === at : strip.open,
@@ -143,7 +155,7 @@ export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripL
   };
 }
 
-/** Commands and typed lines belong to a conversation and are no turning points. */
+/** Action types that get no mark: commands, terminal input and the traffic of real programs. */
 const spoken: ReadonlySet<Action['type']> = new Set([
   'command',
   'type',
@@ -154,12 +166,14 @@ const spoken: ReadonlySet<Action['type']> = new Set([
   'bus',
 ]);
 
-/** All turning points that are known, in order, with the recorded actions that are still to come. */
+/**
+ * Returns all marks of the strip in time order, including marks for recorded actions that still lie ahead.
+ */
 export function turnsOn(
   { marks: noted, conditions }: StripLog,
   actions: readonly TimedAction[],
 ): readonly Mark[] {
-  // A server that ends is busy, and one that starts loads its data. The note has marked that instant.
+  // A server that shuts down is busy, and one that starts is loading. A note has already marked that instant.
   const taken = new Set(noted.map(({ at, who }) => `${at} ${who}`));
   const begun = [...conditions.values()].map(({ mark }) => mark);
   const marks = [...noted, ...begun.filter(({ at, who }) => !taken.has(`${at} ${who}`))];
@@ -171,7 +185,7 @@ export function turnsOn(
   return [...acted, ...marks].sort((a, b) => a.at - b.at);
 }
 
-/** The strip as it is sent. */
+/** Returns the strip in the form that a frame carries, and clears its change flags. */
 export function printStrip(strip: StripLog, actions: readonly TimedAction[]): Strip {
   strip.changed = false;
   strip.grown = false;

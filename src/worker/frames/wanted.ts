@@ -1,12 +1,14 @@
-// The data that a view has asked for besides the usual frame. Boundary: reads only; frames.ts decides when.
+// Reads the optional data that a view has subscribed to, such as tiles, key placement, evictions or storage.
+// Boundary: only reads the run. frames.ts decides when.
 import { createPlacementReader, createTileReader, evictionsIn, storageOf } from '../../engine';
 import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
 
+/** The optional data that a view wants in frames, with the stateful readers for it. */
 export interface Asked {
   wanted: DataWanted;
   readTiles: TileReader;
   readonly readPlacement: PlacementReader;
-  /** Wall ms of play since the last reading; infinite after a pause or a jump. */
+  /** The wall ms of play since the data was last read. It is Infinity after a pause or a jump. */
   elapsedMs: number;
 }
 

@@ -1,13 +1,14 @@
-// Joins the strains that several servers get at about the same time, so that the story and the timeline tell them once. Pure.
+// Groups the overloads or evictions that begin on several servers at about the same time into waves, so that
+// the story and the timeline report them once. Pure.
 import { inOrder } from '../../engine/names';
 import type { Strain } from '../../engine/survey/view';
 
 export interface Wave extends Pick<Strain, 'kind' | 'from' | 'hotKey'> {
-  /** The first to be strained comes first. */
+  /** The affected servers, in the order in which their strain began. */
   readonly nodes: string[];
 }
 
-/** A server that is strained so much later begins a wave of its own, µs. */
+/** A strain that begins more than this long after a wave's start begins a new wave. */
 const TOGETHER = 4_000_000;
 
 export function wavesOf(

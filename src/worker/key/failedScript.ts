@@ -1,5 +1,6 @@
-// The write of a script that has failed afterwards. It stays and is replicated, but nobody has acknowledged it, so the ledger does
-// not tell of its loss. Boundary: ownWrites.ts keeps the records.
+// Tracks a write that a Lua script made before it failed. Such a write stays and is replicated, but it was
+// never acknowledged, so the ledger does not report its loss.
+// Boundary: ownWrites.ts keeps the records.
 import type { KeyCopy, Note } from '../../engine';
 import type { ScriptEvent } from './milestones';
 import { MOST_FATES, copiesOf, hasWrite, isOver } from './record';
@@ -25,7 +26,10 @@ const departures: ReadonlySet<Note['type']> = new Set([
   'exited',
 ]);
 
-/** The master that is left with the key: a promoted replica of the write's master, or its rival once it steps down or ends. */
+/**
+ * Returns the key's copy on the master that is in charge after this note, if the note changes that. It is a
+ * promoted replica of the write's master, or a rival master once the write's master steps down or ends.
+ */
 function heirOf({ type, process }: Note, write: OwnWrite, copies: readonly KeyCopy[]): KeyCopy | undefined {
   const holder = write.fate?.node ?? write.by;
   const own = copies.find(({ name }) => name === process);
@@ -36,6 +40,10 @@ function heirOf({ type, process }: Note, write: OwnWrite, copies: readonly KeyCo
   return isReplica && !rival ? own : undefined;
 }
 
+/**
+ * Returns a key's record updated with a note, if its write is from a failed script. It records the error
+ * reply, the master's restart, or that a new master lacks the write.
+ */
 export function afterNote(key: string, record: KeyRecord, note: Note, run: Run): KeyRecord {
   const { write } = record;
   if (!write?.failure || write.isUndone) return record;
@@ -54,7 +62,10 @@ export function afterNote(key: string, record: KeyRecord, note: Note, run: Run):
   return heir && lacks(heir, write) ? undone(record, write, heir.name, note) : record;
 }
 
-/** The record once a master that has started again has read what there is on its disk. */
+/**
+ * Updates the record of a failed script's write once its restarted master has loaded its data. The write
+ * counts as undone if the master lacks it.
+ */
 export function afterStart(key: string, record: KeyRecord, run: Run): KeyRecord {
   if (!record.write?.restart) return record;
   const { restart, ...write } = record.write;

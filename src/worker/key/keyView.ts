@@ -1,5 +1,6 @@
-// The followed key as a frame carries it: its master, its copies, and a person's last write to it.
-// Boundary: follows from the run, the instant and the key alone; story/key makes words of it.
+// Builds a frame's view of the key that the user follows: its master, its copies, and the user's last write
+// to it.
+// Boundary: depends only on the run, the instant and the key. story/key turns the view into text.
 import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
 import { missingWritesTo } from './lostWrite';
@@ -15,52 +16,57 @@ import type { ShortValue } from './values';
 
 export interface CopyView {
   readonly name: string;
-  /** Null: a read finds no such key. */
+  /** The value on this server, or null if a read would find no such key. */
   readonly value: ShortValue | null;
-  /** Seconds, rounded as TTL does. */
+  /** The time to live in seconds, rounded as TTL does. */
   readonly ttl: number | null;
   readonly isMaster: boolean;
-  /** The server is a replica that answers MOVED even after READONLY. */
+  /** Whether the server is a replica that answers MOVED even after READONLY. */
   readonly redirectsReads: boolean;
-  /** What is not as on the key's master. Null also while that does not run. */
+  /**
+   * How the copy differs from the master's. It is null if they are equal, or if the master is not running.
+   */
   readonly differs: 'value' | 'ttl' | null;
-  /** The copy is in the history of the key's master, so a value that differs is an older one. Otherwise it may be newer. */
+  /**
+   * Whether this is a replica with the same replication history as the key's master, so that a different
+   * value is an older one. Otherwise it may be newer.
+   */
   readonly isEarlier: boolean;
-  /** The copy is as the person's last write left it, its time to live included. */
+  /** Whether the copy is exactly as the user's last write left it, including its time to live. */
   readonly isOwn: boolean;
 }
 
 export interface WriteView {
-  /** Null for a deletion. */
+  /** The written value, or null for a deletion. */
   readonly value: ShortValue | null;
   readonly hasTtl: boolean;
-  /** The key's master has the value, whatever its time to live. */
+  /** Whether the key's master has the value, whatever its time to live. */
   readonly isValueKept: boolean;
-  /** Some running server has it. */
+  /** Whether any running server has the value. */
   readonly isValueLeft: boolean;
   readonly by: string;
-  /** The reply was OK. */
+  /** Whether the reply was OK. */
   readonly isOk: boolean;
-  /** A script has made it and then failed, so it was not acknowledged. */
+  /** Whether a script made the write and then failed, so that it was not acknowledged. */
   readonly hasFailed: boolean;
-  /** The key has got a master without such a write. */
+  /** Whether the key now has a master that lacks the failed script's write. */
   readonly isUndone: boolean;
-  /** Among them is the note of its command. */
+  /** The notes that caused the reply. They include the note of the write's command. */
   readonly causes: readonly number[];
-  /** So new that no replica is late yet. */
+  /** Whether the write is so recent that no replica counts as late yet. */
   readonly isFresh: boolean;
   readonly hasExpired: boolean;
-  /** The master that has evicted it. */
+  /** The master that has evicted the key, or null. */
   readonly evictedBy: string | null;
   readonly fate: Fate | null;
 }
 
 export interface KeyView {
-  /** A byte string. */
+  /** The key, as a byte string. */
   readonly key: string;
   /** If several keys are followed: the text that names them, and all of them. `key` is the one that was used last. */
   readonly among?: { readonly text: string; readonly keys: readonly string[] };
-  /** Only a cluster has slots. */
+  /** The key's slot, or null outside a cluster. */
   readonly slot: number | null;
   /** The part of the key that decides its slot, and the CRC16 of that. */
   readonly hashed: string;
@@ -69,20 +75,23 @@ export interface KeyView {
   readonly master: string | null;
   /** Running servers that have the key or ought to, its master first. */
   readonly copies: readonly CopyView[];
-  /** A person's answered write, until the key is written again. */
+  /** The user's last write, from its reply until the key is written again. */
   readonly write: WriteView | null;
   readonly fates: readonly KeyEvent[];
-  /** Of the person's acknowledged writes. */
+  /** For each of the user's acknowledged writes, the replicas that it had been sent to. */
   readonly receipts: readonly Receipt[];
-  /** The person's last keys, if there are any. */
+  /** Where the keys that the user wrote last are, if there are any. */
   readonly own?: OwnKeys;
-  /** Of real programs. */
+  /** The writes of real programs to this key that are lost or missing. */
   readonly missingWrites?: MissingWrites;
 }
 
 const FRESH_US = 20_000;
 
-/** While its slot moves, a key that has left belongs to the target. */
+/**
+ * Returns the server that answers for a key: the slot's owner, or the migration's target if the key has
+ * already moved.
+ */
 function masterOf(owner: string | null, all: readonly KeyCopy[]): string | null {
   const source = all.find(({ name }) => name === owner);
   const target = source && !source.stored && all.find(({ name }) => name === source.movesTo);
@@ -128,7 +137,10 @@ function writeView(
   };
 }
 
-/** TTL counts whole milliseconds, and rounds them to seconds. */
+/**
+ * Returns the seconds left until `until` (µs), as TTL does: it counts whole milliseconds, and rounds them to
+ * seconds.
+ */
 const ttlOf = (until: number, now: number): number =>
   Math.round((Math.floor(until / 1000) - Math.floor(now / 1000)) / 1000);
 

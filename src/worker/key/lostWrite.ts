@@ -1,29 +1,38 @@
-// The writes of real programs to a key that are lost, or that no master in charge has.
-// Boundary: reads the ledger's rows, and so misses those that it has forgotten.
+// Summarizes the writes of real programs to a key that are lost, or that no current master has.
+// Boundary: reads the ledger's rows, so it misses writes that the ledger has dropped.
 import { programWritesTo } from '../../engine';
 import type { KeyCopy, LedgerRow, Simulation, Survey } from '../../engine';
 import { CLIENTS } from '../../engine/names';
 
 export interface MissingWrites {
-  /** The servers that have acknowledged them, and when the first and the last one was acknowledged, µs. */
+  /**
+   * The servers that acknowledged the writes, and the instants (µs) of the first and the last
+   * acknowledgement.
+   */
   readonly by: readonly string[];
   readonly firstAt: number;
   readonly lastAt: number;
   readonly count: number;
   /** The name of the connection, if there is only one write and the name is short. */
   readonly client: string | null;
-  /** How many count as lost. Another server has the others, or their key was replaced or has expired. */
+  /**
+   * How many of the writes count as lost. The others are on another server, or their key was overwritten or
+   * has expired.
+   */
   readonly lost: number;
-  /** When the last one was acknowledged or lost, µs. */
+  /** The instant (µs) of the last acknowledgement or loss. */
   readonly endedAt: number;
-  /** There may be more: rows are forgotten, or a replaced master may still take writes. */
+  /** Whether there may be more: the ledger has dropped rows, or a replaced master may still accept writes. */
   readonly isPartial: boolean;
 }
 
-/** The last answer and its instant, under what it depends on, since reading all rows takes too long for each frame. */
+/**
+ * Caches the last result and its instant, keyed by its inputs. Reading all ledger rows is too slow for every
+ * frame.
+ */
 export type LostWrites = Map<string, { readonly at: number; readonly found: MissingWrites | undefined }>;
 
-/** While writes are at risk, their rows are read this often, µs. */
+/** How long a cached result is used while writes are at risk. */
 const AT_RISK_US = 1_000_000;
 const LONGEST_NAME = 24;
 
@@ -44,6 +53,10 @@ function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrite
   };
 }
 
+/**
+ * Returns a summary of real programs' lost or missing writes to `key`, or undefined if there are none.
+ * `known` caches the result.
+ */
 export function missingWritesTo(
   key: string,
   simulation: Pick<Simulation, 'ledgerRows' | 'read' | 'processes' | 'now'>,

@@ -1,17 +1,21 @@
-// What the story tells of a key besides the fate of a write: where a write was sent, a move, an expiry, an eviction. Each is recorded
-// when it happens and never changes. Boundary: ownWrites.ts keeps them.
+// The events in a key's history, other than the fate of a write: delivery to replicas, migration, expiry and
+// eviction. Each is recorded when it happens, and never changes.
+// Boundary: ownWrites.ts stores them.
 import type { KeyCopy, Note } from '../../engine';
 import { keySlot } from '../../engine';
 import type { ShortValue } from './values';
 
-/** The running replicas of a write's master, by whether it had sent them the write when the reply arrived. */
+/**
+ * The running replicas of a write's master, split by whether the write had been sent to them when the reply
+ * arrived.
+ */
 export interface Delivery {
   readonly sentTo: readonly string[];
   readonly notSentTo: readonly string[];
 }
 
 export interface Receipt extends Delivery {
-  /** Among them is the note of the write's command. */
+  /** The notes that caused the acknowledgement. They include the note of the write's command. */
   readonly causes: readonly number[];
 }
 
@@ -20,7 +24,7 @@ export interface Move {
   readonly from: string;
   readonly node: string;
   readonly slot: number;
-  /** It came with its whole slot, in an atomic migration. */
+  /** Set if the key moved with its whole slot, in an atomic migration. */
   readonly isAtomic?: true;
   readonly n: number;
   readonly at: number;
@@ -29,7 +33,7 @@ export interface Move {
 export interface Expiry {
   readonly type: 'expired';
   readonly value: ShortValue;
-  /** An expiry makes no note, so this is the one that acknowledged the write. */
+  /** The number of the note that acknowledged the write, since an expiry has no note of its own. */
   readonly n: number;
   readonly at: number;
 }
@@ -39,7 +43,10 @@ export interface Eviction extends Omit<Expiry, 'type'> {
   readonly node: string;
 }
 
-/** `failed`: a script has failed on `node` after a write. `undone`: `node` is the key's master, and lacks that write. */
+/**
+ * An event of a failed script's write. `failed`: the script failed on `node` after the write. `undone`:
+ * `node` is now the key's master, and lacks the write.
+ */
 export interface ScriptEvent {
   readonly type: 'failed' | 'undone';
   readonly node: string;
@@ -47,12 +54,16 @@ export interface ScriptEvent {
   readonly at: number;
 }
 
+/** Returns the delivery with the replica `to` moved from `notSentTo` to `sentTo`. */
 export const withSent = ({ sentTo, notSentTo }: Delivery, to: string): Delivery => ({
   sentTo: notSentTo.includes(to) ? [...sentTo, to] : sentTo,
   notSentTo: notSentTo.filter((name) => name !== to),
 });
 
-/** The note comes while the source still has the key. Null for a MIGRATE that is no part of a slot's move. */
+/**
+ * Returns the move that a `keyMigrated` note describes, or null for a MIGRATE that is not part of a slot
+ * migration. The note comes while the source still has the key.
+ */
 export function moveOf(
   { key, copy, process, n, at }: Extract<Note, { readonly type: 'keyMigrated' }>,
   copies: readonly KeyCopy[],
@@ -64,7 +75,10 @@ export function moveOf(
     : null;
 }
 
-/** The note comes while the target still hides the key, so the source's copy tells whether there is one. */
+/**
+ * Returns the move of `key` in an atomic slot migration, or null if the key was not in it. The note comes
+ * while the target still hides the key, so the source's copy shows whether it exists.
+ */
 export function takeoverOf(
   { slots, from, to, n, at }: Extract<Note, { readonly type: 'slotsTakenOver' }>,
   key: string,

@@ -1,4 +1,5 @@
-// Where a person's last keys are, and which have lost their last write. Boundary: the ledger decides that a write is lost.
+// Lists the keys that the user wrote last, with their masters, split by whether the last write was lost.
+// Boundary: the ledger decides that a write is lost.
 import type { KeyCopy } from '../../engine';
 import { hasExpired, hasValue } from './record';
 import type { OwnWrites } from './record';
@@ -6,22 +7,22 @@ import type { OwnWrites } from './record';
 const MOST_OWN_KEYS = 8;
 
 export interface OwnKey {
-  /** As bytes. */
+  /** The key, as a byte string. */
   readonly key: string;
-  /** The running server that answers for it now. */
+  /** The running server that answers for the key now. */
   readonly master: string;
 }
 
 export interface LostKey extends OwnKey {
-  /** That server has an earlier value. Otherwise it has none. */
+  /** Whether the master has an older value. If not, it has no value. */
   readonly isOlder: boolean;
-  /** The note of the loss. */
+  /** The number of the note that reported the loss. */
   readonly n: number;
 }
 
 export interface OwnKeys {
   readonly count: number;
-  /** The person has written more keys than are followed. */
+  /** Whether the user has written more keys than are listed here. */
   readonly isPartial: boolean;
   readonly kept: readonly OwnKey[];
   readonly lost: readonly LostKey[];

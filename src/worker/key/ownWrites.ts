@@ -1,5 +1,8 @@
-// A person's last write to each key, and what became of such writes. It is saved with each checkpoint and does not know which key is
-// followed, so it is the same however an instant was reached. Boundary: the ledger decides that a write is lost.
+// Tracks the user's last write to each key and what became of it (lost, kept by a promoted replica, moved,
+// expired …), by listening to the run's messages and notes.
+// The records are saved with each checkpoint and do not depend on the followed key, so they are the same
+// however an instant was reached.
+// Boundary: the ledger decides that a write is lost.
 import type { Flight, Note, ServerMessage, Stored } from '../../engine';
 import { evictionAfter, isWriteLost, storedAt } from '../../engine';
 import { isProcessEnd } from '../../engine/actions/notes';
@@ -15,7 +18,10 @@ type NoteOf<T extends Note['type']> = Extract<Note, { readonly type: T }>;
 
 const MOST_KEYS = 64;
 const MOST_RECEIPTS = 64;
-/** The ledger follows a move only when its source has the reply. */
+/**
+ * How many positions are kept for a migrated write. It needs two, because the ledger follows a move only once
+ * the source has the reply.
+ */
 const MOST_PLACES = 2;
 
 function supersede(all: OwnWrites, key: string): void {
@@ -28,7 +34,10 @@ function update(all: OwnWrites, key: string, change: Partial<KeyRecord>): void {
   if (record) all.set(key, { ...record, ...change });
 }
 
-/** Null unless the key's master has kept the write until its time to live ended. */
+/**
+ * Returns the expiry event of a write, or null unless the key's master kept the write until its time to live
+ * ended.
+ */
 function expiryOf(write: OwnWrite, now: number): Expiry | null {
   const { stored, movedUntil, answered } = write;
   const until = movedUntil ?? stored?.until ?? Infinity;
@@ -38,7 +47,9 @@ function expiryOf(write: OwnWrite, now: number): Expiry | null {
   return { type: 'expired', value: shortValue(stored.value), n: answered.n, at };
 }
 
-/** Null unless a master that had the write has evicted it before its time to live ended. */
+/**
+ * Returns the eviction event of a write, or null unless a master evicted it before its time to live ended.
+ */
 function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
   const { stored, answered, mark } = write;
   if (!stored || !answered || write.evictedBy) return null;
@@ -48,7 +59,7 @@ function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
   return { type: 'evicted', node: last.by, value: shortValue(stored.value), n: answered.n, at };
 }
 
-/** A write is no longer lost once a master of its key has its value again. */
+/** Returns the record without the write's loss if a master of the key has the value again. */
 function withoutUndoneLoss(key: string, record: KeyRecord, run: Run): KeyRecord {
   const { write, fates } = record;
   if (write?.fate?.type !== 'lost' || !write.stored || hasExpired(write, run.now)) return record;
@@ -61,14 +72,17 @@ function withoutUndoneLoss(key: string, record: KeyRecord, run: Run): KeyRecord 
   };
 }
 
-/** The record as it is now: no note and no message tells of an expiry, an eviction, a recovery or a start without a file. */
+/**
+ * Returns the record updated with the changes that no note or message reports: an expiry, an eviction, a
+ * recovery, or a restart without a data file.
+ */
 export function withEnd(key: string, given: KeyRecord, run: Run): KeyRecord {
   const record = withoutUndoneLoss(key, afterStart(key, given, run), run);
   const { write, fates } = record;
   const end = write && !write.isExpiryTold && (evictionOf(key, write, run) ?? expiryOf(write, run.now));
   if (!end) return record;
   const told = end.type === 'evicted' ? { evictedBy: end.node } : { isExpiryTold: true };
-  // A key that ends in the instant of its load has not survived.
+  // A key that expires or is evicted in the instant of its load has not survived the restart.
   const earlier = fates.filter(({ type, at }) => type !== 'loaded' || at !== end.at);
   return { ...record, write: { ...write, ...told }, fates: [...earlier, end].slice(-MOST_FATES) };
 }
@@ -94,7 +108,7 @@ function remember(
   if (all.size > MOST_KEYS && oldest !== undefined) all.delete(oldest);
 }
 
-/** MIGRATE has brought the key to another node. */
+/** Records the write's new position after MIGRATE has copied its key to another node. */
 function follow(
   all: OwnWrites,
   key: string,
@@ -110,8 +124,9 @@ function follow(
 }
 
 /**
- * No reply tells of a write whose client has left, or of a FLUSHALL that leaves the count of unsaved changes at 0. The replication
- * stream does. The DEL of an expiry, of an eviction, of MIGRATE or of a lost slot replaces nothing.
+ * Forgets the user's writes that commands in the replication stream have overwritten. No reply reports a
+ * write whose client has left, or a FLUSHALL that leaves the count of unsaved changes at 0. A DEL for an
+ * expiry, an eviction, MIGRATE or a lost slot does not count.
  */
 function hearStream(
   all: OwnWrites,
@@ -130,7 +145,10 @@ function hearStream(
   }
 }
 
-/** Without replicas, nothing tells of such a write. The note of a server's end comes while it still has its keys. */
+/**
+ * Handles the end of a server: marks its writes as away, or forgets those that were silently overwritten,
+ * which no stream reveals without replicas. The note comes while the server still has its keys.
+ */
 function hearEnd(all: OwnWrites, { process, at }: Note, run: Run): void {
   for (const [key, { write }] of all) {
     if (!write || write.isAway || isOver(write, at)) continue;
@@ -147,7 +165,10 @@ function hearDemotion(all: OwnWrites, { process }: Note): void {
       update(all, key, { write: { ...write, isPassedOver: true } });
 }
 
-/** A key has not survived if it is replaced or dropped in the instant of the load or promotion: by input that has waited, or with its slot. */
+/**
+ * Removes the event that a write survived a load or a promotion, if its key is overwritten or dropped in that
+ * same instant. Queued input can do that, and so can the loss of its slot.
+ */
 function retractSurvival(all: OwnWrites, run: Run): void {
   for (const [key, { write, fates }] of all) {
     const fate = write?.fate;
@@ -161,14 +182,20 @@ function retractSurvival(all: OwnWrites, run: Run): void {
   }
 }
 
-/** A master feeds its replicas right after its reply. `offset` is the end of what it has sent them. */
+/**
+ * Records that a master has sent its stream up to `offset` to the replica `to`. A master does that right
+ * after its reply.
+ */
 function hearFeed(all: OwnWrites, { by, offset }: WritePosition, to: string): void {
   for (const [key, { write }] of all)
     if (write && !write.answered && write.by === by && write.offset <= offset)
       update(all, key, { write: { ...write, delivery: withSent(write.delivery, to) } });
 }
 
-/** A reply is sent right after its command, so the key is as the command left it. */
+/**
+ * Updates the records of the user's writes from a reply or a replication message. A reply is sent right after
+ * its command, so the key is still as the command left it.
+ */
 export function hearReply(all: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
   const message = flight.message as ServerMessage;
   if (message.kind !== 'stream' && message.kind !== 'reply') return;
@@ -209,7 +236,10 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   }
 }
 
-/** The note of a write to several keys names only one. */
+/**
+ * Whether a write to several keys is lost, according to the ledger. The note of the loss names only one of
+ * the keys.
+ */
 const isLostWithOtherKey = ({ hasOtherKeys, mark, answered, fate }: OwnWrite, run: Run): boolean =>
   hasOtherKeys === true &&
   answered !== null &&
@@ -220,11 +250,12 @@ function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: Ru
   if (write.evictedBy) return false; // the ledger means that an older value may come back (W15)
   if (!write.places.some(({ by, offset }) => note.by === by && note.offset === offset)) return false;
   const others = copiesOf(run, key).filter(({ name }) => name !== note.process);
-  // The note of a flush, or of a DEL of several keys, need not name this one.
+  // The note for a flush, or for a DEL of several keys, need not name this key.
   if (!write.stored)
     return write.fate?.type !== 'lost' && (note.key === key || others.some(({ stored }) => stored));
   if (note.key !== key && !isLostWithOtherKey(write, run)) return false;
-  // The ledger means its expiry: an older copy still has the key. That undoes the write only if the value is the same.
+  // Here the ledger means that the expiry is lost: an older copy still has the key. That counts only if the
+  // value is the same.
   if (hasExpired(write, note.at)) return others.some((copy) => hasValue(copy, write));
   return !others.some((copy) => hasWrite(copy, write)); // an earlier write may have left the same
 }
@@ -251,7 +282,10 @@ function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'
     : null;
 }
 
-/** The note of a promotion comes before the replica claims the key, and outside a cluster while it still follows its master. */
+/**
+ * Whether the note makes a server the key's master although it lacks the write. A promotion's note comes
+ * before the replica claims the key and, outside a cluster, while it still follows its old master.
+ */
 function isPassedOver({ type, process }: Note, key: string, write: OwnWrite, run: Run): boolean {
   if (type === 'writeLost') return false;
   const copy = copiesOf(run, key).find(({ name }) => name === process);
@@ -279,7 +313,10 @@ function hearRead(all: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'co
   if (write?.answered && readsValue.test(name)) update(all, key, { write: { ...write, read: n } });
 }
 
-/** A replica that lacks the value when its reply arrives has also lacked it when it answered. */
+/**
+ * Records a stale read if a replica has answered the user's read without the written value. A replica that
+ * lacks the value when its reply arrives also lacked it when it answered.
+ */
 function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'reply'>, run: Run): void {
   for (const [key, { write, fates }] of all) {
     if (write?.read === undefined || !causes.includes(write.read) || reply.type === 'error') continue;
@@ -292,9 +329,16 @@ function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'repl
   }
 }
 
-/** A client that a redirect has sent to a new server knows only its address. */
+/**
+ * Whether a server is given by address and not by name. A client that was redirected to a new server knows
+ * only its address.
+ */
 const isAddress = (by: string): boolean => by.includes(':');
 
+/**
+ * Updates the records of the user's writes with a note, such as an acknowledgement, a promotion, a migration
+ * or a loss.
+ */
 export function hearFate(all: OwnWrites, note: Note, run: Run): void {
   recordEnds(all, run);
   for (const [key, record] of all) if (record.write?.failure) all.set(key, afterNote(key, record, note, run));

@@ -1,4 +1,4 @@
-// Values of keys, compared and cut to a size that a frame can carry. Pure.
+// Compares the values of keys, and truncates them to a size that a frame can carry. Pure.
 import { elementsOf } from '../../engine';
 import type { TypeName, Value } from '../../engine';
 
@@ -6,17 +6,23 @@ export interface ShortValue {
   readonly type: TypeName;
   /** The first elements: a string's beginning, an item, a member, a field and its value, or a member and its score. */
   readonly elements: readonly (readonly string[])[];
-  /** How many there are. A string is one. */
+  /** The number of elements in the whole value. A string counts as one. */
   readonly count: number;
 }
 
 type Collection = Exclude<Value, string>;
 
 const MOST_ELEMENTS = 3;
-/** More than is ever shown, so that the page knows when to write an ellipsis. */
+/**
+ * Elements are cut to this length. It is more than the page ever shows, so the page knows when to add an
+ * ellipsis.
+ */
 const MOST_BYTES = 120;
 
-/** A collection never changes in place, so it is read once, and not for each frame. */
+/**
+ * Caches the short and the serialized form of each collection. That is safe because a collection is never
+ * mutated.
+ */
 const known = new WeakMap<Collection, { readonly short: ShortValue; readonly whole: string }>();
 
 function read(value: Collection) {

@@ -1,5 +1,6 @@
-// What each client has said and heard: its name, its last command, a sentinel's answer, a published message.
-// It reads only messages, and is saved with each checkpoint. Boundary: requests.ts follows a request over its hops.
+// Records each client's details: its name, its last command, its last master lookup at a sentinel, and the
+// last published message that it received. The records are saved with each checkpoint.
+// Boundary: reads only messages. requests.ts follows a request over its hops.
 import { slotTableOf } from '../../engine';
 import type { Flight, ServerMessage, Simulation } from '../../engine';
 import { isWorkloadName } from '../../engine/names';
@@ -11,22 +12,24 @@ import type { Places } from './watching';
 
 interface Delivery {
   readonly from: string;
-  /** As bytes. */
+  /** The published message, as a byte string. */
   readonly message: string;
   readonly arrivesAt: number;
-  /** The note of the PUBLISH. */
+  /** The number of the PUBLISH command's note. */
   readonly cause: number;
 }
 
 interface ClientRecord {
   readonly label?: string;
   readonly last?: Request;
-  /** Its last answered question to a sentinel, until a second command follows it. */
+  /**
+   * The client's last answered master lookup at a sentinel. It is dropped when a second command follows it.
+   */
   readonly lookup?: Request | undefined;
   readonly delivery?: Delivery;
 }
 
-/** By process, the most recently active last. */
+/** The record of each client by process name, with the most recently active last. */
 export type ClientRecords = Map<string, ClientRecord>;
 
 const MOST_REPORTED = 8;
@@ -38,7 +41,10 @@ function update(records: ClientRecords, name: string, change: ClientRecord): voi
   records.set(name, { ...before, ...change });
 }
 
-/** A request has changed. */
+/**
+ * Updates a client's record when one of its requests has changed. The workload's ordinary requests are
+ * ignored.
+ */
 export function recordRequest(records: ClientRecords, request: Request): void {
   const { client, cause, number, argv, hops } = request;
   if ((cause === 0 && number !== 0) || client === '') return;
@@ -56,7 +62,10 @@ export function recordRequest(records: ClientRecords, request: Request): void {
   }
 }
 
-/** `own` is a person's last command. */
+/**
+ * Records that a subscriber receives a message, if `flight` delivers what the user's last command (`own`)
+ * published.
+ */
 export function recordDelivery(
   records: ClientRecords,
   flight: Flight,

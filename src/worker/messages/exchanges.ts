@@ -1,5 +1,6 @@
-// Picks the request in the middle of the stage while the run plays: a person's command first, then redirects and errors, else a
-// sample every two seconds of wall time. Pure; wall time is handed in. Boundary: pausedRequest.ts picks for a paused run.
+// Picks the featured request, which is shown in the middle of the stage, while the run plays. A user's
+// command comes first, then redirects and errors, and otherwise a sample every two seconds of wall time.
+// Boundary: pure; wall time is passed in. pausedRequest.ts picks for a paused run.
 import { firstKey, keySlot, keysOf } from '../../engine';
 import type { Followed, FollowedHop } from '../protocol';
 import { OWN_US, endOf, isNotable, isRedirect, withoutEarlyAnswer } from './requests';
@@ -7,23 +8,32 @@ import type { Request } from './requests';
 
 export interface Exchanges {
   shown: Request | null;
-  /** Wall ms since `shown` came to the middle. */
+  /** The wall ms since `shown` was picked. */
   age: number;
-  /** The next redirect is the one that the picture holds at. */
+  /** Whether the next redirect must be featured, because the director is holding at it. */
   favoured: boolean;
-  /** The first hop that is shown, unless the usual ones are. */
+  /** The index of the first hop to show, or null for the default hops. */
   held: number | null;
 }
 
-/** How long each is shown: the time that it takes to read, see readMs of diagram/showcase.ts. */
+/**
+ * The wall ms for which a request stays featured, which is the time to read it: see `readMs` in
+ * diagram/showcase.ts.
+ */
 const SAMPLE_MS = 2000;
 const REDIRECT_MS = 3600;
-/** While every request is refused, the next error waits longer. */
+/** The wall ms for which an error stays featured. It is longer, since every request may be failing. */
 const ERROR_MS = 4000;
-/** Real programs do not wait for the picture. Their command gives way to one that is so much later, unless it was redirected, µs. */
+/**
+ * A real program's command is replaced by one that is this much later, unless it was redirected. Real
+ * programs do not wait for the picture.
+ */
 const PROGRAM_US = 1_500_000;
 const stays = [SAMPLE_MS, ERROR_MS, REDIRECT_MS, REDIRECT_MS] as const;
-/** A workload may try many nodes: only its last hops are shown. A person's command is shown whole. */
+/**
+ * How many of a workload request's last hops are shown, since it may try many nodes. A user's command shows
+ * all hops.
+ */
 const LAST_HOPS = 2;
 
 export const createExchanges = (shown: Request | null = null): Exchanges => ({
@@ -36,31 +46,40 @@ export const createExchanges = (shown: Request | null = null): Exchanges => ({
 const isTrouble = ({ how }: FollowedHop): boolean =>
   !['waiting', 'ok', 'stale', 'moved', 'ask'].includes(how);
 
-/** 3 a person's command, 2 a redirect or a question to a sentinel, 1 an error, 0 nothing special. */
+/**
+ * Returns a request's priority: 3 for a user's command, 2 for a redirect, a stale read or a lookup at a
+ * sentinel, 1 for an error, and otherwise 0.
+ */
 function rankOf({ cause, number, hops }: Request): 0 | 1 | 2 | 3 {
   if (cause > 0) return 3;
   if (number === 0 || hops.some(isNotable)) return 2;
   return hops.at(-1)?.how !== 'ok' && hops.some(isTrouble) ? 1 : 0;
 }
 
-/** A workload's redirect names the owner of its own time. After so much virtual time it gives way, read or not, µs. */
+/**
+ * A workload's redirect is replaced after this much virtual time, read or not, since the owner that it names
+ * may have changed.
+ */
 const REDIRECT_HOLDS_US = 3_000_000;
 
 type Hops = readonly Pick<FollowedHop, 'how' | 'askedAt'>[];
 
-/** Whether the redirect among `hops` is that much older than the last of `next`. */
+/** Whether `hops` has a redirect that is over three virtual seconds older than the last hop of `next`. */
 export function isOutdated(hops: Hops, next: Hops): boolean {
   const redirect = hops.findLast(({ how }) => how === 'moved' || how === 'ask');
   return redirect !== undefined && (next.at(-1)?.askedAt ?? 0) - redirect.askedAt > REDIRECT_HOLDS_US;
 }
 
-/** Whether a request weighs more than the one in the middle, or that one has had its time. */
+/**
+ * Whether `request` should replace the featured one, because it has a higher priority or that one has been
+ * shown long enough.
+ */
 function replaces(request: Request, shown: Request, age: number): boolean {
   const rank = rankOf(request);
   const before = rankOf(shown);
   const how = request.hops.at(-1)?.how;
   if (rank === 3) return request.cause >= shown.cause;
-  // An answer may never come, as after Ctrl-C. One that comes late brings its command back.
+  // A reply may never come, as after Ctrl-C. A late reply features its command again.
   const waits = withoutEarlyAnswer(shown, request.at).hops.at(-1)?.how === 'waiting';
   if (before === 3 && waits && request.at - endOf(shown) <= OWN_US) return false;
   if (rank === 1 && how === 'waiting') return false; // a retry after an error is no news
@@ -69,31 +88,37 @@ function replaces(request: Request, shown: Request, age: number): boolean {
   return how === 'stale' || rank > before || age >= stays[before];
 }
 
-/** A real program repeats a redirected command under another id. */
+/**
+ * Whether two requests are the same command. A real program repeats a redirected command under another id.
+ */
 const isSame = (a: Request, b: Request): boolean =>
   a.id === b.id || (a.program !== undefined && b.program !== undefined && a.number === b.number);
 
-/** A request has changed. */
+/**
+ * Features a new or changed request if it should replace the current one, or updates it if it is the current
+ * one.
+ */
 export function offer(all: Exchanges, request: Request): void {
   const { shown, age, favoured } = all;
   const last = request.hops.at(-1);
   if (favoured && last && isRedirect(last))
     Object.assign(all, createExchanges(request), { held: request.hops.length - 1 });
-  // All lookups of a client have one id. Each begins its own time, so that the last one is read: it names the new master.
+  // All lookups of a client share one id. Each restarts the timer, so that the last one, which names the new
+  // master, can be read.
   else if (shown && isSame(shown, request))
     Object.assign(all, { shown: request, age: request.number === 0 ? 0 : age });
   else if (!shown || replaces(request, shown, age))
     Object.assign(all, createExchanges(request), { favoured });
 }
 
-/** Puts the next redirect in the middle, whatever stands there. */
+/** Makes the next redirect the featured request, whatever is featured now. */
 export function favourRedirect(all: Exchanges): void {
   all.favoured = true;
 }
 
 /**
- * A workload that was refused tries one node after the other. The page shows that it was refused, and then the answer with the
- * redirect that led to it.
+ * Returns the featured request with the hops to show during play, or null. A refused workload tries one node
+ * after another, so the page shows the refusal first, and then the reply with the redirect that led to it.
  */
 export function playingRequest({ shown: whole, held }: Exchanges, now: number): Request | null {
   const shown = whole && withoutEarlyAnswer(whole, now);
@@ -105,7 +130,10 @@ export function playingRequest({ shown: whole, held }: Exchanges, now: number): 
   return { ...shown, hops: failed && how !== 'ok' && how !== 'stale' ? [failed] : hops.slice(-LAST_HOPS) };
 }
 
-/** A request as the page gets it. With `slotted`, keys have slots. */
+/**
+ * Converts a request to the form that a frame carries. `slotted` is true in a cluster, where its key has a
+ * slot.
+ */
 export function reportRequest(request: Request, slotted: boolean): Followed {
   const { client, program, number, argv, hops, done } = request;
   const key = firstKey(argv);

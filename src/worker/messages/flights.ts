@@ -1,5 +1,6 @@
-// Messages on the wire as the stage draws them, thinned to what an eye can follow: every message that decides something,
-// and a few heartbeats and streams per second of wall time. Source: the messages of engine/cluster and engine/server.
+// Samples the messages between nodes ("flights") for the stage to draw. It keeps every message that decides
+// something, and rate-limits heartbeats and streams to a few per second of wall time.
+// Source: the messages of engine/cluster and engine/server.
 import type { BusMessage, ServerMessage } from '../../engine';
 import type { Flight } from '../../engine/record';
 import { FLIGHT_STRIDE, flightKinds } from '../protocol';
@@ -14,40 +15,48 @@ interface Drawn {
   readonly sentAt: number;
   readonly arrivesAt: number | null;
   readonly suspicion: boolean;
-  /** How the message names a process: by its interned id, its run id or its address. */
+  /** The process that the message is about, given by its interned id, its run id or its address. */
   readonly names: number | string | undefined;
 }
 
-/** The index of the process that a message names, or -1. */
+/** Returns the index of the process with this interned id, run id or address, or -1. */
 export type Finder = (name: number | string) => number;
 
-/** The kinds that are thinned. */
+/** The kinds of message that are rate-limited. */
 type Thinned = 'ping' | 'suspicion' | 'stream' | 'key';
 
 export interface Flights {
-  /** The processes that have a place on the stage. Clients have none: requests.ts follows their requests. */
+  /**
+   * The processes that are drawn on the stage. Clients are not among them: requests.ts follows their
+   * requests.
+   */
   readonly places: Places;
   drawn: Drawn[];
-  /** How many of each kind may still be drawn; wall time refills it. */
+  /** A token bucket for each kind: how many more may be drawn. Wall time refills it. */
   readonly allowance: Map<Thinned, number>;
-  /** Heartbeats that are drawn, so that their answers are drawn as well: `from to`. */
+  /** The links (`from * 4096 + to`) on which a PING was drawn, so that its PONG is drawn too. */
   readonly awaited: Set<number>;
   /** Virtual µs when arrived messages were last removed to make room. */
   clearedAt: number;
-  /** The messages that cuts have just swallowed, in order. The engine's queue does not have them. */
+  /** The messages that cuts have just dropped, in order. They are not in the engine's event queue. */
   lost: Flight[];
 }
 
-/** How many are drawn per second of wall time; other kinds are not thinned. */
+/** How many messages of each kind are drawn per second of wall time. Other kinds have no limit. */
 const perSecond: Readonly<Record<Thinned, number>> = { ping: 3, suspicion: 2, stream: 5, key: 8 };
 const BURST = 2;
-/** With this many servers, only messages that decide something are drawn, and only those of a dozen servers. */
+/**
+ * From this many servers on, only messages that decide something are drawn, and only for a sample of about a
+ * dozen servers.
+ */
 const MULTITUDE = 100;
 const SAMPLE = 12;
-/** One frame draws at most so many messages. */
+/** The maximum number of messages that one frame draws. */
 const MOST = 400;
 const CLEARED_EVERY_US = 10_000;
-/** How long a message that never arrives (a cut, a dead process) is drawn on its way (virtual µs). */
+/**
+ * How long a message that never arrives, because of a cut or a dead process, is drawn in flight (virtual µs).
+ */
 const LOST_FOR_US = 1000;
 
 export const createFlights = (places: Places): Flights => ({
@@ -59,7 +68,10 @@ export const createFlights = (places: Places): Flights => ({
   lost: [],
 });
 
-/** Most messages of a large cluster are heartbeats that are not drawn. This finds them at the least cost. */
+/**
+ * Whether the message is a heartbeat that will not be drawn. This is a fast path, since most messages in a
+ * large cluster are.
+ */
 export function isPassing({ allowance, awaited, places }: Flights, flight: Flight): boolean {
   const message = flight.message as BusMessage | ServerMessage;
   if (message.kind !== 'ping' && message.kind !== 'pong') return false;
@@ -68,7 +80,7 @@ export function isPassing({ allowance, awaited, places }: Flights, flight: Fligh
   return message.kind === 'ping' ? (allowance.get('ping') ?? BURST) < 1 : awaited.size === 0;
 }
 
-/** Null for a message that is never drawn. */
+/** Returns how a message is drawn, or null if it is never drawn. */
 function drawnOf(flight: Flight, { servers, sentinels }: Places): Drawn | null {
   const { from, to, sentAt, arrivesAt } = flight;
   if (!servers.has(from) || !servers.has(to)) return null;
@@ -88,26 +100,30 @@ function drawnOf(flight: Flight, { servers, sentinels }: Places): Drawn | null {
   return { from, to, kind, sentAt, arrivesAt, suspicion, names };
 }
 
-/** Takes a message in, if it is to be drawn. */
+/** Adds a message to those that are drawn, if its kind is drawn and the limits allow it. */
 export function takeFlight(flights: Flights, flight: Flight): void {
   const drawn = drawnOf(flight, flights.places);
   if (!drawn || (flights.drawn.length >= MOST && !hasMadeRoom(flights, drawn.sentAt))) return;
   if (isAllowed(flights, drawn)) flights.drawn.push(drawn);
 }
 
+/** Remembers a message that will never arrive, so that a paused frame can still draw it for a moment. */
 export function takeLost({ lost }: Flights, flight: Flight): void {
   while (lost[0] && lost[0].sentAt + LOST_FOR_US <= flight.sentAt) lost.shift();
   if (lost.length < MOST) lost.push(flight);
 }
 
-/** Replaces the samples with the messages that are under way now. */
+/** Replaces the sampled messages with all drawable messages that are in flight now. */
 export function showExactly(flights: Flights, underWay: readonly Flight[], now: number): void {
   flights.drawn = [...underWay, ...flights.lost].flatMap((flight) => drawnOf(flight, flights.places) ?? []);
   flights.awaited.clear();
   forgetArrived(flights, now);
 }
 
-/** Makes room at intervals only: looking through all messages for each new one would cost more than the engine itself. */
+/**
+ * Removes the messages that have arrived, and returns whether there is room for another. It is throttled,
+ * because scanning all messages for each new one would cost more than the engine itself.
+ */
 function hasMadeRoom(flights: Flights, now: number): boolean {
   if (now < flights.clearedAt + CLEARED_EVERY_US && now >= flights.clearedAt) return false;
   flights.clearedAt = now;
@@ -128,20 +144,26 @@ function isAllowed({ allowance, awaited }: Flights, { from, to, kind, suspicion 
   return true;
 }
 
-/** Wall time passes, so more may be drawn. */
+/** Refills the rate limit of each kind of message for `elapsedMs` of wall time. */
 export function refill({ allowance }: Flights, elapsedMs: number): void {
   for (const [kind, rate] of Object.entries(perSecond) as [Thinned, number][])
     allowance.set(kind, Math.min(BURST, (allowance.get(kind) ?? BURST) + (rate * elapsedMs) / 1000));
 }
 
-/** A sentinel answers a request for its vote with the leader that it has chosen, which may be another one. */
+/**
+ * Returns the kind to draw for a message about the process `about`. A sentinel answers a vote request with
+ * the leader that it has chosen. If that is another sentinel, the answer is drawn as a plain PONG.
+ */
 function shownAs({ kind, to, names }: Drawn, about: number): FlightKind {
   if (names === undefined) return kind;
   if (kind === 'vote' && about !== to) return 'pong';
   return kind === 'update' && about < 0 ? 'ping' : kind;
 }
 
-/** The messages that are under way or were sent since the last frame, as numbers. Those that have arrived are forgotten. */
+/**
+ * Packs the messages that are in flight, or were sent since the last frame, into `Frame.flights`. Then it
+ * removes those that have arrived.
+ */
 export function printFlights(flights: Flights, now: number, find: Finder = () => -1): Float64Array {
   const numbers = new Float64Array(flights.drawn.length * FLIGHT_STRIDE);
   flights.drawn.forEach((drawn, index) => {
@@ -159,7 +181,7 @@ function forgetArrived(flights: Flights, now: number): void {
   flights.drawn = flights.drawn.filter(({ arrivesAt, sentAt }) => (arrivesAt ?? sentAt + LOST_FOR_US) > now);
 }
 
-/** The kind of a message between two nodes; null when it is not drawn. */
+/** Returns the kind to draw for a message between two nodes, or null if it is not drawn. */
 function kindOf(message: BusMessage | ServerMessage): FlightKind | null {
   switch (message.kind) {
     case 'meet':

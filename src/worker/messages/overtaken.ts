@@ -1,5 +1,6 @@
-// Whether the present has overtaken an answer or a failure: a role, a process or a cut has changed since.
-// Boundary: pure; it reads the record of requests.ts and the survey, and knows no wall time.
+// Detects the hops of a request that are outdated, because a role, a process or a cut has changed since their
+// reply or failure.
+// Boundary: pure, without wall time. It reads the survey and the records of requests.ts.
 import { firstKey } from '../../engine';
 import type { Survey } from '../../engine';
 import type { FollowedHop } from '../protocol';
@@ -17,18 +18,22 @@ export const isCutOff = ({ cuts }: Survey, client: string, server: string): bool
       (from.includes(server) && to.includes(client)) || (to.includes(server) && from.includes(client)),
   );
 
-/** Whether a hop has failed at a server that has come back since. A refusal may have been on its way meanwhile. */
+/**
+ * Whether a hop failed at a server that is reachable again. This includes a refusal that was still in flight
+ * when the server came back.
+ */
 export function isRepaired(hop: FollowedHop, client: string, all: Requests, survey: Survey): boolean {
   const { to, reply, answeredAt } = hop;
   if (reply !== null || answeredAt === null) return false;
-  // redis-cli names no server, and in the lab there may be none yet. So any start may have been the repair.
+  // redis-cli does not name the server, and the lab may have none yet. So any server's start may have fixed
+  // the failure.
   if (to === '') return answeredAt <= all.lastStartAt + ARRIVING_US;
   if (answeredAt > changedAt(all, [NETWORK, to]) + ARRIVING_US) return false;
   const isUp = nodesOf(survey).some(({ name, process }) => name === to && process === 'up');
   return isUp && !isCutOff(survey, client, to);
 }
 
-/** The address to which a redirect or a sentinel sends the client. */
+/** Returns the address to which a redirect or a sentinel's reply sends the client, if the hop has one. */
 function addressIn(hop: FollowedHop): string | undefined {
   const { reply } = hop;
   if (reply?.type === 'error' && isRedirect(hop)) return reply.text.split(' ')[2];
@@ -36,7 +41,10 @@ function addressIn(hop: FollowedHop): string | undefined {
   return reply.items.map((item) => (item.type === 'bulk' ? item.value : '')).join(':');
 }
 
-/** The OK to a command like CLUSTER FAILOVER announces the change. */
+/**
+ * Whether the hop is the OK to a keyless command, such as CLUSTER FAILOVER. That reply announces a change, so
+ * the change does not outdate it.
+ */
 const announces = ({ how, reply }: FollowedHop, { argv }: Request): boolean =>
   how === 'ok' && reply?.type !== 'array' && reply?.type !== 'bulk' && firstKey(argv) === null;
 
@@ -56,7 +64,7 @@ function isOvertaken(hop: FollowedHop, request: Request, all: Requests, survey: 
   return isBeforeCut || hasChangedSince(hop, request, all, survey);
 }
 
-/** The request without the hops up to the last one that is overtaken. */
+/** Returns the request with only the hops that follow its last outdated hop. */
 export function withoutOvertaken(request: Request, all: Requests, survey: Survey): Request {
   const last = request.hops.findLastIndex((hop) => isOvertaken(hop, request, all, survey));
   return last < 0 ? request : { ...request, hops: request.hops.slice(last + 1) };

@@ -1,5 +1,7 @@
-// The request in the middle of a paused picture: a person's last command, else one that is stuck, a redirect, or the latest one.
-// An answer that no longer holds is left out. Boundary: pure; it knows no wall time and nothing that was shown before.
+// Picks the featured request, which is shown in the middle of the stage, for a paused run. The user's last
+// command comes first, then a stuck request, a redirect, and the latest request. An outdated reply is left
+// out.
+// Boundary: pure. It depends neither on wall time nor on what was shown before.
 import { firstKey, isWrite, keySlot, stuckRequest } from '../../engine';
 import type { Simulation, Survey } from '../../engine';
 import { hasChangedSince, isCutOff, isRepaired } from './overtaken';
@@ -9,17 +11,23 @@ import type { Request, Requests } from './requests';
 
 type Run = Pick<Simulation, 'now' | 'read'>;
 
-/** How long a workload's request is shown after its last hop, µs. */
+/** How long a workload's request is shown after its last hop. */
 const OTHER_US = 1_000_000;
 
-/** A real program may have gone, so its last command does not stay for ever, µs. */
+/**
+ * How long a real program's last command is shown. It does not stay for ever, since the program may have
+ * exited.
+ */
 const PROGRAM_STAYS_US = 10_000_000;
 
-/** The last command of all, if a real program has sent it. */
+/** Returns the most recent request if a real program sent it, or else null. */
 const lastOfProgram = ({ latest, own }: Requests): Request | null =>
   latest?.program !== undefined && latest.at >= (own?.at ?? 0) ? latest : null;
 
-/** Whether the middle is empty, in a pause and in play. */
+/**
+ * Whether the most recent request is a real program's and is too old to show. No request is featured then,
+ * paused or playing.
+ */
 export function haveProgramsLeft(all: Requests, now: number): boolean {
   const last = lastOfProgram(all);
   return last !== null && now - endOf(last) > PROGRAM_STAYS_US;
@@ -34,7 +42,10 @@ function stuckIn(simulation: Run, { ring }: Survey): Request | null {
   return { id: 0, client, number, argv, hops, done: false, cause: 0, at: askedAt };
 }
 
-/** The last hop, after the redirect that led to it, as far as they hold at this instant. */
+/**
+ * Returns the request with only its last hop and the redirect that led to it. Hops that are outdated at `now`
+ * are dropped.
+ */
 function asOfNow(request: Request, requests: Requests, survey: Survey, now: number): Request {
   const { client } = request;
   const holds = (hop: FollowedHop): boolean => {
@@ -53,7 +64,7 @@ function asOfNow(request: Request, requests: Requests, survey: Survey, now: numb
   return { ...request, hops: holds(last) ? hops : [], done };
 }
 
-/** Whether a request that is over would end the same way now. */
+/** Whether a request is still representative: it is not over yet, or it would end the same way now. */
 function isTypical(request: Request, { ring }: Survey, now: number): boolean {
   const key = firstKey(request.argv);
   const last = request.hops.at(-1);

@@ -1,5 +1,7 @@
-// Follows client requests over their hops. It reads only messages and notes, and is saved with each checkpoint, so it is the same
-// however an instant was reached. Boundary: exchanges.ts and pausedRequest.ts choose the one that is shown.
+// Tracks client requests over their hops. A hop is one attempt at one server, with its reply or failure.
+// The tracker reads only messages and notes and is saved with each checkpoint, so it is the same however an
+// instant was reached.
+// Boundary: exchanges.ts and pausedRequest.ts pick the request that is shown.
 import { failureIn, readSpec, redacted } from '../../engine';
 import type { ServerMessage } from '../../engine';
 import { isTrafficName } from '../../engine/names';
@@ -16,32 +18,38 @@ type Reply = ReplyMessage['reply'];
 
 export interface Request {
   readonly id: number;
-  /** Empty for a command that was given to a node and is not sent yet. */
+  /** The client's name. It is empty for a command that was addressed to a node and is not sent yet. */
   readonly client: string;
-  /** What a real program calls itself. */
+  /** The name that a real program gives itself. */
   readonly program?: string;
   readonly number: number;
   readonly argv: readonly string[];
   readonly hops: readonly FollowedHop[];
   readonly done: boolean;
-  /** The note of a person's command, else 0. */
+  /** The number of the note of a user's command, or 0 for any other request. */
   readonly cause: number;
-  /** When it last changed. */
+  /** The instant at which the request last changed. */
   readonly at: number;
 }
 
 export interface Requests {
   /** The requests that may still change, by id. */
   readonly open: Map<number, Request>;
-  /** A person's last command; the other request that changed last; the last one that was redirected or read an old value. */
+  /**
+   * `own` is the user's last command. `latest` is the other request that changed last. `notable` is the last
+   * of those that was redirected or read a stale value.
+   */
   own: Request | null;
   latest: Request | null;
   notable: Request | null;
-  /** The process whose notes tell about `own`. */
+  /** The process whose notes report on `own`. */
   speaker: string;
   /** When each process last died or froze. */
   readonly stoppedAt: Map<string, number>;
-  /** When the role or the state of each process last changed, and under NETWORK the cuts; the latest of all these. */
+  /**
+   * When each process last changed its role or state, and when the cuts did (under the key `NETWORK`).
+   * `lastChangeAt` is the latest of these.
+   */
   readonly changedAt: Map<string, number>;
   lastChangeAt: number;
   /** When a server last started. */
@@ -51,11 +59,11 @@ export interface Requests {
 export const NETWORK = '';
 
 const FOLLOWED_AT_MOST = 256;
-/** A client gives up without a message, so a request is forgotten after this long. */
+/** An unfinished request is dropped after this long, since a client gives up without sending a message. */
 const FORGOTTEN_US = 30_000_000;
 const MOST_HOPS = 17;
 const MOST_PROCESSES = 65_536;
-/** In place of the number that a request gets on the wire. */
+/** The placeholder for the id and the number of a request that has not been sent yet. */
 const UNSENT = -1;
 const ITEMS_READ = 8;
 const BYTES_READ = 80;
@@ -88,15 +96,21 @@ const find = ({ own, open }: Requests, id: number): Request | undefined =>
 
 const withLast = ({ hops }: Request, hop: FollowedHop): FollowedHop[] => [...hops.slice(0, -1), hop];
 
-/** An answer that arrives later than this may not have left its server yet, µs. */
+/**
+ * The time within which a reply counts as arriving. One that is due later may not have left its server yet.
+ */
 export const ARRIVING_US = 10_000;
 
-/** How long a person's command is shown after its last hop, µs. */
+/** How long a user's command is shown after its last hop. */
 export const OWN_US = 5_000_000;
 
+/** Returns when the last hop of a request was answered, or else when the request last changed. */
 export const endOf = ({ hops, at }: Request): number => hops.at(-1)?.answeredAt ?? at;
 
-/** The engine knows the answer to a long command when the command begins. The picture waits for it. */
+/**
+ * Returns the request with its last hop set back to waiting, if the reply is not due yet. The engine knows
+ * the reply to a slow command from its start, but the picture must not show it early.
+ */
 export function withoutEarlyAnswer(request: Request, now: number): Request {
   const last = request.hops.at(-1);
   if (!last || endOf(request) <= now + ARRIVING_US) return request;
@@ -124,7 +138,7 @@ function forgetOld({ open }: Requests, now: number): void {
   }
 }
 
-/** Reads one message, and returns the request that it changes. */
+/** Updates the tracked requests with a message. Returns the request that changed, or null. */
 export function followFlight(all: Requests, flight: Flight, places: Places): Request | null {
   const message = flight.message as ServerMessage;
   if (message.kind === 'request' && !places.servers.has(flight.from))
@@ -194,11 +208,11 @@ function onReply(
   return keep(all, { ...found, hops, done: error === null || !isRetried(error), at });
 }
 
-/** Answers after which a cluster-aware client asks again by itself. */
+/** Whether a cluster-aware client retries by itself after this error. */
 const isRetried = (answer: string): boolean =>
   /^(?:MOVED|ASK|CLUSTERDOWN|TRYAGAIN|LOADING|MASTERDOWN) /.test(answer);
 
-/** Reads one note, and returns the request that it changes. */
+/** Updates the tracked requests with a note. Returns the request that changed, or null. */
 export function followNote(all: Requests, note: Note): Request | null {
   switch (note.type) {
     case 'command':
@@ -216,7 +230,7 @@ export function followNote(all: Requests, note: Note): Request | null {
     case 'clientDisconnected':
       return onTrouble(all, note, 'disconnected');
     case 'socketClosed':
-      // Requests are not known by their connection. A server that has stopped ends them all.
+      // Requests are not tracked by connection, so act only if the server has stopped, which ends them all.
       if (all.stoppedAt.get(note.by) !== (all.changedAt.get(note.by) ?? NaN)) return null;
       return onTrouble(all, { ...note, to: note.by }, 'disconnected');
     case 'killed':
@@ -254,7 +268,10 @@ function onChange(all: Requests, name: string, at: number): null {
   return null;
 }
 
-/** The Redis command in a typed line, if there is one, without what the shell does with its output. */
+/**
+ * Returns the words of the Redis command in a typed line, without pipes or redirections. The list is empty if
+ * there is no command.
+ */
 function commandIn(line: string): readonly string[] {
   const isCli = /^(?:redis|valkey)-cli(?:\s|$)/.test(line.trimStart());
   const words = splitText(isCli ? line.replace(/ (?:[|&#]|2?>).*/, '') : line) ?? [];
@@ -263,7 +280,7 @@ function commandIn(line: string): readonly string[] {
   return isCommand && !/^(?:quit|help)$/i.test(words[0] ?? '') ? words.slice(first) : [];
 }
 
-/** A command counts before it is sent, since it may never get a connection. */
+/** Records a user's command before it is sent, since it may never get a connection. */
 function onCommand(all: Requests, { n, at, process }: Note, argv: readonly string[]): null {
   if (argv.length === 0) return null;
   const client = /^[ct]\d+$/.test(process) ? process : '';
@@ -281,7 +298,10 @@ function failed(request: Request, { to, how, at }: { to: string; how: How; at: n
   return { ...request, hops, at };
 }
 
-/** redis-cli prints nothing when the connection closes after SHUTDOWN. */
+/**
+ * Ends the user's SHUTDOWN request when its server exits. redis-cli prints nothing when that connection
+ * closes.
+ */
 function onEnd(all: Requests, { process: to, at }: Note): Request | null {
   const { own } = all;
   const last = own?.hops.at(-1);
@@ -289,7 +309,10 @@ function onEnd(all: Requests, { process: to, at }: Note): Request | null {
   return keep(all, { ...failed(own, { to, how: 'disconnected', at }), done: true });
 }
 
-/** redis-cli tells of a lost connection only on its screen, and without the server's name. */
+/**
+ * Fails the user's request if redis-cli has printed a connection error. That output is the only sign of it,
+ * and does not name the server.
+ */
 function onPrinted(all: Requests, { text, causes, at }: Extract<Note, { type: 'printed' }>): Request | null {
   const { own } = all;
   if (!own || !causes.some((cause) => cause === own.cause)) return null;
@@ -301,7 +324,10 @@ function onPrinted(all: Requests, { text, causes, at }: Extract<Note, { type: 'p
   return how && keep(all, { ...failed(own, { to: '', how, at }), done: true });
 }
 
-/** A client's note about a node that does not answer belongs to the requests that wait there. */
+/**
+ * Fails the client's requests that wait at a server after a timeout, a refusal or a disconnect. Returns the
+ * last of them, or null.
+ */
 function onTrouble(
   all: Requests,
   { process, to, at }: Note & { readonly to: string },
@@ -318,7 +344,10 @@ function onTrouble(
   return hit.map((each) => keep(all, failed(each, { to, how, at }))).at(-1) ?? null;
 }
 
-/** The client notices an old value itself, once the answer is there. */
+/**
+ * Marks the last hop of the matching read as stale. The client notices an old value only after the reply has
+ * arrived.
+ */
 function onStaleRead(
   all: Requests,
   { process, from, key, at }: Extract<Note, { type: 'staleRead' }>,
@@ -331,7 +360,7 @@ function onStaleRead(
   return keep(all, { ...found, hops: withLast(found, { ...last, how: 'stale' }), at });
 }
 
-/** An answer may be a report on a thousand nodes, but the page shows one line of it. */
+/** Truncates a reply. It may be a report on a thousand nodes, but the page shows only one line of it. */
 function beginning(reply: Reply): Reply {
   if (reply.type === 'array' && reply.items)
     return { ...reply, items: reply.items.slice(0, ITEMS_READ).map(beginning) };

@@ -1,5 +1,7 @@
-// The messages and the request of a frame. While the run plays, they are samples that an eye can follow. When it stands still, they
-// follow from the run and the instant alone. Boundary: hears the run and changes nothing in it.
+// Collects the traffic that a frame shows: messages in flight, the featured request, and client details.
+// During play, these are samples that a viewer can follow. In a pause, they depend only on the run and the
+// instant.
+// Boundary: listens to the run, and changes nothing in it.
 import type { Flight, Note, Simulation, Survey } from '../../engine';
 import { recordDelivery, recordRequest, reportClients } from './clients';
 import type { ClientRecords } from './clients';
@@ -17,14 +19,14 @@ import { createPlaces, learnPlaces } from './watching';
 import type { Places } from './watching';
 
 export interface Traffic {
-  /** The present names of all processes. A client exists from its first mention. */
+  /** Returns the current names of all processes. A client exists from its first mention. */
   readonly names: () => readonly string[];
   readonly places: Places;
   readonly flights: Flights;
   requests: Requests;
   clients: ClientRecords;
   exchanges: Exchanges;
-  /** The run is on its way to another instant, so no samples are taken. */
+  /** Whether the run is seeking to another instant. No samples are taken meanwhile. */
   jumping: boolean;
 }
 
@@ -64,7 +66,7 @@ export function onNote(traffic: Traffic, note: Note): void {
   if (request && !traffic.jumping) offer(traffic.exchanges, request);
 }
 
-/** For a checkpoint: returns how to come back to it. */
+/** Snapshots the traffic for a checkpoint, and returns a function that restores it. */
 export function saveTraffic(traffic: Traffic): () => void {
   const requests = copyRequests(traffic.requests);
   const lost = [...traffic.flights.lost];
@@ -77,13 +79,16 @@ export function saveTraffic(traffic: Traffic): () => void {
   };
 }
 
-/** Wall time passes. */
+/** Refills the message rate limits and ages the featured request by `elapsedMs` of wall time. */
 export function ageTraffic({ flights, exchanges }: Traffic, elapsedMs: number): void {
   refill(flights, elapsedMs);
   exchanges.age += elapsedMs;
 }
 
-/** The sample as far as it still holds. If nothing of it does, the next request takes its place. */
+/**
+ * Returns the featured request without its outdated hops. If no hop is left, the next request will replace
+ * it.
+ */
 function presentSample({ exchanges, requests }: Traffic, survey: Survey, now: number): Request | null {
   if (haveProgramsLeft(requests, now)) exchanges.shown = null;
   const sample = playingRequest(exchanges, now);
@@ -92,7 +97,10 @@ function presentSample({ exchanges, requests }: Traffic, survey: Survey, now: nu
   return present;
 }
 
-/** `exact`: the samples give way to what there is at this instant, and play goes on from that. */
+/**
+ * Returns a frame's messages, featured request and client details. With `exact`, the samples are replaced by
+ * what is in flight at this instant, and play continues from that.
+ */
 export function printTraffic(
   traffic: Traffic,
   simulation: Pick<Simulation, 'now' | 'read' | 'config' | 'flights'>,

@@ -1,10 +1,14 @@
-// Messages of sentinels as the stage draws them: requests to a server, and questions and votes among each other.
-// Source: what engine/sentinel sends; SENTINEL IS-MASTER-DOWN-BY-ADDR with a run id asks for a vote. Pure.
+// Decides how the stage draws Sentinel's messages: its requests to servers, and the queries and votes between
+// sentinels. It also indexes which processes are servers and sentinels.
+// Source: what engine/sentinel sends. SENTINEL IS-MASTER-DOWN-BY-ADDR with a run id asks for a vote. Pure.
 import type { ServerMessage } from '../../engine';
 import type { FlightKind } from '../protocol';
 import { hasSeat, isSentinelName } from '../../engine/names';
 
-/** Indexes of the processes that have a place on the stage, and of the sentinels among them. */
+/**
+ * The names of all processes, the indexes of those that are drawn on the stage (`servers`, which includes
+ * sentinels), and the indexes of the sentinels.
+ */
 export interface Places {
   names: readonly string[];
   readonly servers: Set<number>;
@@ -37,7 +41,10 @@ export interface Watching {
   readonly names?: string;
 }
 
-/** How to draw a message that has a sentinel at one end and no client at the other; null when it is not drawn. */
+/**
+ * Returns how to draw a message between a sentinel and a server or another sentinel, or null if it is not
+ * drawn.
+ */
 export function watchKind(message: ServerMessage): Watching | null {
   switch (message.kind) {
     case 'request':

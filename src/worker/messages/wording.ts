@@ -1,5 +1,6 @@
-// The exchange in the middle of the stage in words: a command as it was typed and an answer as redis-cli prints it, both cut to
-// the room on the stage. Boundary: runs on the page; the worker sends what was on the wire. Pure.
+// Formats the featured request for the stage: the command as it was typed and each reply as redis-cli prints
+// it, both truncated to fit.
+// Boundary: pure, and runs on the page. The worker sends what was on the wire.
 import { formatReply } from '../../runs/rediscli';
 import type { Reply } from '../../runs/rediscli';
 import { headOf, headOfCommand, headOfReply } from '../../runs/rediscli/head';
@@ -9,21 +10,22 @@ import { toText } from '../../runs/transcript/bytes';
 import { quoteText, withLetters } from '../../runs/transcript/words';
 import type { ClientDetails, Followed, FollowedHop } from '../protocol';
 
+/** A client request with its replies, formatted for the stage. */
 export interface Exchange extends Pick<
   Followed,
   'client' | 'program' | 'number' | 'key' | 'slot' | 'done' | 'changedAt'
 > {
-  /** As typed: `SET foo bar`, shortened for the eye. */
+  /** The command as typed, such as `SET foo bar`, truncated. */
   readonly text: string;
-  /** The distinct keys of a person's command, as bytes. */
+  /** The distinct keys of a user's command, as byte strings. */
   readonly keys?: readonly string[];
   readonly hops: readonly Hop[];
 }
 
 export interface Hop extends Omit<FollowedHop, 'reply'> {
-  /** The answer's text as the wire has it: `MOVED 12182 127.0.0.1:7002`, `OK`, `"Ada"`. */
+  /** The reply as one line of text, such as `MOVED 12182 127.0.0.1:7002`, `OK` or `"Ada"`. */
   readonly answer: string;
-  /** A script has run, and ended with this error. */
+  /** Set if a script has run and ended with this error. */
   readonly isScriptError?: true;
 }
 
@@ -31,7 +33,7 @@ const TEXT_LENGTH = 40;
 
 const isScript = ([command = '']: readonly string[]): boolean => /^eval(?:sha)?(?:_ro)?$/i.test(command);
 
-/** Like any other command, a script is known by its first key. */
+/** Shortens EVAL and EVALSHA to the command's name and first key. Other commands are returned unchanged. */
 const withoutScript = (argv: readonly string[], key: string | null): readonly string[] =>
   isScript(argv) ? [...argv.slice(0, 1), ...(key === null ? [] : [key])] : argv;
 
@@ -63,17 +65,23 @@ export const inWords = ({
   ...(changedAt !== undefined && { changedAt }),
 });
 
-/** A command that brings about a pasted state is nobody's request. Each waits for its answer, so all are sent by the last instant. */
+/**
+ * Whether the request is a setup command that only recreates an audited deployment's state, and so is hidden.
+ * Each waits for its reply, so all have been sent by the last instant in `setUp`.
+ */
 const isSetUp = ({ argv, key, hops: [first] }: Followed, setUp: readonly number[] = []): boolean =>
   setUp.length > 0 &&
   key === null &&
   /^(?:SENTINEL (?:SET|REMOVE)|CLUSTER (?:SETSLOT|RESET)) /.test(argv.join(' ')) &&
   (first?.askedAt ?? 0) <= (setUp.at(-1) ?? 0) + CONNECT_US;
 
-/** Time enough to open a connection in such a world. */
+/** Enough time to open a connection in a world that is built from an audited deployment. */
 const CONNECT_US = 1000;
 
-/** `setUp` has the instants of the actions that only bring about a pasted state. */
+/**
+ * Formats requests for the stage, and leaves out setup commands. `setUp` has the instants of the actions that
+ * only recreate an audited deployment's state.
+ */
 export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly number[]): Exchange[] =>
   exchanges.filter((one) => !isSetUp(one, setUp)).map(inWords);
 
@@ -94,14 +102,19 @@ export function replyLine(argv: readonly string[], whole: Reply): string {
   return shorten(placeIn(argv, reply) ?? idsIn(argv, reply) ?? answerOf(argv, reply));
 }
 
-/** The address of the master in a sentinel's answer: `127.0.0.1:7000`. */
+/**
+ * Returns the master's address in a sentinel's reply, such as `127.0.0.1:7000`, or null for any other reply.
+ */
 function placeIn([command]: readonly string[], reply: Reply): string | null {
   if (command?.toUpperCase() !== 'SENTINEL' || reply.type !== 'array' || reply.items?.length !== 2)
     return null;
   return reply.items.map((item) => (item.type === 'bulk' ? (item.value ?? '') : '')).join(':');
 }
 
-/** The entries of a stream by their IDs. On one line, the numbers of redis-cli's nested lists would be all there is to see. */
+/**
+ * Returns the IDs of the stream entries in a reply as one line, or null if it has none. In redis-cli's
+ * format, one line would show only the numbering of nested lists.
+ */
 function idsIn([command = '']: readonly string[], reply: Reply): string | null {
   const entries = entriesIn(command.toUpperCase(), reply);
   const ids = entries.flatMap((entry) => itemsOf(entry).slice(0, 1));
@@ -119,7 +132,7 @@ function entriesIn(command: string, reply: Reply): readonly Reply[] {
   return streams.flatMap(([, entries]) => itemsOf(entries));
 }
 
-/** An error is shown without redis-cli's "(error)", and the lines of a report as one. */
+/** Formats a reply as redis-cli does, but on one line, and without "(error)" before an error. */
 const answerOf = (argv: readonly string[], reply: Reply): string =>
   reply.type === 'error'
     ? printable(reply.text)

@@ -1,4 +1,5 @@
-// The page's side of jobs.ts. A job may take long, so it gets an engine of its own, and the run on the page goes on.
+// Starts background jobs from the page, and returns their results as promises. jobs.ts runs them. A job may
+// take long, so it gets its own engine and the page's run keeps playing.
 import type { Authored } from '../../runs/share/authored';
 import type { Course, Sample } from '../../runs/study/series';
 import type { Script, Triple } from '../../runs/transcript';
@@ -25,10 +26,11 @@ async function inBackground<T>(job: Job, resultOf: ResultOf<T>): Promise<T> {
   return ask(engine, job, resultOf).finally(() => engine.close());
 }
 
-/** For a caller that keeps its engine. */
+/** Runs a transcript on an engine that the caller owns, and leaves that engine open. */
 export const carryOutOn = (engine: Remote, script: Script): Promise<CarriedOut> =>
   ask(engine, { type: 'script', run: 0, script }, (message) => message.type === 'scripted' && message.done);
 
+/** Runs a transcript on a new background engine. */
 export const carryOutScript = (script: Script, onProgress?: (percent: number) => void): Promise<CarriedOut> =>
   inBackground({ type: 'script', run: 0, script }, (message) => {
     if (message.type === 'scripting') onProgress?.(message.percent);
@@ -41,6 +43,9 @@ export const editableTranscriptOf = (triple: Triple & Authored): Promise<string>
     (message) => message.type === 'printed' && message.transcript,
   );
 
-/** Computes the run again, since its samples are not kept. */
+/**
+ * Returns the samples for a run's charts. Samples are not stored, so a background engine computes the run
+ * again.
+ */
 export const samplesOf = (course: Course): Promise<readonly Sample[]> =>
   inBackground({ type: 'chart', run: 0, course }, (message) => message.type === 'charted' && message.samples);

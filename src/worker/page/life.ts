@@ -1,13 +1,14 @@
-// How a page can tell that its worker has ended, whoever ended it: no event says so. The worker holds a lock, which the browser frees
-// when the worker is gone. However busy a worker is, it keeps its lock. As long as it has none, it sends a sign of life whenever it
-// has time, and a long silence is all that the page can know. That is so where the browser has no locks for the page.
+// Detects that the engine's worker has ended, which no browser event reports. The worker holds a Web Lock,
+// even while it is busy, and the browser releases the lock when the worker is gone.
+// Until it has the lock, or if Web Locks are not available, the worker sends heartbeats whenever it has time.
+// The page can then only notice a long silence.
 import type { FromWorker } from '../protocol';
 import type { Remote } from './remote';
 
 const SIGN_EVERY_MS = 5000;
 const SILENT_AFTER_S = 60;
 
-/** The worker's side. */
+/** Runs in the worker: takes a Web Lock and posts its name. It posts heartbeats until it has the lock. */
 export function showLife(post: (message: FromWorker) => void): void {
   const lock = `hashslot.engine.${Math.random()}`;
   const signs = setInterval(() => post({ type: 'ready' }), SIGN_EVERY_MS);
@@ -21,13 +22,16 @@ export function showLife(post: (message: FromWorker) => void): void {
 }
 
 interface Hearing {
-  /** The worker is gone. */
+  /** Called when the worker is gone. */
   onEnd(): void;
-  /** The worker has said nothing for a minute, or has spoken again. It may be gone or busy. */
+  /**
+   * Called when the worker has been silent for a minute, and when it is heard again. A silent worker may be
+   * gone or busy.
+   */
   onSilence(isSilent: boolean): void;
 }
 
-/** The page's side. Returns a function that stops watching. */
+/** Runs on the page: reports when the worker ends or falls silent. Returns a function that stops watching. */
 export function watchLife(remote: Remote, { onEnd, onSilence }: Hearing): () => void {
   let isWatched = true;
   const stopCounting = watchSilence(remote, onSilence);
@@ -44,7 +48,10 @@ export function watchLife(remote: Remote, { onEnd, onSilence }: Hearing): () => 
   };
 }
 
-/** Counts seconds that the page was awake and seen: a timer sleeps when the tab or the machine does. */
+/**
+ * Reports a minute without messages from the worker, and returns a function that stops watching. Only seconds
+ * in which the page is visible and awake count, since a timer sleeps when the tab or the machine does.
+ */
 function watchSilence(remote: Remote, onSilence: Hearing['onSilence']): () => void {
   let seconds = 0;
   const timer = setInterval(() => {

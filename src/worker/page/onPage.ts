@@ -1,13 +1,17 @@
-// The same host on the page itself, for browsers in which no worker can start. Its ticks are short, so the page stays usable.
+// Runs the engine on the main thread, as a fallback for browsers in which no worker can start. Its ticks are
+// short, so the page stays responsive.
 import { create } from '../../engine';
 import type { FromWorker } from '../protocol';
 import { createHost } from '../host';
 import type { Remote } from './remote';
 
-/** A program that draws nothing meanwhile may have longer ticks. */
+/**
+ * Creates an engine on the calling thread. A tick blocks for at most `sliceMs`, which a program that draws
+ * nothing can raise.
+ */
 export function createOnPage(sliceMs = 10): Remote {
   let listener: (message: FromWorker) => void = () => {};
-  // Messages arrive as they would from a worker: later, never inside the call that caused them.
+  // Deliver messages asynchronously, as a worker would, and never inside the call that caused them.
   const post = (message: FromWorker): void => queueMicrotask(() => listener(message));
   const host = createHost({
     create,

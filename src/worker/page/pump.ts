@@ -1,22 +1,24 @@
-// Asks the engine for time: one tick per animation frame (or at once, while the engine is behind), never a second before the
-// first is answered, and none while the page is hidden or nothing can move. Boundary: clock and animation frames are handed in.
+// The page's tick loop. It sends the engine one tick per animation frame, or at once while the engine is
+// behind. It never sends a tick before the last one is answered, or while the page is hidden or nothing can
+// move.
+// Boundary: the clock and requestAnimationFrame are passed in.
 import type { FromWorker, RunNumber, ToWorker } from '../protocol';
 import type { Remote } from './remote';
 
 export interface PumpClock {
   now(): number;
   requestFrame(callback: () => void): void;
-  /** Calls back when the present script is done. */
+  /** Calls back in a microtask. */
   soon(callback: () => void): void;
   isHidden(): boolean;
 }
 
 export interface Pump {
-  /** Sends a message about the run that was opened last, and lets time go on if it may. */
+  /** Sends a message to the engine, and schedules a tick if the message needs a new frame. */
   send(message: ToWorker): void;
 }
 
-/** A tab that was hidden for a while does not catch up: a tick brings at most this much. */
+/** The most wall time that one tick reports, so that a tab which was hidden does not catch up. */
 const LONGEST_TICK_MS = 100;
 
 export const pageClock: PumpClock = {
@@ -26,11 +28,17 @@ export const pageClock: PumpClock = {
   isHidden: () => document.hidden,
 };
 
-/** A person waits for that picture. */
+/**
+ * Whether the user is waiting for this message's frame, so that the tick should not wait for an animation
+ * frame.
+ */
 const isUrgent = ({ type }: ToWorker, { place }: Remote): boolean =>
   type === 'open' || (type === 'seek' && place !== 'page');
 
-/** A paused picture stays as it is when its run grows. Totals are asked for after each frame. */
+/**
+ * Whether a message needs no tick. A paused picture does not change when a served run grows, and totals are
+ * queried after each frame.
+ */
 const needsNoFrame = (message: ToWorker): boolean =>
   message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
 
@@ -41,7 +49,10 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
   let scheduled = false;
   let unanswered = false;
   let lively = false;
-  /** A message was sent while a tick was unanswered, so the frame of that tick does not show its effect. */
+  /**
+   * Whether a message was sent while a tick was unanswered, so that the frame of that tick does not show its
+   * effect.
+   */
   let untold = false;
   let last: number | null = null;
 
@@ -76,7 +87,8 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       unanswered = false;
       lively = message.frame.playing || message.frame.behind;
       if (message.run !== run) lively = true;
-      // An engine in a worker goes on at once, while the page draws. On the page itself it would leave no time to draw.
+      // An engine in a worker can continue at once while the page draws. On the main thread, that would leave
+      // no time to draw.
       if (lively && message.frame.behind && remote.place !== 'page') tick();
     } else if (message.type === 'panic') {
       unanswered = false;

@@ -1,22 +1,25 @@
-// The page's side of the engine's worker.
+// The page's connection to the engine: it wraps a Web Worker, and can buffer messages until the engine has
+// started.
 import type { FromWorker, ToWorker } from '../protocol';
 
+/** A connection to an engine, in a worker or on the main thread. */
 export interface Remote {
   /** Where the engine runs. */
   readonly place: 'worker' | 'page';
-  /** The name of a lock that the browser frees when the worker ends: see life.ts. */
+  /** The name of a Web Lock that the browser releases when the worker ends: see life.ts. */
   readonly lock?: Promise<string>;
   send(message: ToWorker): void;
   listen(listener: (message: FromWorker) => void): void;
   close(): void;
 }
 
-/** The part of a Worker that is used, so that tests can stand in for it. */
+/** The methods of a Worker that are used here, so that tests can pass a fake. */
 export type WorkerLike = Pick<Worker, 'postMessage' | 'terminate' | 'addEventListener'>;
 
 /**
- * Resolves to null when the worker throws or reports an error, as under a content policy or in a sandbox. There is no time limit:
- * a slow download is no failure. `past` are the events of a worker that was started earlier.
+ * Starts a worker, and resolves to a connection once it is ready. Resolves to null if the worker throws or
+ * reports an error, as under a content security policy or in a sandbox. There is no timeout, since a slow
+ * download is not a failure. `past` has the events so far of a worker that was started earlier.
  */
 export async function connectWorker(
   start: () => WorkerLike,
@@ -58,7 +61,7 @@ function remoteOver(worker: WorkerLike, past: readonly Event[]): Remote {
     send: (message) => worker.postMessage(message, []),
     listen(listener) {
       worker.addEventListener('message', (event: MessageEvent<FromWorker>) => listener(event.data));
-      // An error that the host did not catch ends the run, like one that it reports.
+      // An uncaught error ends the run, just like one that the host reports.
       worker.addEventListener('error', (event) =>
         listener({ type: 'panic', run: 0, error: event.message, what: 'worker', triple: null }),
       );
@@ -67,7 +70,10 @@ function remoteOver(worker: WorkerLike, past: readonly Event[]): Remote {
   };
 }
 
-/** An engine that takes messages before it has started, and gets them in order. The caller reports a failed start. */
+/**
+ * Returns a connection that can be used at once. It queues all calls until `starting` resolves, and then
+ * makes them in order. The caller reports a failed start.
+ */
 export function buffered(starting: Promise<Remote>): Remote {
   let started: Remote | null = null;
   const waiting: ((remote: Remote) => void)[] = [];

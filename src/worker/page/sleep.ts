@@ -1,5 +1,6 @@
-// A clock that can sleep: its animation frames wait until it wakes. For a page that nobody sees although the browser shows it, such
-// as a frame that is scrolled out of view. Boundary: what is due at once still comes, so a run that is opened shows its first picture.
+// Wraps the tick loop's clock so that its animation frames can be suspended, for example while an iframe is
+// scrolled out of view.
+// Boundary: urgent ticks still run, so a run that is opened meanwhile shows its first picture.
 import type { PumpClock } from './pump';
 
 interface Sleeper {

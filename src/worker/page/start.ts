@@ -1,5 +1,5 @@
-// Starts the engine for a page: in a worker, else on the page itself. `?worker=off` in the address skips the worker, for browsers
-// in which one starts and then misbehaves.
+// Starts the engine for a page: in a Web Worker if possible, or else on the main thread. `?worker=off` in the
+// URL skips the worker, for browsers in which it starts but misbehaves.
 import { connectWorker } from './remote';
 import type { Remote } from './remote';
 import EngineWorker from '../worker?worker';
@@ -10,7 +10,10 @@ interface EarlyWorker {
   readonly listening: AbortController;
 }
 
-/** The first call takes the worker that the page's head has started (web/firstScreen/boot.ts), and what it has said meanwhile. */
+/**
+ * Connects to a new worker, or resolves to null if it cannot start. The first call reuses the worker that the
+ * page's head has started (web/firstScreen/boot.ts), with its events so far.
+ */
 function connect(): Promise<Remote | null> {
   const page = globalThis as { earlyWorker?: EarlyWorker };
   const early = page.earlyWorker;

@@ -1,21 +1,22 @@
-// Runs trials for the page, divided among a few engines of their own. Boundary: turns.ts says which comes next.
+// Runs a study (many seeds of each transcript) for the page, on a small pool of engines.
+// Boundary: turns.ts picks the next batch of seeds.
 import type { Outcome } from '../../runs/study/outcome';
 import type { Remote } from './remote';
 import { startEngine } from './start';
 import type { Turn, Turns } from './turns';
 
 export interface Study {
-  /** Ends all runs that are under way. Outcomes that were reported stay. */
+  /** Stops all running trials. Outcomes that were already reported stay valid. */
   stop(): void;
   /** Resolves when every transcript has had its runs, when the time is up, or after `stop`. Rejects if an engine fails. */
   readonly done: Promise<void>;
 }
 
 const MOST_ENGINES = 4; // a phone has little memory, and a desk has other tabs
-/** After that long, only first runs begin. */
+/** After this long, only transcripts that have had no run yet get one. */
 const WITHIN_MS = 60_000;
 
-/** One core stays with the page, if there are more. */
+/** Returns how many engines to start. One core is left for the page, if there are several. */
 const engineCount = (): number =>
   Math.min(MOST_ENGINES, Math.max(1, (navigator.hardwareConcurrency || 2) - 1));
 
@@ -51,7 +52,7 @@ export function startStudy(
   return { stop, done: Promise.race([stopped, all()]) };
 }
 
-/** An engine has one question at a time. */
+/** Returns a function that runs a batch of seeds on `engine`. Call it for only one batch at a time. */
 function asking(engine: Remote): (turn: Turn) => Promise<readonly Outcome[]> {
   let answer: ((outcomes: readonly Outcome[]) => void) | null = null;
   let fail: ((error: Error) => void) | null = null;

@@ -1,5 +1,6 @@
-// Whose turn it is among the transcripts of a study. Each gets a first run; after that, all get the same share of the time.
-// Boundary: no clock and no engine. The caller says how long a turn took.
+// Schedules the seeds of a study in batches. Each transcript gets a first run, and after that all get an
+// equal share of the time.
+// Boundary: has no clock or engine. The caller reports how long each batch took.
 
 export interface Turn {
   readonly transcript: string;
@@ -7,15 +8,24 @@ export interface Turn {
 }
 
 export interface Turns {
-  /** Null if all runs have been given out. When it is late, only first runs are. */
+  /**
+   * Returns the next batch, or null if none is left. With `isLate`, only transcripts that have had no run get
+   * one.
+   */
   next(isLate: boolean): Turn | null;
   took(turn: Turn, ms: number): void;
 }
 
-/** Long enough to be worth a message, and short enough for the figures to move. */
+/**
+ * The target duration of a batch: long enough to be worth a message, and short enough for the results to
+ * update often.
+ */
 const TURN_MS = 250;
 
-/** Seeds are 1, 2, 3 …, without those that have been run. */
+/**
+ * Creates the scheduler for a study. `wanted` maps each transcript to its number of runs. The seeds are 1, 2,
+ * 3 …, without those that `have` returns as already run.
+ */
 export function turnsOf(
   wanted: ReadonlyMap<string, number>,
   have: (transcript: string) => readonly number[],

@@ -5,7 +5,7 @@ import type { Config } from '../../engine';
 import type { Note } from '../../engine/record';
 import { ageAnswering, answerPace, hearTerminal } from './answering';
 import type { Answering } from './answering';
-import { LAB_PACE } from '../director/director';
+import { LAB_PACE } from '../director/directorState';
 import { createHost } from '../host';
 import type { Frame, FromWorker, ToWorker } from '../protocol';
 

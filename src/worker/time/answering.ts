@@ -1,24 +1,31 @@
-// Which terminals wait for an answer. Time passes for them, also while the page is paused, so the answer comes at once and its
-// messages are still seen. Pure; wall time is handed in. Boundary: the engine makes the answer.
+// Tracks which terminals are waiting for a reply, and the playback speed meanwhile. Time passes for them even
+// while the run is paused, so the reply comes promptly and its messages can still be seen.
+// Boundary: pure; wall time is passed in. The engine produces the reply.
 import { isClientName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 
-/** Terminals, and clients that are typed to, by name; and the wall ms since each was given a line. */
+/** Maps each terminal or client that awaits a reply to the wall ms since its line was typed. */
 export type Answering = Map<string, number>;
 
-/** An answer over a 200 µs wire comes within a quarter of a second. */
+/**
+ * The starting pace while a reply is awaited. A reply over a 200 µs link then comes within a quarter of a
+ * second.
+ */
 const ANSWER_PACE = 1 / 500;
 const STEADY_MS = 400;
 const DOUBLING_MS = 150;
 const MOST_PACE = 1 / 4;
-/** An answer that takes longer than this comes at the usual pace. */
+/** After this many wall ms without a reply, the usual pace applies again. */
 const PATIENCE_MS = 3000;
-/** The longest time (virtual µs) that a typed line lets pass while the run is paused. */
+/** The most virtual time that a typed line lets pass while the run is paused. */
 export const ANSWER_WITHIN_US = 100_000;
-/** Long enough for a write to reach the replicas over a sound link, and for one that does not to count as late. */
+/**
+ * How long a paused run plays on after a reply. It is long enough for a write to reach the replicas over a
+ * healthy link, and for a write that does not to count as late.
+ */
 export const LINGER_US = 25_000;
 
-/** True when a terminal is back at its prompt. */
+/** Updates the waiting terminals with a note. Returns whether a terminal is back at its prompt. */
 export function hearTerminal(answering: Answering, note: Note): boolean {
   const { type, process } = note;
   if (type === 'typed') answering.set(process, 0);
@@ -29,17 +36,20 @@ export function hearTerminal(answering: Answering, note: Note): boolean {
 
 export const isFinalReply = ({ type }: Note): boolean => type === 'reply' || type === 'gaveUp';
 
-/** A client has the last word on a person's command. */
+/** Whether the note ends a user's command: its client has got the final reply, or has given up. */
 export const endsCommand = (note: Note): boolean => isFinalReply(note) && isClientName(note.process);
 
-/** The pace while a terminal waits for an answer, else the usual one. It grows up to `most`. */
+/**
+ * Returns the playback speed while a terminal waits for a reply, which starts slow and grows up to `most`.
+ * Returns `usual` if none is waiting.
+ */
 export function answerPace(answering: Answering, usual: number, most = MOST_PACE): number {
   if (answering.size === 0) return usual;
   const age = Math.min(...answering.values());
   return Math.min(most, ANSWER_PACE * 2 ** (Math.max(0, age - STEADY_MS) / DOUBLING_MS));
 }
 
-/** Wall time passes. */
+/** Adds `elapsedMs` of wall time to each wait for a reply, and drops the waits that have lasted too long. */
 export function ageAnswering(answering: Answering, elapsedMs: number): void {
   for (const [name, age] of answering) {
     if (age + elapsedMs > PATIENCE_MS) answering.delete(name);

@@ -1,5 +1,6 @@
-// Where a step leads through time that is known. Notes are found in the log, messages by running again up to the present instant.
-// Boundary: finds the instant; the clock goes there.
+// Finds the target of a step through time that has already been computed. Notes are found in the log, and
+// messages by replaying up to the current instant.
+// Boundary: only finds the instant. The clock seeks to it.
 import type { Note } from '../../engine/record';
 import { jumpBefore, runUntil } from '../../runs/timeline';
 import { isFinalReply } from './answering';
@@ -7,7 +8,7 @@ import { storySoFar } from '../frames/frames';
 import type { Side } from '../side';
 import { turnsOn } from '../frames/strip';
 
-/** An instant of one of the runs, and the number of the note found there, or 0. */
+/** The target of a step: an instant in one of the runs, and the number of the note there, or 0. */
 export interface Found {
   readonly side: Side;
   readonly at: number;
@@ -16,7 +17,10 @@ export interface Found {
 
 type Sides = readonly Side[];
 
-/** The turning point before or after now; null when none is known. */
+/**
+ * Returns the next turning point after `now`, or with `back` the last one before it. Returns null if none is
+ * known.
+ */
 export function turnBeside(sides: Sides, now: number, back: boolean): Found | null {
   const found = sides.flatMap((side) => {
     const turns = turnsOn(side.framing.strip, side.served?.acted ?? side.player.actions);
@@ -26,14 +30,20 @@ export function turnBeside(sides: Sides, now: number, back: boolean): Found | nu
   return found.sort((a, b) => (back ? b.at - a.at : a.at - b.at))[0] ?? null;
 }
 
-/** The turning point before now, or a later reply to a scenario's script, which ends at `scriptEnd`. */
+/**
+ * Returns where a step back stops: the last turning point before `now`, or a later reply in a scenario's
+ * script, which ends at `scriptEnd`. Returns null if there is neither.
+ */
 export function stopBefore(sides: Sides, now: number, scriptEnd: number): Found | null {
   const turn = turnBeside(sides, now, true);
   const reply = noteBefore(sides, Math.min(now, scriptEnd), isFinalReply);
   return reply && reply.at > (turn?.at ?? 0) ? reply : turn;
 }
 
-/** The latest note before now that the page shows; the last one where several share an instant. */
+/**
+ * Returns the latest note before `now` that the page shows and `isWanted` accepts, or null. Of several notes
+ * at one instant, it takes the last.
+ */
 export function noteBefore(sides: Sides, now: number, isWanted = (_: Note) => true): Found | null {
   const found = sides.flatMap((side) => {
     const note = storySoFar(side.framing, side.player).findLast((each) => each.at < now && isWanted(each));
@@ -42,7 +52,10 @@ export function noteBefore(sides: Sides, now: number, isWanted = (_: Note) => tr
   return found.sort((a, b) => b.at - a.at)[0] ?? null;
 }
 
-/** When the latest message before now was sent; 0 when there was none. The run is left somewhere before that instant. */
+/**
+ * Returns when the latest message before `now` was sent, or 0 if there was none. It rewinds the player to
+ * find out, so the caller must seek afterwards.
+ */
 export function messageBefore(side: Side, now: number): number {
   const { player } = side;
   for (let until = now - 1; until > 0;) {

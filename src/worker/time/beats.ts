@@ -1,5 +1,6 @@
-// One press of a clicker: the run plays to its next turning point, and rests there on the result.
-// Boundary: decides where and how fast; the clock moves.
+// A beat is what one press of a presentation clicker plays: the run goes to its next turning point, and
+// pauses once the result is visible.
+// Boundary: decides where to pause and how fast to play. The clock moves the run.
 import { firstKey } from '../../engine';
 import type { Action, Note, TimedAction } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
@@ -8,16 +9,22 @@ import type { Situation } from '../director/situation';
 import type { Side } from '../side';
 
 export interface Beat {
-  /** More actions are scheduled, so it would not end by itself. */
+  /** Whether more actions are scheduled, so that the beat would not end by itself. */
   readonly isScripted: boolean;
-  /** Null until a turning point has come. */
+  /** The instant at which to pause. It is null until a turning point has come. */
   restAt: number | null;
-  /** What it rests on. The first consequence of a fault takes its place. A promotion waits for the other replicas. */
+  /**
+   * The kind of turning point that set `restAt`. A fault is replaced by its first consequence. After a
+   * promotion, the beat waits for the other replicas.
+   */
   restsOn: 'fault' | 'promotion' | 'other';
-  /** The latest action, and whether a command on a key awaits its reply. */
+  /** The instant of the latest action, and whether a command on a key awaits its reply. */
   actedAt: number;
   isAsking: boolean;
-  /** One wait often leads to another, a moment later. */
+  /**
+   * The instant from which the run counts as settled. It is a little after the last wait, since one wait
+   * often leads to another.
+   */
   settledAt: number;
   wallMs: number;
 }
@@ -32,16 +39,24 @@ export const createBeat = (from: number, isScripted: boolean): Beat => ({
   wallMs: 0,
 });
 
-/** Long enough for requests to fail, and for a replica to fall behind, µs. */
+/**
+ * How long a beat plays on after a fault: long enough for requests to fail, and for a replica to fall behind.
+ */
 const FAULT_US = 1_000_000;
-/** Load and latency are averages, which need this long to show a change. */
+/**
+ * How long a beat plays on after a change of load. Load and latency are averages, which need this long to
+ * show it.
+ */
 const AVERAGED_US = 2_000_000;
-/** Some waits never end, such as a copy that fails again and again. */
+/** The longest that a beat waits after an action. Some waits never end, such as a sync that keeps failing. */
 const PATIENCE_US = 30_000_000;
 
 const faults: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'frozen', 'cut'] as const);
 
-/** From a turning point to its result, µs; null for any other note. `isStep`: a failover is coming, and this is the first such note. */
+/**
+ * Returns the µs from a turning point until its result is visible, or null for any other note. `isStep` is
+ * true if a failover is coming and this is the first such note.
+ */
 function delayAfter(note: Note, isStep: boolean, { isAsking, isScripted }: Beat): number | null {
   switch (note.type) {
     case 'pfail':
@@ -79,7 +94,10 @@ const hopeful: ReadonlySet<string> = new Set([
   'uncertain',
 ]);
 
-/** Of many suspicions, the timeline marks the first. One that leads to no failover is no step. */
+/**
+ * Whether the note is a step of a coming failover. Of many suspicions, only the first counts, which the
+ * timeline marks.
+ */
 function isFailoverStep(note: Note, { framing }: Side): boolean {
   if (note.type !== 'voteCounted' && !framing.strip.marks.some(({ n }) => n === note.n)) return false;
   const { outlook = [], nodes = [] } = framing.survey ?? {};
@@ -90,7 +108,10 @@ function isFailoverStep(note: Note, { framing }: Side): boolean {
   return note.type === 'pfail' || note.type === 'fail' ? masters.includes(note.about) : masters.length > 0;
 }
 
-/** `note` is one that the story shows. Returns whether the beat now rests elsewhere. */
+/**
+ * Updates a beat with a note that the story shows. Returns whether that has set a new instant at which to
+ * pause.
+ */
 export function hearInBeat(beat: Beat, note: Note, side: Side): boolean {
   if (note.type === 'restarted' && note.at === beat.actedAt) beat.restAt = null;
   if (isAction(note)) beat.actedAt = note.at;
@@ -107,10 +128,16 @@ export function hearInBeat(beat: Beat, note: Note, side: Side): boolean {
   return true;
 }
 
-/** Commands without a key only set something up. */
+/**
+ * Whether a scheduled action starts a new beat. Commands without a key do not, since they only set something
+ * up.
+ */
 const beginsBeat = (action: Action): boolean => action.type !== 'command' || firstKey(action.argv) !== null;
 
-/** Where the beat ends, as far as that is known now. A result is seen before the next scheduled action changes it. */
+/**
+ * Returns the instant at which the beat should pause, as far as is known now (Infinity if not yet), and
+ * updates `settledAt`. It pauses on a result before the next scheduled action can change it.
+ */
 export function restOf(
   beat: Beat,
   now: number,
@@ -131,8 +158,11 @@ export function restOf(
   return Math.max(now, beat.actedAt + (wait === 'nothing' ? FAULT_US : PATIENCE_US), beat.settledAt);
 }
 
-/** Virtual seconds per wall second: real time at first, and twice as fast each half second. */
+/**
+ * Returns a beat's speed in virtual seconds per wall second. It starts at real time, and doubles every half
+ * second up to 100.
+ */
 export const paceIn = ({ wallMs }: Beat): number => Math.min(100, 2 ** (wallMs / 500));
 
-/** A second press. */
+/** Makes a beat play at top speed, after a second press of the clicker. */
 export const hurryBeat = (beat: Beat): void => void (beat.wallMs = Infinity);

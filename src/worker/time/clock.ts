@@ -1,102 +1,35 @@
-// How virtual time flows for one run, or for two that are compared: how far a tick takes them, where they stop so that a person
-// can follow, how they get to another instant. Two runs share one clock, and the earlier event comes first.
-// Boundary: a player knows virtual time only, the director wall time only; here they meet.
+// The playback clock: on each tick of wall time, it advances virtual time and builds the frames. It plays at
+// the current speed, stops at notes that the viewer should see, and seeks. Two runs that are compared share
+// one clock, and their events run in time order.
+// Boundary: a player knows only virtual time, and the director chooses the speed. This file connects them.
 import type { Note } from '../../engine/record';
 import { nextAt, runUntil, stepUntil } from '../../runs/timeline';
 import type { CreateSimulation } from '../../runs/timeline';
 import { LINGER_US, ageAnswering, answerPace, endsCommand, hearTerminal } from './answering';
 import type { Answering } from './answering';
-import {
-  followPool,
-  createDirector,
-  LAB_PACE,
-  hear,
-  isStill,
-  look,
-  pace,
-  reset,
-  spend,
-  willEnd,
-} from '../director/director';
-import type { Director } from '../director/director';
+import { followPool, hear, isStill, look, pace, reset, spend, willEnd } from '../director/director';
+import { createDirector, LAB_PACE } from '../director/directorState';
 import { favourRedirect } from '../messages/exchanges';
 import { ageFraming, frame, paintStrip, surveySoon } from '../frames/frames';
-import type { Frame, StepBy } from '../protocol';
+import type { Frame } from '../protocol';
 import { JUMP_US, SLACK_US } from '../served';
 import type { Served } from '../served';
 import { createSide, leave, waitOf } from '../side';
 import type { Ear, Opening, Side } from '../side';
-import type { Found } from './backward';
+import type { Clock, Moving, Wall } from './clockState';
 import { isTurnComing, mostUrgent } from '../director/situation';
 import { weightOf } from '../director/weights';
 import { hearInBeat, paceIn, restOf, type Beat } from './beats';
 
-/** Wall time, used only to limit the length of a slice. */
-export interface Wall {
-  now(): number;
-  /** A tick blocks for this long at most. It is short where the engine shares its thread with the page. */
-  readonly sliceMs: number;
-  /** Or for this share of the time between two ticks, if that is longer: an engine in a worker does not block the page. */
-  readonly share: number;
-}
-
 const EVENTS_BETWEEN_LOOKS = 64;
-/** In a worker, a jump within known time gets one long slice, so that the page draws no instants on the way. */
+/**
+ * The time budget in a worker for a seek within known time. It is long, so that the page draws no instants on
+ * the way.
+ */
 const JUMP_SLICE_MS = 150;
 const PAINT_EVERY_US = 200_000;
-/** How often a step looks whether a turning point is still to come. */
+/** How often a step checks whether a turning point is still to come. */
 export const LOOK_EVERY_US = 500_000;
-
-/** On the way to another instant, to the next turning point, note, message or cron tick, or to a terminal's answer. */
-interface Rush {
-  readonly until: number;
-  /** Asked on arrival: whether `until` moves on. */
-  readonly goesOn?: (at: number) => boolean;
-  readonly to: 'instant' | 'answer' | StepBy;
-  /** How many replies to a client are still to come. */
-  readonly replies?: number;
-  /** After the last of them, it goes on for `LINGER_US`. */
-  readonly lingers?: boolean;
-  /** The note to hold at on arrival, and the run that it belongs to. */
-  readonly hold?: Pick<Found, 'n' | 'side'>;
-}
-
-interface Moving {
-  playing: boolean;
-  speed: number;
-  directed: boolean;
-  /** The clock stays with the present of a served run, at real speed. */
-  isLive: boolean;
-  /** Where the run is hurrying to, as fast as it can. */
-  rush: Rush | null;
-  /** The present press of a clicker, and the instants from which earlier ones set out. */
-  beat: Beat | null;
-  rests: number[];
-  /** Where play pauses once; Infinity for nowhere. */
-  last: number;
-  /** Virtual µs carried over to the next tick: fractions of a microsecond. */
-  owed: number;
-  /** The first tick has not come yet. */
-  fresh: boolean;
-  /** Set by a note during a slice. */
-  stop: boolean;
-  /** The note that a step stopped at (the heaviest where several came at once), and its weight. */
-  steppedTo: number;
-  stepWeight: number;
-  /** The run whose note holds the picture. */
-  holder: Side | null;
-  /** The run whose event is being carried out, in case it throws. */
-  running: Side | null;
-}
-
-export interface Clock {
-  /** A run that joins takes its time from the first one. */
-  readonly sides: [Side, ...Side[]];
-  readonly director: Director;
-  readonly moving: Moving;
-  readonly answering: Answering;
-  readonly wall: Wall;
-}
 
 interface Means {
   readonly create: CreateSimulation;
@@ -134,7 +67,10 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
   return { sides: [side], director, moving, answering, wall };
 }
 
-/** Puts a second run under the same clock. It hurries to the first one's instant. */
+/**
+ * Adds a second run to the clock for a comparison, replacing any earlier second run. It fast-forwards to the
+ * first run's instant.
+ */
 export function join(clock: Clock, opening: Opening, create: CreateSimulation): Side {
   const side = createSide(opening, create, earOf(clock), clock.sides[0]);
   clock.sides.splice(1, Infinity, side);
@@ -159,7 +95,7 @@ function onNote(
 ): void {
   const { rush } = moving;
   const isDone = hearTerminal(answering, note);
-  // The terminal reads a line that was typed ahead at the same instant, and that line needs its answer, too.
+  // The terminal reads a line that was typed ahead at the same instant, and that line needs its reply too.
   if (rush?.to === 'answer' && (isDone || note.type === 'typed')) moving.stop = isDone;
   if (rush?.replies && endsCommand(note)) {
     moving.rush = { ...rush, replies: rush.replies - 1 };
@@ -179,7 +115,7 @@ function onNote(
   if (rush && isMeant) stepTo(moving, side, note);
 }
 
-/** How long it takes until a silent node is suspected. */
+/** Returns how many ms it takes until a silent node is suspected. */
 const silenceOf = (config: Opening['config']): number =>
   config[config.deployment === 'sentinel' ? 'down-after-milliseconds' : 'cluster-node-timeout'];
 
@@ -192,8 +128,8 @@ function stepTo(moving: Moving, side: Side, note: Note): void {
 }
 
 /**
- * Wall time passes: one frame for each run. A page's first tick brings no time: the page draws the world at its start
- * while the run hurries on.
+ * Advances the clock by `elapsedMs` of wall time, and returns one frame for each run. A page's first tick has
+ * no elapsed time and does not advance, so the page can draw the initial world while the run fast-forwards.
  */
 export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
   const { sides, moving, director } = clock;
@@ -223,7 +159,10 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
   }));
 }
 
-/** False when there is more to do in the next tick. */
+/**
+ * Advances virtual time for one tick, by fast-forwarding or playing. Returns false if work is left for the
+ * next tick.
+ */
 function move(clock: Clock, elapsedMs: number): boolean {
   const { moving, sides } = clock;
   const [{ served }] = sides;
@@ -248,11 +187,14 @@ function move(clock: Clock, elapsedMs: number): boolean {
 const keepUp = (clock: Clock, { until }: Served, elapsedMs: number): boolean =>
   advance(clock, Math.max(nowOf(clock) + Math.round(elapsedMs * 1000), until - SLACK_US), elapsedMs);
 
-/** The instant, or the latest one that the servers of a served run are known to have reached. */
+/** Returns `at`, clamped to the latest instant that a served run's servers are known to have reached. */
 const withinReach = ({ sides: [{ served }] }: Clock, at: number): number =>
   Math.min(at, served?.until ?? Infinity);
 
-/** A slice or a step may end between two events of one instant. A paused run shows all of them, as a jump does. */
+/**
+ * Runs the remaining events of the current instant. A time slice or a step may end between two of them, but a
+ * paused run must show them all, as a seek does.
+ */
 function finishInstant({ sides, moving }: Clock): void {
   for (const side of sides) {
     moving.running = side;
@@ -269,7 +211,7 @@ const paceOf = ({ moving, director, answering }: Clock): number =>
         ? answerPace(answering, pace(director), director.usual)
         : moving.speed;
 
-/** One slice at the present pace. False when it ended early because the wall clock ran out. */
+/** Plays one time slice at the current speed. Returns false if the tick's time budget ran out first. */
 function flow(clock: Clock, elapsedMs: number): boolean {
   const { sides, director, moving } = clock;
   const now = nowOf(clock);
@@ -291,7 +233,10 @@ function flow(clock: Clock, elapsedMs: number): boolean {
   return arrived || moving.stop;
 }
 
-/** Its steps are short, since it ends when nothing more is to come. */
+/**
+ * Plays one tick of a clicker's beat, and pauses at its end. The steps are short, since the beat ends as soon
+ * as nothing more is to come.
+ */
 function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
   const { sides, moving, director } = clock;
   const now = nowOf(clock);
@@ -306,7 +251,10 @@ function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
   return true;
 }
 
-/** True when it got there. The strip is painted on the way, since a fast slice may pass over a whole outage. */
+/**
+ * Runs events up to `goal`, and returns whether it got there. A note or the time budget may stop it earlier.
+ * The strip is updated on the way, since a fast slice may pass over a whole outage.
+ */
 function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
   const until = withinReach(clock, goal);
   const { sides, moving, wall } = clock;
@@ -325,7 +273,10 @@ function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
   }
 }
 
-/** Like `advance`, but nothing on the way stops it. Its strides are longer, so that any instant is reached at once. */
+/**
+ * Runs up to `goal` like `advance`, but no note stops it, and it takes longer strides. Returns false if the
+ * time budget ran out first.
+ */
 function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
   const until = withinReach(clock, goal);
   const { sides, moving, wall } = clock;
@@ -345,19 +296,22 @@ function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
   }
 }
 
-/** The run whose turn it is: the events of both come in the order of their instants. */
+/** Returns the run whose next event is earliest, and records it as the running one. */
 function next({ sides: [first, second], moving }: Clock): Side {
   return (moving.running = second && nextAt(second.player) < nextAt(first.player) ? second : first);
 }
 
-/** Ends the slice here, and brings the other run to the same instant. */
+/**
+ * Brings the other run up to this run's instant when a slice ends early. Returns false, as `advance` does
+ * then.
+ */
 function meet({ sides }: Clock, { player }: Side): false {
   const { now } = player.simulation;
   for (const other of sides) if (other.player.simulation.now < now) while (stepUntil(other.player, now));
   return false;
 }
 
-/** False when there is more to do in the next tick. */
+/** Continues the current fast-forward for one tick. Returns false if work is left for the next tick. */
 function hurry(clock: Clock, elapsedMs: number): boolean {
   const { moving, director } = clock;
   const { rush } = moving;
@@ -381,7 +335,10 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
 
 export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
 
-/** An action counts at the instant that was asked for, so a run that is still on its way there arrives first. */
+/**
+ * Completes a seek that is in progress, synchronously. An action must apply at the instant that the user
+ * asked for.
+ */
 export function settle(clock: Clock): void {
   while (clock.moving.rush?.to === 'instant') hurry(clock, 0);
 }

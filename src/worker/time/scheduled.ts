@@ -1,6 +1,7 @@
-// The actions that a preset has scheduled, such as its cut. They are part of the world, so a person's commands do not drop them.
-// Boundary: a run counts as a preset if it was opened with exactly the actions of one. A stored run with others has none scheduled,
-// unless it is opened as scheduled, like the transcript of a figure.
+// Decides which of a preset's scheduled actions, such as its cut, are kept when the user acts before them.
+// They are part of the world, so the user's commands do not drop them.
+// Boundary: a run counts as a preset if it was opened with exactly a preset's actions. Any other run has no
+// scheduled actions, unless it is opened with `isScheduled`, like a figure's transcript.
 import type { Action, TimedAction } from '../../engine/record';
 import { presets } from '../../runs/share/presets';
 import type { Branches, Outlasts } from '../../runs/timeline';
@@ -10,7 +11,10 @@ const printed = (actions: readonly TimedAction[]): string =>
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => (a < b ? -1 : 1);
 
-/** Commands, typed lines and new servers. A fault of a person's own takes the place of the preset's. */
+/**
+ * The user's action types that keep the scheduled actions: commands, terminal input and new servers. The
+ * user's own fault replaces the preset's.
+ */
 const keeping: ReadonlySet<Action['type']> = new Set([
   'command',
   'operate',
@@ -23,12 +27,18 @@ const keeping: ReadonlySet<Action['type']> = new Set([
 
 export const keepsScheduled = ({ type }: Action): boolean => keeping.has(type);
 
-/** A person's workload takes the place of a scheduled one only if both set the same thing, such as the rate. */
+/**
+ * Whether `action` is a workload change that keeps the scheduled action `later`. It replaces a scheduled
+ * workload change only if both set the same field, such as the rate.
+ */
 const leavesAlone = (action: Action, later: Action): boolean =>
   action.type === 'workload' &&
   (later.type !== 'workload' || Object.keys(action).every((field) => field === 'type' || !(field in later)));
 
-/** `branches` are those of the run in front: one that is compared with it also begins with the person's actions so far. */
+/**
+ * Returns the predicate that says whether a scheduled action is kept when the user acts before it. Pass the
+ * branches of the first run, since a run that is compared with it also begins with the user's actions so far.
+ */
 export function outlastsIn({ all: [root], given }: Branches, isScheduled = false): Outlasts {
   const actions = root?.actions.slice(0, given) ?? [];
   const opened = printed(actions);

@@ -1,11 +1,12 @@
-// What a person does to time: play, pause, speed, steps, jumps and branches. Boundary: sets the goal; the clock goes there.
+// Handles the playback controls: play, pause, speed, step, skip, seek, and switching branches.
+// Boundary: sets the goal. The clock moves the run there.
 import { isAction } from '../../engine/actions/notes';
 import { ANSWER_WITHIN_US } from './answering';
 import { messageBefore, noteBefore, stopBefore, turnBeside } from './backward';
 import type { Found } from './backward';
 import { createBeat, hearInBeat, hurryBeat } from './beats';
 import { LOOK_EVERY_US, isComing, nowOf, settle } from './clock';
-import type { Clock } from './clock';
+import type { Clock } from './clockState';
 import { reset } from '../director/director';
 import { briefFor } from '../director/haste';
 import type { StepBy, ToWorker } from '../protocol';
@@ -33,7 +34,7 @@ type Steering = Extract<
 const STEP_AT_MOST_US = 60_000_000;
 /** Every node's cron runs ten times a second. */
 const CRON_EVERY_US = 100_000;
-/** "Just before": long enough to see the calm. */
+/** How long before the last action "watch again" starts: long enough to see the calm state. */
 const LEAD_US = 300_000;
 
 const looksBack: ReadonlySet<Steering['type']> = new Set([
@@ -93,7 +94,7 @@ function goLive(clock: Clock): void {
   goTo(clock, served.until);
 }
 
-/** Gives up a step that has not found its end. */
+/** Cancels a fast-forward that is in progress, unless it is a seek. */
 function letGo(moving: Clock['moving']): void {
   if (moving.rush && moving.rush.to !== 'instant') moving.rush = null;
 }
@@ -125,7 +126,9 @@ function stepBack(clock: Clock, by: StepBy): void {
   }
 }
 
-/** To the next turning point that is known, or on for as long as one is coming. */
+/**
+ * Steps to the next known turning point. If none is known but one is coming, it fast-forwards until it comes.
+ */
 function stepToEvent(clock: Clock): void {
   const { moving, sides } = clock;
   const now = nowOf(clock);
@@ -139,7 +142,10 @@ function stepToEvent(clock: Clock): void {
   }
 }
 
-/** Begins a beat, or hurries the present one. The actions of this instant belong to it. */
+/**
+ * Handles a clicker press: starts a beat, or speeds up the current one. The actions of this instant belong to
+ * the new beat.
+ */
 function skip(clock: Clock): void {
   settle(clock);
   const { moving, sides } = clock;
@@ -162,7 +168,7 @@ function skip(clock: Clock): void {
   });
 }
 
-/** To the rest before, or else to the turning point before. */
+/** Goes back to where the previous clicker press began, or else to the previous turning point. */
 function skipBack(clock: Clock): void {
   settle(clock);
   const { moving, sides, director } = clock;
@@ -174,10 +180,13 @@ function skipBack(clock: Clock): void {
   if (found) goToFound(clock, found);
 }
 
-/** Goes to another branch of one of the runs. A run beside it goes to the same instant. */
+/**
+ * Switches one of the runs to another branch, and seeks. A run that is compared with it seeks to the same
+ * instant.
+ */
 export function turnTo(clock: Clock, side: Side, message: Turn): void {
   if (side.served) {
-    // A served run has one branch, the servers' own. Its beginning can be watched again.
+    // A served run has only the servers' branch, but it can be watched again from its start.
     if (message.type !== 'restart') return;
     [clock.moving.playing, clock.moving.isLive] = [true, false];
     return goTo(clock, message.at);
@@ -193,7 +202,7 @@ export function turnTo(clock: Clock, side: Side, message: Turn): void {
   goTo(clock, at);
 }
 
-/** Goes to the note that was found; the picture holds at it on arrival. */
+/** Seeks to a step's target and holds at its note, or seeks to the start if there is no target. */
 function goToFound(clock: Clock, found: Found | null): void {
   goTo(clock, found?.at ?? 0);
   if (found?.n && clock.moving.rush) clock.moving.rush = { ...clock.moving.rush, hold: found };
@@ -209,7 +218,10 @@ function goTo(clock: Clock, at: number): void {
   moving.rush = { until: at, to: 'instant' };
 }
 
-/** A line was typed while the run is paused: time passes until the answer has come, then the run is paused again. */
+/**
+ * Lets a paused run advance until the reply to a typed line has come. It does nothing during play. `replies`
+ * is the number of client replies to wait for, and `lingers` plays on briefly after them.
+ */
 export function answerSoon(clock: Clock, replies = 0, lingers = false): void {
   const { moving } = clock;
   if (moving.playing || (moving.rush && moving.rush.to !== 'answer')) return;

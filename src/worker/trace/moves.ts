@@ -1,17 +1,21 @@
-// The commands with which redis-cli moves one slot. A reshard is shown by one slot, so that steps of different slots do not mix.
+// Collects the commands with which redis-cli moves one slot. The sequence diagram shows a reshard by a single
+// slot, so that the steps of different slots do not mix.
 import { keySlot } from '../../engine';
 import type { Note } from '../../engine';
 import type { Sent } from './types';
 
 export interface Move {
   readonly slot: number;
-  /** SETSLOT at both ends, and the first MIGRATE. */
+  /** The SETSLOT commands to source and target, and the first MIGRATE. */
   readonly requests: Sent[];
 }
 
 const argvOf = ({ message }: Sent): readonly string[] => (message.kind === 'request' ? message.argv : []);
 
-/** The move that is under way after a request of redis-cli. */
+/**
+ * Returns the slot move that is in progress after a request of redis-cli, or null. SETSLOT IMPORTING starts a
+ * new move, and its later steps are appended to `move`.
+ */
 export function nextMove(move: Move | null, request: Sent): Move | null {
   const [command, subcommand, slot, how] = argvOf(request)
     .slice(0, 4)

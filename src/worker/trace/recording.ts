@@ -1,5 +1,8 @@
-// Listens to a run, and links each note to the message that led to it, and each message to its answer.
-// Boundary: changes nothing in the run. A message is forgotten unless a note, a person's command or a write refers to it.
+// Records a run for the sequence diagram. It links each note to the message that led to it, and each message
+// to its reply.
+// A "turn" is one process handling one input.
+// Boundary: changes nothing in the run. A message is dropped unless a note, a user's command or a write
+// refers to it.
 import { processStateOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
 import { isShown } from '../frames/story';
@@ -9,32 +12,33 @@ import type { Change, Sent, Stamp } from './types';
 import { createWrites, onCopy, onWrite, writeOf } from './writes';
 import type { Writes } from './writes';
 
+/** A recorded note, linked to its causes and to the message that was being handled (`via`). */
 export interface Noted extends Stamp {
   readonly note: Note;
-  /** The process that was at work; null for an action or an observer. */
+  /** The index of the process that was running, or null for an action or an observer. */
   readonly by: number | null;
   readonly via: Sent | null;
   readonly causes: readonly Noted[];
   /** The messages that were sent in the same turn. */
   readonly batch: readonly Sent[];
-  /** The message that it is about: a lost write, a client's question for the master, a full copy. */
+  /** The message that the note is about: a lost write, a client's master lookup, or a full sync. */
   readonly request: Sent | null;
-  /** The move of a slot by redis-cli that it is a step of. */
+  /** The slot move by redis-cli that the note is a step of, if any. */
   readonly move: Move | null;
 }
 
 export interface Recording {
-  /** The followed keys, as bytes. */
+  /** The followed keys, as byte strings. */
   readonly keys: readonly string[];
   /** The notes that the page shows, by number, and those about the followed key. */
   readonly shown: Map<number, Noted>;
   readonly aboutKey: Noted[];
-  /** What people have sent, and the workload's writes to the followed key. */
+  /** The user's commands, and the workload's writes to the followed key. */
   readonly typed: Sent[];
   readonly keyWrites: Sent[];
-  /** For each cut: the first write whose copy it has held back. */
+  /** The first write whose replication each cut has held back, by the number of the cut's note. */
   readonly heldWrites: Map<number, Sent>;
-  /** By process. */
+  /** The state changes of each process, by its index. */
   readonly changes: Change[][];
 }
 
@@ -50,7 +54,7 @@ interface Recorder extends Recording {
   readonly recent: Map<number, Noted>;
   readonly counts: Map<string, number>;
   readonly writes: Writes;
-  /** By client: the question for the master that a sentinel has answered last. */
+  /** The last answered master lookup of each client. */
   readonly searches: Map<number, Sent>;
   /** The messages that have arrived in this instant. */
   arrivals: Sent[];
@@ -58,7 +62,7 @@ interface Recorder extends Recording {
   cut: number;
   move: Move | null;
   readonly postponed: Map<string, Sent>;
-  /** By replica: the last part of its latest full copy. */
+  /** The last message of each replica's latest full sync. */
   readonly snapshots: Map<number, Sent>;
   turn: Turn;
   order: number;
@@ -87,7 +91,7 @@ const batchOf = ({ turn }: Recorder): Sent[] => (turn.process === null ? [] : (t
 function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: Flight): void {
   if (message.kind === 'newline') return;
   const others = recorder.onTheWay.get(message) ?? [];
-  // TCP sends it again after a cut, or the network has doubled it.
+  // Skip a duplicate: TCP sends a message again after a cut, or the network has doubled it.
   if (others.some((other) => other.to === to && other.from === from && other.arrived === null)) return;
   const batch = batchOf(recorder);
   const sent: Sent = {
@@ -118,7 +122,10 @@ function keepIfHeld({ heldWrites, cut }: Recorder, write: Sent | null): void {
 
 const nameOfAsked = (from: number, to: number, exchange: number): string => `${from} ${to} ${exchange}`;
 
-/** A blocked or paused command, MIGRATE and PSYNC are answered in a later turn. */
+/**
+ * Stores a request that got no reply in its own turn. A blocked or paused command, MIGRATE and PSYNC are
+ * answered later.
+ */
 function keepIfPostponed({ postponed }: Recorder, sent: Sent | null): void {
   if (sent?.message.kind !== 'request' || sent.answer) return;
   if (postponed.size >= MOST.recent) postponed.clear();
@@ -204,7 +211,7 @@ function onNote(recorder: Recorder, note: Note): void {
   if ('key' in note && keys.some((key) => key === note.key)) append(aboutKey, noted);
 }
 
-/** A delayed message is still under way. */
+/** Updates the arrival times of messages in flight, since tampering may have delayed one. */
 function onTampered({ simulation, onTheWay }: Recorder): void {
   for (const { message, to, arrivesAt } of simulation()?.flights() ?? []) {
     const sent = onTheWay.get(message)?.find((each) => each.to === to && each.arrived === null);
@@ -223,10 +230,16 @@ function lookAt(recorder: Recorder, index: number): void {
 export interface Listening {
   readonly recording: Recording;
   readonly listener: Listener;
-  /** Call it at the start and after each event that is no input of a process, such as an action. */
+  /**
+   * Records the state of every process. Call it at the start, and after each event that is not a process's
+   * input, such as an action.
+   */
   lookAtAll(): void;
 }
 
+/**
+ * Creates an empty recording, and the listener that fills it from a simulation. `keys` are the followed keys.
+ */
 export function record(simulation: () => Simulation | null, keys: readonly string[]): Listening {
   const idle: Turn = { process: null, via: null, batch: null };
   const recorder: Recorder = {

@@ -1,5 +1,6 @@
-// What a message says, as a value. A heartbeat or a sentinel's routine request gets its meaning from what the receiver noted.
-// Boundary: no language; commands and replies are as redis-cli prints them.
+// Works out what a recorded message means, as a value for its label in the sequence diagram. A heartbeat or a
+// sentinel's routine request gets its meaning from the receiver's notes.
+// Boundary: has no translated text. Commands and replies are as redis-cli prints them.
 import { redacted } from '../../engine';
 import type { Note, Opening, ServerMessage, SlotSync, SyncStep } from '../../engine';
 import { commandLine, replyLine } from '../messages/wording';
@@ -9,7 +10,10 @@ import type { Says, Sent } from './types';
 export interface Reading {
   readonly until: number;
   nameOf(process: number): string;
-  /** A node's id as a transcript writes it, <n1>; another id, cut short. Any other word stays. */
+  /**
+   * Replaces a node's id with its name as a transcript writes it, <n1>. Another id is truncated, and any
+   * other word is unchanged.
+   */
   named(word: string): string;
   isSentinel(process: number): boolean;
 }
@@ -52,9 +56,9 @@ function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
     const change = noteOf(sent, '+switch-master', reading);
     if (change) return { type: 'newMaster', node: change.to };
   }
-  // The rest is the value as DUMP gives it.
+  // The rest of RESTORE is the serialized value from DUMP.
   const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
-  // The words of these need no quotes, and may be ids.
+  // The arguments of these commands need no quotes, and may be ids.
   const hasIds = /^(?:CLUSTER (?:SETSLOT|REPLICATE|FORGET)|PSYNC) [ -~]{1,100}$/i.test(
     argv.slice(0, 6).join(' '),
   );
@@ -106,17 +110,23 @@ const syncSteps: Partial<Readonly<Record<SyncStep, Says>>> = {
   go: { type: 'slotHandover' },
 };
 
-/** Null unless it belongs to an atomic slot migration. */
+/** Returns the meaning of a message of an atomic slot migration, or null for any other message. */
 const slotSync = (message: { readonly kind: string }): Says | null =>
   message.kind === 'slotSync'
     ? (syncSteps[(message as SlotSync).step] ?? { type: 'packet', text: 'CLUSTER SYNCSLOTS' })
     : null;
 
-/** A target's one opening message stands for AUTH and the requests that follow it. */
+/**
+ * Whether the message is the one with which a target opens an atomic slot migration. It represents AUTH and
+ * the requests after it.
+ */
 const asksForSlots = (message: { readonly kind: string }): boolean =>
   'opens' in message && (message as Opening).opens.end === 'target';
 
-/** `about` is the node whose failure the story asks about, since one heartbeat may report several. */
+/**
+ * Returns what a recorded message means, for its label. `about` is the node whose failure is being traced,
+ * since one heartbeat may report several.
+ */
 export function saysOf(sent: Sent, about: string | null, reading: Reading): Says {
   const { message } = sent;
   switch (message.kind) {

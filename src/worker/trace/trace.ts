@@ -1,4 +1,5 @@
-// The notes and messages that led to some notes of a run, found by their causes, as plain data.
+// Builds a trace: the notes and messages that led to some notes of a run, found by following their causes, as
+// plain data.
 // Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
 import type { Note, NoteType, ProcessState, Seen, SlotSync } from '../../engine';
 import type { Noted, Recording } from './recording';
@@ -9,11 +10,11 @@ import type { Sent, Stamp, Trace, TraceWanted, TracedMessage, TracedNote } from 
 interface Search extends Reading {
   readonly recording: Recording;
   readonly notes: Set<Noted>;
-  /** With the node whose failure it reports. */
+  /** The messages found so far, each with the node whose failure it reports, if any. */
   readonly messages: Map<Sent, string | null>;
 }
 
-/** As causes, these only say that there was trouble before. */
+/** Note types that are not followed as causes, since they only say that there was trouble before. */
 const background: ReadonlySet<NoteType> = new Set([
   'clientError',
   'clientRefused',
@@ -25,7 +26,7 @@ const background: ReadonlySet<NoteType> = new Set([
   'redirected',
   'redirectFollowed',
 ]);
-/** Of a command's many tries, the first and so many of the last are shown. */
+/** How many of a command's last tries are shown, in addition to its first. */
 const LAST_TRIES = 2;
 
 const isOrder = ({ message }: Sent): boolean => message.kind === 'request' && message.argv[0] === 'SLAVEOF';
@@ -59,7 +60,10 @@ function labelOf({ typed }: Recording, process: number, until: number): string |
   return names.at(-1);
 }
 
-/** A sentinel's order is the SLAVEOF in its transaction. Of its INFO and hello, one direction says it all. */
+/**
+ * Adds the message that led to a note, usually with its request or reply. For a sentinel's transaction, it
+ * adds the SLAVEOF. For its INFO and hello, one direction is enough.
+ */
 function addVia(search: Search, via: Sent, note: Note): void {
   const request = via.message.kind === 'request' ? via : via.request;
   if (!request) return add(search, via, note.type === 'failureReported' ? note.about : null);
@@ -71,7 +75,10 @@ function addVia(search: Search, via: Sent, note: Note): void {
 const roleAt = ({ changes }: Recording, process: number, { order }: Stamp): ProcessState | undefined =>
   changes[process]?.findLast((change) => change.order <= order && change.state !== 'frozen')?.state;
 
-/** Replicas get a request for votes too, but have none. */
+/**
+ * Adds an election's vote requests and their answers. Requests to replicas are left out, since replicas have
+ * no vote.
+ */
 function addBallot(search: Search, { batch }: Noted): void {
   for (const sent of batch.filter(asksForVote)) {
     if (roleAt(search.recording, sent.to, sent) === 'replica') continue;
@@ -97,7 +104,7 @@ function addNote(search: Search, first: Noted): void {
     for (const step of noted.move?.requests ?? []) addExchange(search, step);
     const held = search.recording.heldWrites.get(note.n);
     if (held && (held.answer?.at ?? Infinity) <= search.until) addWrite(search, held);
-    // A node in the minority suspects all others, which says no more than the cut.
+    // A node in the minority suspects all others, which adds nothing to the cut.
     if (note.type === 'clusterDown' && note.why === 'minority') continue;
     waiting.push(...causes.filter((cause) => !background.has(cause.note.type)));
   }
@@ -123,7 +130,10 @@ function addTyped(search: Search, { notes, since }: TraceWanted, processes: Seen
     for (const sent of [...tries.slice(0, 1), ...tries.slice(-LAST_TRIES)]) addWrite(search, sent);
 }
 
-/** The latest of each kind, since a workload may use the key all the time. */
+/**
+ * Adds the latest write, migration and loss of the followed key. Earlier ones are left out, since a workload
+ * may use the key all the time.
+ */
 function addKey(search: Search): void {
   const { recording, until } = search;
   const write = recording.keyWrites.findLast(({ answer }) => (answer?.at ?? Infinity) <= until);

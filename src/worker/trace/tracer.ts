@@ -1,5 +1,6 @@
-// Computes a run once more while it is recorded, and goes on from there when it is asked about a later instant.
-// Boundary: the answer depends only on the question. An action in the recorded past starts the recording over.
+// Answers trace queries for the sequence diagram. It replays the run while recording it, and continues that
+// replay when a later instant is queried.
+// Boundary: the answer depends only on the query. A new action in the recorded past restarts the recording.
 import { create } from '../../engine';
 import type { Instant, Simulation } from '../../engine';
 import { followedKeys } from '../../runs/share/followedKeys';
@@ -23,13 +24,20 @@ function begin({ config, seed }: Triple, keys: readonly string[], world: string)
   return { ...listening, simulation, world, done: [] };
 }
 
+/**
+ * Whether the replay can be continued for this triple: its actions so far match, and no new action lies in
+ * its past.
+ */
 function fits({ done, simulation }: Replay, { timeline, end }: Triple, goesOn = false): boolean {
   const next = timeline[done.length];
   const isKnown = (action: string, i: number): boolean => action === JSON.stringify(timeline[i]);
   return (goesOn || done.every(isKnown)) && (!next || next.at >= simulation.now || next.at > end);
 }
 
-/** Chaos and the end of a process come without an input, so the processes are looked at after each note. */
+/**
+ * Advances the replay to `until`, and records the state changes of processes. Chaos and the end of a process
+ * come without an input, so then all processes are checked after each event that may have caused one.
+ */
 function runUntil({ simulation, lookAtAll }: Replay, until: Instant): void {
   const { state } = simulation;
   const isAnyEnding = (): boolean =>

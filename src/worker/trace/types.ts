@@ -1,39 +1,44 @@
-// What the page asks of the tracer and what it gets, as plain data; and a recorded message. Boundary: types only.
+// The types of a trace for the sequence diagram: the page's query, the tracer's result, and a recorded
+// message. Boundary: types only.
 import type { BusMessage, Note, ProcessState, ServerMessage } from '../../engine';
 import type { Triple } from '../../runs/transcript';
 
-/** Sends, arrivals and notes are numbered in one series, since many share an instant. */
+/**
+ * The instant of a send, an arrival or a note, and its sequence number. All three are numbered in one series,
+ * since many share an instant.
+ */
 export interface Stamp {
   readonly at: number;
   readonly order: number;
 }
 
 export interface Arrival extends Stamp {
-  /** So many messages arrived before it on the same way, in the same instant. */
+  /** How many messages arrived before this one on the same link, in the same instant. */
   readonly rank: number;
 }
 
+/** A recorded message, linked to the messages and notes that belong to it. */
 export interface Sent extends Stamp {
   readonly from: number;
   readonly to: number;
   readonly message: BusMessage | ServerMessage;
-  /** When it should arrive. Null while a cut holds it back. */
+  /** When the message should arrive, or null while a cut holds it back. */
   dueAt: number | null;
   arrived: Arrival | null;
-  /** What the receiver sent back, and noted, when it read this one. */
+  /** The receiver's answer to this message, and the notes that it made while handling it. */
   answer?: Sent;
   notes?: Note[];
-  /** The messages that the sender made in the same turn, this one among them. */
+  /** The messages that the sender sent while handling the same input, including this one. */
   readonly batch: readonly Sent[];
-  /** Of a published message: where the receiver has passed it on. */
+  /** The messages with which the receiver forwarded this one, if it is a published message. */
   relayed?: Sent[];
-  /** Of a command: the question by which its client has found the master. */
+  /** The lookup with which the client found the master, if this is a command. */
   lookup?: Sent | undefined;
-  /** Of a reply: what it answers. */
+  /** The request that this message answers, if it is a reply. */
   request?: Sent;
-  /** Each time that this very message was sent: a broadcast, or the tries of one request. */
+  /** Every sending of this same message object: a broadcast, or the tries of one request. */
   readonly sendings: readonly Sent[];
-  /** Of a write's request: the parts of the replication stream that carry it. */
+  /** The messages of the replication stream that carry this request, if it is a write. */
   copies?: Sent[];
 }
 
@@ -60,6 +65,7 @@ type Plain =
   | 'paused';
 type AboutNode = 'suspects' | 'failed' | 'isDown' | 'votesFor' | 'newMaster' | 'update' | 'gossip';
 
+/** What a traced message means. The sequence diagram turns it into a label. */
 export type Says =
   | { readonly type: Plain }
   | { readonly type: AboutNode; readonly node: string }
@@ -67,13 +73,16 @@ export type Says =
   | { readonly type: 'redirect'; readonly how: 'MOVED' | 'ASK'; readonly node: string };
 
 export interface TraceWanted {
-  /** Its end is the instant that is asked about. */
+  /** The run to trace. Its `end` is the instant that is queried. */
   readonly triple: Triple;
-  /** The triple has only the actions that follow those of the question before. A served run has too many to send each time. */
+  /**
+   * Set if `triple` has only the actions since the previous query. A served run has too many to send each
+   * time.
+   */
   readonly goesOn?: true;
-  /** The followed key, as bytes. */
+  /** The followed key, as a byte string. */
   readonly key: string | null;
-  /** Numbers of notes that the page shows. */
+  /** The numbers of the notes to trace. They must be notes that the page shows. */
   readonly notes: readonly number[];
   /** Commands that were typed in a terminal before this instant are left out, µs. */
   readonly since: number;
@@ -83,22 +92,24 @@ export interface TracedMessage extends Stamp {
   readonly from: string;
   readonly to: string;
   readonly says: Says;
-  /** Null unless it has arrived. */
+  /** The message's arrival, or null if it has not arrived. */
   readonly arrived: Arrival | null;
-  /** When it should arrive, or should have. Null if a cut held it back. */
+  /** When the message is or was due, or null if a cut held it back. */
   readonly dueAt: number | null;
 }
 
 export interface TracedNote extends Stamp {
   readonly note: Note;
-  /** Differs from the note's process for the client that speaks to one server. */
+  /**
+   * The process that made the note. It differs from `note.process` for a client that is tied to one server.
+   */
   readonly process: string;
 }
 
 export interface TracedProcess {
   readonly name: string;
   readonly kind: string;
-  /** From CLIENT SETNAME. */
+  /** The name from CLIENT SETNAME. */
   readonly label?: string | undefined;
   readonly changes: readonly Change[];
 }

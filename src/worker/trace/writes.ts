@@ -1,5 +1,6 @@
-// The latest writes of each server, so that a write that is lost later can be shown with its reply and its copies.
-// Boundary: older writes are forgotten; their loss is then drawn without messages.
+// Keeps the latest writes of each server, so that a trace can show a lost write with its reply and its
+// replication.
+// Boundary: older writes are dropped, and their loss is then drawn without messages.
 import type { ServerMessage } from '../../engine';
 import type { Sent } from './types';
 
@@ -9,11 +10,11 @@ interface Write {
   readonly request: Sent;
 }
 
-/** By the index of the server. */
+/** The latest writes of each server, by its process index. */
 export type Writes = Map<number, Write[]>;
 
 const MOST_WRITES = 20_000;
-/** A master passes a write on in the same turn or soon after, µs. */
+/** A master replicates a write within this time of its reply. */
 const COPIED_WITHIN = 100_000;
 
 export const createWrites = (): Writes => new Map();
@@ -26,7 +27,10 @@ export function onWrite(writes: Writes, request: Sent, { key, offset }: Omit<Wri
   for (const sent of turn) if (sent.message.kind === 'stream') onCopy(writes, sent, sent.message);
 }
 
-/** Returns the first write that this part of the stream carries. */
+/**
+ * Links a message of the replication stream to the writes that it carries. Returns the request of the first
+ * such write, or null.
+ */
 export function onCopy(
   writes: Writes,
   sent: Sent,

@@ -1,0 +1,78 @@
+// The state of the playback clock. Boundary: types only. clock.ts advances it, and steering.ts sets its goals.
+import type { Director } from '../director/directorState';
+import type { StepBy } from '../protocol';
+import type { Side } from '../side';
+import type { Answering } from './answering';
+import type { Found } from './backward';
+import type { Beat } from './beats';
+
+/**
+ * The real-time clock and the time budget of a tick. It is used only to limit how long a time slice blocks.
+ */
+export interface Wall {
+  now(): number;
+  /** The longest that a tick may block. It is short if the engine shares its thread with the page. */
+  readonly sliceMs: number;
+  /**
+   * The share of the time between two ticks that a tick may block, if that is longer. An engine in a worker
+   * does not block the page.
+   */
+  readonly share: number;
+}
+
+/**
+ * A fast-forward in progress. Its goal is an instant, a terminal's reply, or the next turning point, note,
+ * message or cron tick.
+ */
+interface Rush {
+  readonly until: number;
+  /** Called on reaching `until`. Returns whether to extend it and continue. */
+  readonly goesOn?: (at: number) => boolean;
+  readonly to: 'instant' | 'answer' | StepBy;
+  /** How many replies to a client are still to come. */
+  readonly replies?: number;
+  /** Whether to play on for `LINGER_US` after the last reply. */
+  readonly lingers?: boolean;
+  /** The note to hold at on arrival, and the run that it belongs to. */
+  readonly hold?: Pick<Found, 'n' | 'side'>;
+}
+
+export interface Moving {
+  playing: boolean;
+  speed: number;
+  directed: boolean;
+  /** Whether the clock follows the present of a served run, at real speed. */
+  isLive: boolean;
+  /** The fast-forward in progress, if any. */
+  rush: Rush | null;
+  /** The beat of the current clicker press, and the instants at which earlier presses began. */
+  beat: Beat | null;
+  rests: number[];
+  /** The instant at which play pauses once, or Infinity. */
+  last: number;
+  /** The fraction of a virtual microsecond that is carried over to the next tick. */
+  owed: number;
+  /** Whether the first tick is still to come. */
+  fresh: boolean;
+  /** Set by a note or a message to end the current time slice. */
+  stop: boolean;
+  /**
+   * The note that a step stopped at, and its weight. Of several notes at one instant, it is the one with most
+   * weight.
+   */
+  steppedTo: number;
+  stepWeight: number;
+  /** The run whose note playback is holding at. */
+  holder: Side | null;
+  /** The run whose event is being executed, for the error report if it throws. */
+  running: Side | null;
+}
+
+export interface Clock {
+  /** The runs on this clock. A second run follows the time of the first. */
+  readonly sides: [Side, ...Side[]];
+  readonly director: Director;
+  readonly moving: Moving;
+  readonly answering: Answering;
+  readonly wall: Wall;
+}
