@@ -35,22 +35,22 @@ interface Holding extends HostOptions {
 }
 
 export function createHost(options: HostOptions): Host {
-  const holding: Holding = { ...options, runs: new Map() };
+  const host: Holding = { ...options, runs: new Map() };
   const trace = createTracer();
   return {
     receive(message) {
-      const held = holding.runs.get(message.run);
+      const hosted = host.runs.get(message.run);
       try {
-        if (message.type === 'open') open(holding, message);
+        if (message.type === 'open') open(host, message);
         else if (message.type === 'trace')
           options.post({ type: 'traced', run: message.run, trace: trace(message.wanted) });
         else if (isJob(message)) options.post(runJob(message, options.post));
-        else if (held) answer(holding, held, message);
+        else if (hosted) answer(host, hosted, message);
         // The page matches answers to queries by their order, so every query must get an answer.
         else if (message.type === 'look') options.post({ type: 'seen', run: message.run, answer: null });
       } catch (error) {
-        holding.runs.delete(message.run);
-        const broken = message.type === 'tick' ? held?.clock.moving.running : held?.side;
+        host.runs.delete(message.run);
+        const broken = message.type === 'tick' ? hosted?.clock.playback.running : hosted?.side;
         options.post({
           type: 'panic',
           run: message.run,
@@ -63,16 +63,16 @@ export function createHost(options: HostOptions): Host {
   };
 }
 
-function open(holding: Holding, message: Extract<ToWorker, { type: 'open' }>): void {
-  const { runs, create, wall, post } = holding;
+function open(host: Holding, message: Extract<ToWorker, { type: 'open' }>): void {
+  const { runs, create, wall, post } = host;
   const clock = runs.get(message.beside ?? 0)?.clock;
   // Close all other runs, except the first one if the new run is compared with it.
   for (const [number, { side }] of runs) if (side !== clock?.sides[0]) runs.delete(number);
-  const held = clock
+  const hosted = clock
     ? { clock, side: join(clock, message, create) }
     : alone(createClock(message, { create, wall }));
-  runs.set(message.run, held);
-  post({ type: 'opened', run: message.run, ...openedAs(held.side) });
+  runs.set(message.run, hosted);
+  post({ type: 'opened', run: message.run, ...openedAs(hosted.side) });
 }
 
 const alone = (clock: Clock): Held => ({ clock, side: clock.sides[0] });
@@ -81,11 +81,11 @@ const seenIn = (side: Side, { question }: Extract<ToWorker, { type: 'look' }>) =
   question.kind === 'totals' ? { answer: null, totals: totalsAt(side) } : { answer: lookAt(side, question) };
 
 function answer(
-  holding: Holding,
-  held: Held,
+  host: Holding,
+  hosted: Held,
   message: Exclude<ToWorker, Job | { type: 'open' | 'trace' }>,
 ): void {
-  const { clock, side } = held;
+  const { clock, side } = hosted;
   const { run } = message;
   switch (message.type) {
     case 'grow':
@@ -96,14 +96,15 @@ function answer(
     case 'act': {
       if (side.served) {
         const action = asSent(side, message.action);
-        return holding.post({ type: 'forServers', run, action, isLive: clock.moving.isLive });
+        return host.post({ type: 'forServers', run, action, isLive: clock.playback.isLive });
       }
       settle(clock);
       const refusal = actOn(side, message.action);
-      if (refusal) holding.post({ type: 'refused', run, error: refusal });
+      if (refusal) host.post({ type: 'refused', run, error: refusal });
       else {
-        clock.moving.steppedTo = 0;
-        if (message.isTyped && message.action.type === 'command') clock.answering.set(message.action.id, 0);
+        clock.playback.steppedTo = 0;
+        if (message.isTyped && message.action.type === 'command')
+          clock.pendingReplies.set(message.action.id, 0);
         if (message.isTyped) answerSoon(clock, 1, message.lingers);
         if (message.action.type === 'type' || message.action.type === 'interrupt') answerSoon(clock);
       }
@@ -114,12 +115,12 @@ function answer(
     case 'want':
       return wantData(side.framing, message.wanted);
     case 'tick':
-      return answerTick(holding, clock, message.elapsed);
+      return answerTick(host, clock, message.elapsed);
     case 'hash':
-      holding.post({ type: 'hash', run, ...recordOf(side, holding.create) });
+      host.post({ type: 'hash', run, ...recordOf(side, host.create) });
       return;
     case 'look':
-      return holding.post({ type: 'seen', run, ...seenIn(side, message) });
+      return host.post({ type: 'seen', run, ...seenIn(side, message) });
     case 'restart':
     case 'replaceTimeline':
     case 'undo':
@@ -129,7 +130,7 @@ function answer(
     case 'nameBranch':
       return nameBranch(side, message.branch, message.name);
     case 'close':
-      return close(holding, held, run);
+      return close(host, hosted, run);
     default:
       steer(clock, message);
   }

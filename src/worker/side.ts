@@ -67,8 +67,8 @@ export interface Ear {
 export function createSide(
   { config, seed, timeline, branches: kept, isScheduled, servedUntil }: Opening,
   create: CreateSimulation,
-  ear: Ear,
-  front?: Side,
+  listener: Ear,
+  firstSide?: Side,
 ): Side {
   const served = servedUntil === undefined ? null : createServed(timeline, servedUntil);
   const branches = kept ? revive(kept) : rootOf(served ? [] : timeline);
@@ -83,20 +83,20 @@ export function createSide(
       note(note) {
         const isInStory = hearNote(framing, note);
         if (side) hearFate(framing.ownWrites, note, side.player.simulation);
-        if (side) ear.note(side, note, isInStory);
+        if (side) listener.note(side, note, isInStory);
         else early.push([note, isInStory]);
       },
       flight(flight) {
         onFlight(framing.traffic, flight);
         if (side) hearReply(framing.ownWrites, flight, framing.traffic.places.names, side.player.simulation);
         if (side) side.sentAt = flight.sentAt;
-        ear.flight();
+        listener.flight();
       },
       keeps: served ? isWorthKeeping : undefined,
       save: () => saveFraming(framing),
     },
   );
-  const outlasts = front?.outlasts ?? outlastsIn(branches, isScheduled);
+  const outlasts = firstSide?.outlasts ?? outlastsIn(branches, isScheduled);
   side = {
     player,
     framing,
@@ -106,7 +106,7 @@ export function createSide(
     served,
     sentAt: -1,
   };
-  for (const [note, isInStory] of early) ear.note(side, note, isInStory);
+  for (const [note, isInStory] of early) listener.note(side, note, isInStory);
   return side;
 }
 

@@ -26,11 +26,11 @@ describe('the director', () => {
     const director = createDirector(5000);
     const pfail = note('pfail', { about: 'n1' });
     expect(hear(director, pfail)).toBe(true);
-    expect(director.holding).toBe(pfail.n);
+    expect(director.holdNote).toBe(pfail.n);
     spend(director, weights.pfail.hold - 1);
     expect(pace(director)).toBe(FLIGHT_PACE);
     spend(director, 1);
-    expect(director.holding).toBe(0);
+    expect(director.holdNote).toBe(0);
     expect(pace(director)).toBeGreaterThan(FLIGHT_PACE);
   });
 
@@ -54,7 +54,7 @@ describe('the director', () => {
     hear(director, note('clusterDown', { why: 'uncovered' }));
     for (const process of ['n3', 'n4', 'n5'])
       hear(director, note('fail', { about: 'n1', by: 'message', process }));
-    expect(director.left).toBe(weights.fail.hold);
+    expect(director.holdLeftMs).toBe(weights.fail.hold);
   });
 
   test('gives the hold to a heavier note that comes during it', () => {
@@ -62,8 +62,8 @@ describe('the director', () => {
     hear(director, note('voteCounted', { from: 'n3', votes: 2, needed: 2 }));
     const promoted = note('promoted', { epoch: 7, slots: '0-5460' });
     hear(director, promoted);
-    expect(director.holding).toBe(promoted.n);
-    expect(director.left).toBeLessThanOrEqual(weights.promoted.hold);
+    expect(director.holdNote).toBe(promoted.n);
+    expect(director.holdLeftMs).toBeLessThanOrEqual(weights.promoted.hold);
   });
 
   test('lets time stand at the first vote, so that one of two is seen before the second comes', () => {
@@ -92,7 +92,7 @@ describe('the director', () => {
     test('holds long enough for three steps, and then not again for a while', () => {
       const director = createDirector(5000);
       expect(hear(director, redirected('n3'))).toBe(true);
-      expect(director.left).toBeGreaterThanOrEqual(3000);
+      expect(director.holdLeftMs).toBeGreaterThanOrEqual(3000);
       spend(director, 20_000);
       expect(hear(director, redirected('n3'))).toBe(false);
       expect(hear(director, redirected('n3', 'ASK'))).toBe(true);
@@ -181,13 +181,13 @@ describe('the director', () => {
     const director = killed();
     spend(director, 20_000);
     hear(director, note('promoted'));
-    expect(director.left).toBeLessThanOrEqual(weights.promoted.hold / 4);
+    expect(director.holdLeftMs).toBeLessThanOrEqual(weights.promoted.hold / 4);
   });
 
   test('forgets all of it when another instant is shown', () => {
     const director = killed();
     reset(director, 1_000_000);
-    expect(director.holding).toBe(0);
+    expect(director.holdNote).toBe(0);
     expect(pace(director)).toBe(CALM_PACE);
   });
 });

@@ -75,30 +75,31 @@ export function hear(director: Director, note: Note): boolean {
   const { opens, from, still } = weightOf(note.type);
   if (opens && !('by' in note && note.by === 'operator')) openStory(director);
   if (note.type === 'promoted') director.promoted = note.process;
-  if (note.type === 'command') director.commanded = true;
-  if (director.brief?.even || !isMeant(director, note)) return false;
+  if (note.type === 'command') director.hasUserCommand = true;
+  if (director.tourBudget?.even || !isMeant(director, note)) return false;
   const turns = isTurn(director, note);
   const hold = holdFor(director, note);
   if (opens || hold > 0) director.changedAt = note.at;
   if (hold <= 0) return false;
-  if (isNews(note, director.promoted) || (!director.hasWorkload && isExchange(note))) director.stale = 0;
-  if (turns && !('isUnnoticed' in director.situation)) director.waited = 0;
-  if (director.left > 0 && hold <= director.weight) {
-    director.left = Math.max(director.left, Math.min(SHARE_MS, hold));
+  if (isNews(note, director.promoted) || (!director.hasWorkload && isExchange(note)))
+    director.headlineAgeMs = 0;
+  if (turns && !('isUnnoticed' in director.situation)) director.waitedMs = 0;
+  if (director.holdLeftMs > 0 && hold <= director.holdWeight) {
+    director.holdLeftMs = Math.max(director.holdLeftMs, Math.min(SHARE_MS, hold));
   } else {
-    director.left = Math.max(director.left, director.left > 0 ? 0.75 * hold : hold);
-    director.holding = note.n;
-    director.weight = hold;
-    director.still = still === true;
+    director.holdLeftMs = Math.max(director.holdLeftMs, director.holdLeftMs > 0 ? 0.75 * hold : hold);
+    director.holdNote = note.n;
+    director.holdWeight = hold;
+    director.isTimeStopped = still === true;
   }
-  director.start = from ?? CALM_PACE;
-  director.quiet = 0;
+  director.resumePace = from ?? CALM_PACE;
+  director.sinceHoldMs = 0;
   return true;
 }
 
 /** Whether the note is the first turning point of its type in this story, and so changes the headline. */
-const isTurn = ({ held }: Director, { type }: Note): boolean =>
-  weightOf(type).turns === true && !held.has(type);
+const isTurn = ({ heldTopics }: Director, { type }: Note): boolean =>
+  weightOf(type).turns === true && !heldTopics.has(type);
 
 const isOfFailover = ({ situation }: Director, note: Note): boolean =>
   note.type !== 'redirected' &&
@@ -118,7 +119,7 @@ function isMeant(director: Director, note: Note): boolean {
     case 'reply':
     case 'clientError':
     case 'gaveUp':
-      return director.commanded;
+      return director.hasUserCommand;
     case 'added':
       return !isLabName(note.process);
     case 'voteRefused':
@@ -133,23 +134,27 @@ function isMeant(director: Director, note: Note): boolean {
  * user's own command, a redirect to a new master, and the first one in a while when all is well.
  */
 function isRedirectMeant(director: Director, { how, to, causes }: Redirect): boolean {
-  const { promoted, commanded, held, situation, wall, redirects } = director;
-  const isNew = !held.has(redirectOf(how));
-  if (commanded && causes.length > 0) return isNew;
+  const { promoted, hasUserCommand, heldTopics, situation, totalWallMs, redirects } = director;
+  const isNew = !heldTopics.has(redirectOf(how));
+  if (hasUserCommand && causes.length > 0) return isNew;
   if (promoted !== null && isNew) return to === promoted;
   const isWell = situation.waiting === 'nothing' || situation.waiting === 'operation';
-  return isWell && !held.has(`fail ${to} `) && wall - (redirects.get(how) ?? -Infinity) > REDIRECT_AGAIN_MS;
+  return (
+    isWell &&
+    !heldTopics.has(`fail ${to} `) &&
+    totalWallMs - (redirects.get(how) ?? -Infinity) > REDIRECT_AGAIN_MS
+  );
 }
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;
 const redirectOf = (how: Redirect['how']): string => `redirected ${how}`;
 
 function openStory(director: Director): void {
-  director.age = 0;
-  director.waited = 0;
+  director.storyAgeMs = 0;
+  director.waitedMs = 0;
   director.promoted = null;
-  director.commanded = false;
-  director.held.clear();
+  director.hasUserCommand = false;
+  director.heldTopics.clear();
 }
 
 /**
@@ -159,24 +164,24 @@ function openStory(director: Director): void {
 function holdFor(director: Director, note: Note): number {
   const { hold, from } = weightOf(note.type);
   if (hold === 0) return 0;
-  const { held } = director;
+  const { heldTopics } = director;
   if (note.type === 'redirected') {
-    held.add(redirectOf(note.how));
-    director.redirects.set(note.how, director.wall);
+    heldTopics.add(redirectOf(note.how));
+    director.redirects.set(note.how, director.totalWallMs);
     return hold; // a redirect is a story of its own, however late it comes
   }
   if (note.type === 'conversionStep') return note.step === 'stopping' ? hold : 1;
   const subject = `${note.type} ${'about' in note ? note.about : ''} ${'epoch' in note ? note.epoch : ''}`;
-  if (held.has(subject)) return 0;
-  const share = held.has(note.type) ? ANOTHER : 1;
+  if (heldTopics.has(subject)) return 0;
+  const share = heldTopics.has(note.type) ? ANOTHER : 1;
   const isSpared = isTurn(director, note) || from === VOTE_PACE;
-  held.add(subject).add(note.type);
+  heldTopics.add(subject).add(note.type);
   return share * hold * (isSpared ? calmness(director) : leisure(director));
 }
 
 /** Returns the factor (0.25 to 1) by which holds shrink as a story gets long. */
-function calmness({ age }: Director): number {
-  const hurry = (age - HURRY_FROM_MS) / (HURRY_FULL_MS - HURRY_FROM_MS);
+function calmness({ storyAgeMs }: Director): number {
+  const hurry = (storyAgeMs - HURRY_FROM_MS) / (HURRY_FULL_MS - HURRY_FROM_MS);
   return 1 - 0.75 * Math.min(1, Math.max(0, hurry));
 }
 
@@ -185,7 +190,7 @@ function calmness({ age }: Director): number {
  * overdue.
  */
 function leisure(director: Director): number {
-  const hurry = (director.waited - TURN_HURRY_FROM_MS) / (TURN_HURRY_FULL_MS - TURN_HURRY_FROM_MS);
+  const hurry = (director.waitedMs - TURN_HURRY_FROM_MS) / (TURN_HURRY_FULL_MS - TURN_HURRY_FROM_MS);
   return Math.min(calmness(director), 1 - 0.9 * clamp(hurry, 0, 1));
 }
 
@@ -200,22 +205,22 @@ export function look(director: Director, situation: Situation, now: number, end 
   const same =
     before.waiting === situation.waiting &&
     ('due' in before ? before.due : null) === due &&
-    director.end === end;
+    director.pauseAt === end;
   director.situation = situation;
-  if ('isUnnoticed' in before && !('isUnnoticed' in situation)) director.waited = 0;
-  if (director.end !== end) {
-    director.end = end;
-    director.calm =
+  if ('isUnnoticed' in before && !('isUnnoticed' in situation)) director.waitedMs = 0;
+  if (director.pauseAt !== end) {
+    director.pauseAt = end;
+    director.calmPace =
       end === Infinity || director.isRealTime
-        ? director.usual
+        ? director.idlePace
         : clamp(paceFor(end, now, CALM_MS), CALM_PACE, FASTEST);
   }
   const isWaiting = willEnd(director, situation, now);
   if (same && isWaiting === director.isWaiting) return;
-  if (isWaiting && !director.isWaiting) director.quiet = 0;
-  if (!isWaiting) director.waited = 0;
+  if (isWaiting && !director.isWaiting) director.sinceHoldMs = 0;
+  if (!isWaiting) director.waitedMs = 0;
   director.isWaiting = isWaiting;
-  director.cruise = isWaiting ? cruiseFor(director, now) : director.calm;
+  director.cruisePace = isWaiting ? cruiseFor(director, now) : director.calmPace;
 }
 
 /**
@@ -224,12 +229,12 @@ export function look(director: Director, situation: Situation, now: number, end 
  */
 function keepTime(director: Director, situation: Situation, now: number, end: number): void {
   director.isScripted = !director.isRealTime && now < director.scriptEnd && !isTurnComing(situation);
-  if (!director.isScripted) director.stale = 0;
-  if (end === Infinity) director.brief = null;
-  const { brief } = director;
-  if (!brief || brief.directedMs > 0) return;
-  brief.even ??= clamp(paceFor(end, now, brief.restMs), FLIGHT_PACE, FASTEST);
-  director.left = 0;
+  if (!director.isScripted) director.headlineAgeMs = 0;
+  if (end === Infinity) director.tourBudget = null;
+  const { tourBudget } = director;
+  if (!tourBudget || tourBudget.directedMs > 0) return;
+  tourBudget.even ??= clamp(paceFor(end, now, tourBudget.restMs), FLIGHT_PACE, FASTEST);
+  director.holdLeftMs = 0;
 }
 
 /**
@@ -246,11 +251,11 @@ export function willEnd(
   return now - changedAt <= longestMs * 1000;
 }
 
-function cruiseFor({ situation, calm, nodeTimeoutMs }: Director, now: number): number {
+function cruiseFor({ situation, calmPace, nodeTimeoutMs }: Director, now: number): number {
   switch (situation.waiting) {
     case 'nothing':
     case 'load':
-      return calm;
+      return calmPace;
     case 'detection':
     case 'gossip':
       return clamp(nodeTimeoutMs / SILENCE_MS, CALM_PACE, FASTEST);
@@ -278,51 +283,51 @@ const clamp = (value: number, least: number, most: number): number => Math.min(m
  * Whether virtual time is stopped for the current hold. This shows notes of the same microsecond one after
  * the other.
  */
-export const isStill = ({ left, still }: Director): boolean => still && left > 0;
+export const isStill = ({ holdLeftMs, isTimeStopped: still }: Director): boolean => still && holdLeftMs > 0;
 
 /** Returns the director's current playback speed, in virtual seconds per wall second. */
 export const pace = (director: Director): number =>
-  director.brief?.even ?? Math.min(FASTEST, usualPace(director) * hasteAfter(director.stale));
+  director.tourBudget?.even ?? Math.min(FASTEST, usualPace(director) * hasteAfter(director.headlineAgeMs));
 
 function usualPace(director: Director): number {
   if (isStill(director)) return STILL_PACE;
-  const isVoting = director.start === VOTE_PACE;
-  if (director.left > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
-  if (isVoting && director.quiet < VOTE_FLIES_MS) return VOTE_PACE;
+  const isVoting = director.resumePace === VOTE_PACE;
+  if (director.holdLeftMs > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
+  if (isVoting && director.sinceHoldMs < VOTE_FLIES_MS) return VOTE_PACE;
   const { situation } = director;
   if ('pace' in situation && situation.pace) return situation.pace;
   if (director.isRealTime && !isTurnComing(situation))
-    return 'isKeyByKey' in situation ? KEY_BY_KEY_PACE : director.usual;
+    return 'isKeyByKey' in situation ? KEY_BY_KEY_PACE : director.idlePace;
   const operating = director.situation.waiting === 'operation';
   const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * leisure(director);
-  const start = operating ? Math.max(director.start, CALM_PACE) : director.start;
-  const gathered = start * 2 ** (director.quiet / doubling);
-  const cruise = impatient(director);
-  return cruise < director.start ? cruise : Math.min(cruise, gathered);
+  const start = operating ? Math.max(director.resumePace, CALM_PACE) : director.resumePace;
+  const accelerated = start * 2 ** (director.sinceHoldMs / doubling);
+  const cruisePace = impatient(director);
+  return cruisePace < director.resumePace ? cruisePace : Math.min(cruisePace, accelerated);
 }
 
 /** Returns the cruising pace, which grows during a long wait. A retry keeps one pace for its whole length. */
-function impatient({ cruise, situation, waited }: Director): number {
-  if (situation.waiting === 'retry') return cruise;
-  return Math.min(FASTEST, cruise * 2 ** (Math.max(0, waited - PATIENCE_MS) / IMPATIENT_DOUBLING_MS));
+function impatient({ cruisePace, situation, waitedMs }: Director): number {
+  if (situation.waiting === 'retry') return cruisePace;
+  return Math.min(FASTEST, cruisePace * 2 ** (Math.max(0, waitedMs - PATIENCE_MS) / IMPATIENT_DOUBLING_MS));
 }
 
 /** Advances the director's timers by `wallMs`, and ends the hold when it has run out. */
 export function spend(director: Director, wallMs: number): void {
-  const elapsedMs = wallMs * hasteAfter(director.stale);
-  if (director.isScripted) director.stale += wallMs;
-  if (director.brief) director.brief.directedMs -= wallMs;
-  director.age += elapsedMs;
-  director.wall += elapsedMs;
+  const elapsedMs = wallMs * hasteAfter(director.headlineAgeMs);
+  if (director.isScripted) director.headlineAgeMs += wallMs;
+  if (director.tourBudget) director.tourBudget.directedMs -= wallMs;
+  director.storyAgeMs += elapsedMs;
+  director.totalWallMs += elapsedMs;
   // An operation shows its progress and has its own pace, so it does not count as waiting.
-  if (director.situation.waiting === 'operation') director.waited = 0;
-  else if (director.isWaiting) director.waited += elapsedMs;
-  const ofHold = Math.min(director.left, elapsedMs);
-  director.left -= ofHold;
-  director.quiet += elapsedMs - ofHold;
-  if (director.left <= 0) {
-    director.holding = 0;
-    director.weight = 0;
+  if (director.situation.waiting === 'operation') director.waitedMs = 0;
+  else if (director.isWaiting) director.waitedMs += elapsedMs;
+  const ofHold = Math.min(director.holdLeftMs, elapsedMs);
+  director.holdLeftMs -= ofHold;
+  director.sinceHoldMs += elapsedMs - ofHold;
+  if (director.holdLeftMs <= 0) {
+    director.holdNote = 0;
+    director.holdWeight = 0;
   }
 }
 
@@ -334,12 +339,12 @@ export function reset(director: Director, now: number): void {
   openStory(director);
   director.redirects.clear();
   Object.assign(director, {
-    holding: 0,
-    weight: 0,
-    left: 0,
-    quiet: 0,
-    stale: 0,
-    start: now === 0 && director.usual === CALM_PACE ? OPENING_PACE : CALM_PACE,
+    holdNote: 0,
+    holdWeight: 0,
+    holdLeftMs: 0,
+    sinceHoldMs: 0,
+    headlineAgeMs: 0,
+    resumePace: now === 0 && director.idlePace === CALM_PACE ? OPENING_PACE : CALM_PACE,
     changedAt: now,
   });
 }
@@ -351,5 +356,5 @@ export function reset(director: Director, now: number): void {
 export function followPool(director: Director, hasPool: boolean): void {
   if (director.isRealTime === hasPool) return;
   director.isRealTime = hasPool;
-  director.usual = hasPool ? LAB_PACE : CALM_PACE;
+  director.idlePace = hasPool ? LAB_PACE : CALM_PACE;
 }

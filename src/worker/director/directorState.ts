@@ -6,46 +6,46 @@ import type { Situation } from './situation';
 export interface Director {
   nodeTimeoutMs: number;
   /** The pace while nothing happens. */
-  usual: number;
+  idlePace: number;
   situation: Situation;
   /** The pace to accelerate to between holds. It is chosen once for each wait. */
-  cruise: number;
+  cruisePace: number;
   /** Whether the run is waiting for something that will come. */
   isWaiting: boolean;
   /** The instant at which play will pause (virtual µs), and the pace towards it while nothing is expected. */
-  end: number;
-  calm: number;
+  pauseAt: number;
+  calmPace: number;
   /**
    * The current hold: its note's number (0 for none), its weight, the wall ms left, and whether time is
    * stopped.
    */
-  holding: number;
-  weight: number;
-  left: number;
-  still: boolean;
+  holdNote: number;
+  holdWeight: number;
+  holdLeftMs: number;
+  isTimeStopped: boolean;
   /** The pace from which time accelerates after the last hold, and the wall ms since that hold ended. */
-  start: number;
-  quiet: number;
+  resumePace: number;
+  sinceHoldMs: number;
   /**
    * The wall ms since the user's last action, and the instant (virtual µs) of that action or of the last
    * hold.
    */
-  age: number;
+  storyAgeMs: number;
   changedAt: number;
   /** The wall ms spent waiting since that action, or since the last turning point. */
-  waited: number;
+  waitedMs: number;
   /**
    * The node that was promoted in this story, and whether the story includes a user's command. Both decide
    * which redirects are worth a hold.
    */
   promoted: string | null;
-  commanded: boolean;
+  hasUserCommand: boolean;
   /**
    * The note types that have caused a hold in this story, alone and with the process that they were about.
    */
-  readonly held: Set<string>;
+  readonly heldTopics: Set<string>;
   /** The total wall ms, and its value when each kind of redirect last caused a hold. */
-  wall: number;
+  totalWallMs: number;
   readonly redirects: Map<'MOVED' | 'ASK', number>;
   /**
    * The instant at which a scenario's script ends, whether the script sets the pace now, and the wall ms
@@ -53,46 +53,46 @@ export interface Director {
    */
   scriptEnd: number;
   isScripted: boolean;
-  stale: number;
+  headlineAgeMs: number;
   hasWorkload: boolean;
   /**
    * Whether the run plays in real time, so that load can be felt. The director then changes the pace only for
    * a failover.
    */
   isRealTime: boolean;
-  brief: Brief | null;
+  tourBudget: Brief | null;
 }
 
 /** The pace while nothing happens: slow enough to watch a few heartbeats a second. */
 export const CALM_PACE = 1 / 4;
 /** The pace in the lab and under load: real time, which a tutorial's waits also assume. */
 export const LAB_PACE = 1;
-export const createDirector = (nodeTimeoutMs: number, usual = CALM_PACE): Director => ({
+export const createDirector = (nodeTimeoutMs: number, idlePace = CALM_PACE): Director => ({
   nodeTimeoutMs,
-  usual,
+  idlePace,
   situation: { waiting: 'nothing' },
-  cruise: usual,
+  cruisePace: idlePace,
   isWaiting: false,
-  end: Infinity,
-  calm: usual,
-  holding: 0,
-  weight: 0,
-  left: 0,
-  still: false,
-  start: CALM_PACE,
-  quiet: 0,
-  age: 0,
+  pauseAt: Infinity,
+  calmPace: idlePace,
+  holdNote: 0,
+  holdWeight: 0,
+  holdLeftMs: 0,
+  isTimeStopped: false,
+  resumePace: CALM_PACE,
+  sinceHoldMs: 0,
+  storyAgeMs: 0,
   changedAt: 0,
-  waited: 0,
+  waitedMs: 0,
   promoted: null,
-  commanded: false,
-  held: new Set(),
-  wall: 0,
+  hasUserCommand: false,
+  heldTopics: new Set(),
+  totalWallMs: 0,
   redirects: new Map(),
   scriptEnd: 0,
   isScripted: false,
-  stale: 0,
+  headlineAgeMs: 0,
   hasWorkload: true,
   isRealTime: false,
-  brief: null,
+  tourBudget: null,
 });

@@ -77,15 +77,15 @@ function conversionPace({ nodes }: Seen): number | null {
 }
 
 /** Returns the most urgent thing that the run is waiting for. */
-export function situationOf(seen: Seen, deployment: Config['deployment'] = 'cluster'): Situation {
-  const pace = conversionPace(seen);
+export function situationOf(survey: Seen, deployment: Config['deployment'] = 'cluster'): Situation {
+  const pace = conversionPace(survey);
   if (pace !== null) return { waiting: 'operation', pace };
-  const wait = deployment === 'cluster' ? clusterWait(seen) : groupWait(seen);
-  return wait.waiting === 'nothing' && seen.isSettling ? { waiting: 'load' } : wait;
+  const wait = deployment === 'cluster' ? clusterWait(survey) : groupWait(survey);
+  return wait.waiting === 'nothing' && survey.isSettling ? { waiting: 'load' } : wait;
 }
 
-function clusterWait(seen: Seen): Situation {
-  const { outlook, nodes, operating = false } = seen;
+function clusterWait(survey: Seen): Situation {
+  const { outlook, nodes, operating = false } = survey;
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const judged = new Set(outlook.map(({ master }) => master));
   const waits: Situation[] = outlook.map((view) => waitOf(view, byName));

@@ -59,15 +59,16 @@ function isNews({ nodes }: Sent, node: NodeView, exact: boolean): boolean {
   return true;
 }
 
-/** Whether two values of one type are deeply equal, ignoring the top-level fields in `but`. */
-function isSame(a: unknown, b: unknown, but?: ReadonlySet<string>): boolean {
+/** Whether two values of one type are deeply equal, ignoring the top-level fields in `ignored`. */
+function isSame(a: unknown, b: unknown, ignored?: ReadonlySet<string>): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((item, i) => isSame(item, b[i]));
   const [one, other] = [a, b] as Readonly<Record<string, unknown>>[];
-  for (const name in one) if (!but?.has(name) && !isSame(one[name], other?.[name])) return false;
+  for (const name in one) if (!ignored?.has(name) && !isSame(one[name], other?.[name])) return false;
   // An optional field may have appeared.
-  for (const name in other) if (!but?.has(name) && !(name in a) && other[name] !== undefined) return false;
+  for (const name in other)
+    if (!ignored?.has(name) && !(name in a) && other[name] !== undefined) return false;
   return true;
 }

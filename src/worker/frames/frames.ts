@@ -42,12 +42,12 @@ export interface Framing {
   stripAge: number;
   dataAge: number;
   /** The totals that were last sent with the data. Their `writesAtRisk` is the sum over that data. */
-  piled: Totals | null;
+  dataTotals: Totals | null;
   /** Whether a note has arrived since the survey was made, so that it may be out of date. */
-  stale: boolean;
+  isSurveyStale: boolean;
   /** Whether the next frame replaces everything that the page has. */
   reset: boolean;
-  fresh: Note[];
+  pendingNotes: Note[];
   /** Counts of the notes shown so far, by topic: see story.ts. */
   readonly shown: Map<string, number>;
   /** What has already been sent to the page. */
@@ -58,7 +58,7 @@ export interface Framing {
   tree: Branches | null;
   /** The followed key, or a text that names several. */
   key: string | null;
-  readonly asked: Asked;
+  readonly optionalData: Asked;
   /** The user's last command, as of the last frame. */
   own: Request | null;
   ownWrites: OwnWrites;
@@ -88,10 +88,10 @@ export function createFraming(names: Traffic['names']): Framing {
     surveyAge: 0,
     stripAge: 0,
     dataAge: Infinity,
-    piled: null,
-    stale: true,
+    dataTotals: null,
+    isSurveyStale: true,
     reset: true,
-    fresh: [],
+    pendingNotes: [],
     shown: new Map(),
     sent: nothingSent(),
     sentNames: 0,
@@ -99,7 +99,7 @@ export function createFraming(names: Traffic['names']): Framing {
     sentBranches: null,
     tree: null,
     key: null,
-    asked: nothingAsked(),
+    optionalData: nothingAsked(),
     own: null,
     ownWrites: new Map(),
     lostWrites: new Map(),
@@ -107,7 +107,7 @@ export function createFraming(names: Traffic['names']): Framing {
 }
 
 export function wantData(framing: Framing, wanted: DataWanted | null): void {
-  ask(framing.asked, wanted);
+  ask(framing.optionalData, wanted);
   framing.dataAge = Infinity;
 }
 
@@ -121,7 +121,7 @@ export function followKey(framing: Framing, key: string | null): void {
  * once.
  */
 function placeKeysSoon(framing: Framing): void {
-  const { placement, storage } = framing.asked.wanted;
+  const { placement, storage } = framing.optionalData.wanted;
   if (placement || storage) framing.dataAge = Infinity;
 }
 
@@ -130,15 +130,15 @@ function placeKeysSoon(framing: Framing): void {
  * shows the note.
  */
 export function hearNote(framing: Framing, note: Note): boolean {
-  framing.stale = true;
+  framing.isSurveyStale = true;
   framing.reset ||= beginsDeployment(note);
   if (note.type === 'clientsReconfigured' || note.type === 'conversionStep') surveySoon(framing);
   markNote(framing.strip, note);
   onNote(framing.traffic, note);
   if (note.type === 'reply' || note.type === 'answered') placeKeysSoon(framing);
-  const told = isShown(note, framing.shown);
-  if (told) framing.fresh.push(note);
-  return told;
+  const isInStory = isShown(note, framing.shown);
+  if (isInStory) framing.pendingNotes.push(note);
+  return isInStory;
 }
 
 /**
@@ -146,8 +146,8 @@ export function hearNote(framing: Framing, note: Note): boolean {
  */
 export function startOver(framing: Framing): void {
   framing.reset = true;
-  framing.stale = true;
-  framing.fresh = [];
+  framing.isSurveyStale = true;
+  framing.pendingNotes = [];
   framing.lostWrites.clear();
   framing.traffic.jumping = true;
 }
@@ -157,7 +157,7 @@ function surveyed(framing: Framing, player: Player): Survey {
   if (!framing.survey || isSurveyDue(framing)) {
     framing.survey = player.simulation.survey();
     framing.surveyAge = 0;
-    framing.stale = false;
+    framing.isSurveyStale = false;
     paintStrip(framing, player);
   }
   return framing.survey;
@@ -165,7 +165,7 @@ function surveyed(framing: Framing, player: Player): Survey {
 
 /** Forces a new survey for the next frame, for example after the user has acted or paused. */
 export function surveySoon(framing: Framing): void {
-  framing.stale = true;
+  framing.isSurveyStale = true;
   framing.surveyAge = Infinity;
 }
 
@@ -173,7 +173,7 @@ export function surveySoon(framing: Framing): void {
  * Returns the last frame's survey if no note has arrived since. Otherwise, it makes a new one if one is due.
  */
 export const lastSurvey = (framing: Framing, player: Player): Survey =>
-  framing.survey && !framing.stale ? framing.survey : surveyed(framing, player);
+  framing.survey && !framing.isSurveyStale ? framing.survey : surveyed(framing, player);
 
 /** Records outages and server conditions on the timeline strip, up to the current instant. */
 export function paintStrip({ strip }: Framing, { simulation }: Player): void {
@@ -181,11 +181,11 @@ export function paintStrip({ strip }: Framing, { simulation }: Player): void {
   simulation.read((seen) => markConditions(strip, seen));
 }
 
-function isSurveyDue({ survey, stale, reset, surveyAge }: Framing): boolean {
+function isSurveyDue({ survey, isSurveyStale, reset, surveyAge }: Framing): boolean {
   const nodes = survey ? Math.max(survey.nodes.length, survey.ring.length / PIECES_PER_NODE) : 0;
   if (nodes <= SMALL_CLUSTER || reset) return true;
   const every = nodes * SURVEY_EVERY_MS_PER_NODE;
-  return surveyAge >= (stale ? every / SOONER : every);
+  return surveyAge >= (isSurveyStale ? every / SOONER : every);
 }
 
 /** Advances the timers that throttle surveys, data and message samples by `elapsedMs` of wall time. */
@@ -193,7 +193,7 @@ export function ageFraming(framing: Framing, elapsedMs: number): void {
   framing.surveyAge += elapsedMs;
   framing.stripAge += elapsedMs;
   framing.dataAge += elapsedMs;
-  framing.asked.elapsedMs += elapsedMs;
+  framing.optionalData.elapsedMs += elapsedMs;
   ageTraffic(framing.traffic, elapsedMs);
 }
 
@@ -227,12 +227,12 @@ export function frame(
   const survey = surveyed(framing, player);
   const { clients } = survey;
   if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0 });
-  const notes = reset ? storySoFar(framing, player) : framing.fresh;
-  framing.fresh = [];
+  const notes = reset ? storySoFar(framing, player) : framing.pendingNotes;
+  framing.pendingNotes = [];
   framing.reset = false;
   const changes = changesIn(framing.sent, survey, isPaused);
   if (isPaused || changes.nodes.length > 0 || changes.ring) framing.dataAge = Infinity;
-  if (reset || movement !== 'flowing') framing.asked.elapsedMs = Infinity;
+  if (reset || movement !== 'flowing') framing.optionalData.elapsedMs = Infinity;
   if (framing.own !== traffic.requests.own) placeKeysSoon(framing);
   framing.own = traffic.requests.own;
   return {
@@ -321,16 +321,16 @@ function countsOf(
   { simulation, actions }: Player,
   { nodes, totals }: Survey,
 ): Pick<Frame, 'data' | 'totals'> {
-  const { piled, dataAge, asked, key } = framing;
-  if (piled && dataAge < DATA_EVERY_MS && !hasTurned(piled, totals))
-    return { totals: { ...totals, writesAtRisk: piled.writesAtRisk } };
+  const { dataTotals, dataAge, optionalData, key } = framing;
+  if (dataTotals && dataAge < DATA_EVERY_MS && !hasTurned(dataTotals, totals))
+    return { totals: { ...totals, writesAtRisk: dataTotals.writesAtRisk } };
   const data = {
     ...simulation.data(nodes),
-    ...readAsked(asked, simulation, nodes, followedKeys(key, actions)),
+    ...readAsked(optionalData, simulation, nodes, followedKeys(key, actions)),
   };
   framing.dataAge = 0;
-  framing.piled = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
-  return { data, totals: framing.piled };
+  framing.dataTotals = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
+  return { data, totals: framing.dataTotals };
 }
 
 function changedStrip(framing: Framing, actions: Player['actions']): Frame['strip'] {

@@ -20,16 +20,16 @@ const changes: ReadonlySet<NoteType> = new Set([
   'becameMaster',
 ]);
 
-/** The key in `before` that holds the number of the latest command's note. */
+/** The key in `counts` that holds the number of the latest command's note. */
 const COMMAND = 'latest command';
 
 /**
  * Clears the counts of shown notes. It keeps the entries for a conversion, a user's command and a node that
  * refuses requests, since these may end later.
  */
-function forgetTopics(before: Map<string, number>): void {
-  for (const key of before.keys())
-    if (!/^(?:converting|asked \d+|(?:refusing|unanswered) .+)$/.test(key)) before.delete(key);
+function forgetTopics(counts: Map<string, number>): void {
+  for (const key of counts.keys())
+    if (!/^(?:converting|asked \d+|(?:refusing|unanswered) .+)$/.test(key)) counts.delete(key);
 }
 
 /** Note types that are hidden during `make-cluster` (O17). The page shows the conversion's steps instead. */
@@ -61,12 +61,12 @@ const routine: ReadonlySet<NoteType> = new Set([
   'slotTableUpdated',
 ]);
 
-function isPartOfConversion(note: Note, before: Map<string, number>): boolean {
+function isPartOfConversion(note: Note, counts: Map<string, number>): boolean {
   const { type, process, causes } = note;
-  if (type === 'conversionStep') before.set('converting', 1);
-  else if (process === 'op' && (type === 'operatorDone' || type === 'killed')) before.delete('converting');
-  if (!before.has('converting')) return false;
-  if (type === 'redirected') return !causes.some((cause) => before.has(`asked ${cause}`));
+  if (type === 'conversionStep') counts.set('converting', 1);
+  else if (process === 'op' && (type === 'operatorDone' || type === 'killed')) counts.delete('converting');
+  if (!counts.has('converting')) return false;
+  if (type === 'redirected') return !causes.some((cause) => counts.has(`asked ${cause}`));
   return (
     routine.has(type) ||
     (isWorkloadName(process) && type !== 'workloadChanged') ||
@@ -75,33 +75,33 @@ function isPartOfConversion(note: Note, before: Map<string, number>): boolean {
 }
 
 /**
- * Whether the page shows this note. Call it once for each note, in order: it updates `before`, which counts
+ * Whether the page shows this note. Call it once for each note, in order: it updates `counts`, which counts
  * the notes shown since the world last changed.
  */
-export function isShown(note: Note, before: Map<string, number>): boolean {
-  if (isPartOfConversion(note, before)) return false;
-  if (changes.has(note.type)) forgetTopics(before);
-  if (isLateVote(note, before)) return false;
-  if (note.type === 'command' || note.type === 'typed') before.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
+export function isShown(note: Note, counts: Map<string, number>): boolean {
+  if (isPartOfConversion(note, counts)) return false;
+  if (changes.has(note.type)) forgetTopics(counts);
+  if (isLateVote(note, counts)) return false;
+  if (note.type === 'command' || note.type === 'typed') counts.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
   // Only the first answer to a typed line is shown.
-  if (note.type === 'typed') before.set(`unanswered ${note.process}`, 1);
-  if (note.type === 'answered') return before.delete(`unanswered ${note.process}`);
-  if (note.type === 'fullResync') before.delete(`replicaLinkUp ${note.process}`);
+  if (note.type === 'typed') counts.set(`unanswered ${note.process}`, 1);
+  if (note.type === 'answered') return counts.delete(`unanswered ${note.process}`);
+  if (note.type === 'fullResync') counts.delete(`replicaLinkUp ${note.process}`);
   const isFailure = note.type === 'socketReply' && failureIn(note.reply) !== null;
-  const most = weightOf(isFailure ? 'clientError' : note.type).maxShown ?? Infinity;
-  if (most === 0 || most === Infinity) return most > 0;
-  if (note.causes.length > 0 && isClientName(note.process)) return true; // a person's own command
+  const maxShown = weightOf(isFailure ? 'clientError' : note.type).maxShown ?? Infinity;
+  if (maxShown === 0 || maxShown === Infinity) return maxShown > 0;
+  if (note.causes.length > 0 && isClientName(note.process)) return true; // the user's own command
   if (
     (note.type === 'redirected' || note.type === 'gaveUp') &&
-    note.causes.some((cause) => before.has(`asked ${cause}`))
+    note.causes.some((cause) => counts.has(`asked ${cause}`))
   )
     return true;
-  const news = topicOf(note, before.get(COMMAND) ?? 0);
-  const times = before.get(news) ?? 0;
-  before.set(news, times + 1);
-  if (note.type === 'clusterDown' && times < most) before.set(`refusing ${note.process}`, 1);
+  const topic = topicOf(note, counts.get(COMMAND) ?? 0);
+  const times = counts.get(topic) ?? 0;
+  counts.set(topic, times + 1);
+  if (note.type === 'clusterDown' && times < maxShown) counts.set(`refusing ${note.process}`, 1);
   // If a node's `clusterDown` was shown, its `clusterUp` is always shown too.
-  return (note.type === 'clusterUp' && before.delete(`refusing ${note.process}`)) || times < most;
+  return (note.type === 'clusterUp' && counts.delete(`refusing ${note.process}`)) || times < maxShown;
 }
 
 /**
@@ -116,13 +116,13 @@ export const ofPresentDeployment = (notes: readonly Note[]): readonly Note[] =>
 
 /**
  * Whether the note counts a vote that arrived after the election was won. Votes in the same node's next
- * election count again. Updates `before`.
+ * election count again. Updates `counts`.
  */
-function isLateVote({ type, process }: Note, before: Map<string, number>): boolean {
+function isLateVote({ type, process }: Note, counts: Map<string, number>): boolean {
   const decided = `decided ${process}`;
-  if (type === 'promoted') before.set(decided, 1);
-  if (type === 'electionStarted') before.delete(decided);
-  return type === 'voteCounted' && before.has(decided);
+  if (type === 'promoted') counts.set(decided, 1);
+  if (type === 'electionStarted') counts.delete(decided);
+  return type === 'voteCounted' && counts.has(decided);
 }
 
 /**

@@ -19,23 +19,25 @@ export const nothingAsked = (): Asked => ({
   elapsedMs: Infinity,
 });
 
-export function ask(asked: Asked, wanted: DataWanted | null): void {
-  asked.wanted = wanted ?? {};
-  asked.readTiles = createTileReader();
+export function ask(optionalData: Asked, wanted: DataWanted | null): void {
+  optionalData.wanted = wanted ?? {};
+  optionalData.readTiles = createTileReader();
 }
 
 export function readAsked(
-  asked: Asked,
+  optionalData: Asked,
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],
 ): Pick<DataView, keyof DataWanted | 'initialMaxmemory'> {
-  const { wanted, elapsedMs } = asked;
+  const { wanted, elapsedMs } = optionalData;
   const { tiles, placement, evictions, storage } = wanted;
-  asked.elapsedMs = placement ? 0 : Infinity;
+  optionalData.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
-    ...(tiles && { tiles: asked.readTiles(run, nodes, tiles, config) }),
-    ...(placement && { placement: asked.readPlacement(run, { ...placement, config, followed, elapsedMs }) }),
+    ...(tiles && { tiles: optionalData.readTiles(run, nodes, tiles, config) }),
+    ...(placement && {
+      placement: optionalData.readPlacement(run, { ...placement, config, followed, elapsedMs }),
+    }),
     ...(evictions && { evictions: evictionsIn(run) }),
     ...(storage && { storage: storageOf(run, followed) }),
     ...(config.parameters['maxmemory'] && { initialMaxmemory: config.parameters['maxmemory'] }),

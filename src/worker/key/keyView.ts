@@ -92,17 +92,20 @@ const FRESH_US = 20_000;
  * Returns the server that answers for a key: the slot's owner, or the migration's target if the key has
  * already moved.
  */
-function masterOf(owner: string | null, all: readonly KeyCopy[]): string | null {
-  const source = all.find(({ name }) => name === owner);
-  const target = source && !source.stored && all.find(({ name }) => name === source.movesTo);
+function masterOf(owner: string | null, allCopies: readonly KeyCopy[]): string | null {
+  const source = allCopies.find(({ name }) => name === owner);
+  const target = source && !source.stored && allCopies.find(({ name }) => name === source.movesTo);
   return target && target.stored ? target.name : owner;
 }
 
 function locate(key: string, simulation: Pick<Simulation, 'read'>, ring: Survey['ring']) {
   const slot = keySlot(key);
-  const all = simulation.read(({ run }) => keyCopies(run, key));
-  const master = masterOf(ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null, all);
-  return { slot, all, master, acting: all.find(({ name }) => name === master) };
+  const allCopies = simulation.read(({ run }) => keyCopies(run, key));
+  const master = masterOf(
+    ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null,
+    allCopies,
+  );
+  return { slot, all: allCopies, master, acting: allCopies.find(({ name }) => name === master) };
 }
 
 function differenceOf({ stored }: KeyCopy, master: KeyCopy | undefined): CopyView['differs'] {
@@ -114,7 +117,7 @@ function differenceOf({ stored }: KeyCopy, master: KeyCopy | undefined): CopyVie
 function writeView(
   write: OwnWrite,
   master: KeyCopy | undefined,
-  all: readonly KeyCopy[],
+  allCopies: readonly KeyCopy[],
   now: number,
 ): WriteView | null {
   const { stored, by, isOk, answered, fate } = write;
@@ -124,7 +127,7 @@ function writeView(
     value: stored && shortValue(stored.value),
     hasTtl: stored?.until != null,
     isValueKept: master !== undefined && hasValue(master, write),
-    isValueLeft: all.some((copy) => hasValue(copy, write)),
+    isValueLeft: allCopies.some((copy) => hasValue(copy, write)),
     by,
     isOk,
     hasFailed: write.failure !== undefined,
@@ -152,14 +155,14 @@ export function keyViewOf(
   lostWrites: LostWrites = new Map(),
 ): KeyView {
   const { now, config } = simulation;
-  const { slot, all, master, acting } = locate(key, simulation, ring);
+  const { slot, all: allCopies, master, acting } = locate(key, simulation, ring);
   const own = ownKeysOf(writes, now, (each) => locate(each, simulation, ring).acting);
   const record = writes.get(key);
   const { write = null, fates = [], receipts = [] } = record ? withEnd(key, record, simulation) : {};
   const isRival = ({ name, claims, movesTo }: KeyCopy): boolean =>
     claims && movesTo !== master && !nodes.some((node) => node.name === name && node.spare);
-  const exists = all.some(({ stored }) => stored) || write?.stored != null;
-  const others = all.filter(
+  const exists = allCopies.some(({ stored }) => stored) || write?.stored != null;
+  const others = allCopies.filter(
     (copy) =>
       copy !== acting &&
       (copy.stored || (exists && master !== null && (copy.follows === master || isRival(copy)))),
@@ -186,7 +189,7 @@ export function keyViewOf(
     crc: crc16(hashed, 0, hashed.length),
     master,
     copies,
-    write: write && writeView(write, acting, all, now),
+    write: write && writeView(write, acting, allCopies, now),
     fates,
     receipts,
     ...(own.count > 0 && { own }),

@@ -55,19 +55,19 @@ function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrite
 
 /**
  * Returns a summary of real programs' lost or missing writes to `key`, or undefined if there are none.
- * `known` caches the result.
+ * `cache` caches the result.
  */
 export function missingWritesTo(
   key: string,
   simulation: Pick<Simulation, 'ledgerRows' | 'read' | 'processes' | 'now'>,
   { ring, totals, master }: Pick<Survey, 'ring' | 'totals'> & { readonly master: KeyCopy | undefined },
-  known: LostWrites,
+  cache: LostWrites,
 ): MissingWrites | undefined {
   if (!master || !simulation.processes.includes(CLIENTS)) return undefined;
   const { now } = simulation;
   const isAtRisk = totals.writesAtRisk > 0;
-  const asked = `${totals.writesLost} ${totals.writesRecovered} ${isAtRisk} ${master.name} ${master.history} ${key}`;
-  const last = known.get(asked);
+  const cacheKey = `${totals.writesLost} ${totals.writesRecovered} ${isAtRisk} ${master.name} ${master.history} ${key}`;
+  const last = cache.get(cacheKey);
   if (last && last.at <= now && (!isAtRisk || now - last.at < AT_RISK_US)) return last.found;
   const owners = new Set([master.name, ...ring.map(({ owner }) => owner)]);
   const isMissing = ({ lost, on }: LedgerRow): boolean =>
@@ -76,7 +76,7 @@ export function missingWritesTo(
   const [oldest] = simulation.ledgerRows({ from: 1, count: 1 });
   const isPartial = oldest?.number !== 1 || (isAtRisk && rows.some(({ on }) => on.length > 0));
   const found = summaryOf(rows, isPartial);
-  known.clear();
-  known.set(asked, { at: now, found });
+  cache.clear();
+  cache.set(cacheKey, { at: now, found });
   return found;
 }

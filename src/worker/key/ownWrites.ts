@@ -24,14 +24,14 @@ const MOST_RECEIPTS = 64;
  */
 const MOST_PLACES = 2;
 
-function supersede(all: OwnWrites, key: string): void {
-  const record = all.get(key);
-  if (record?.write) all.set(key, { ...record, write: null });
+function supersede(records: OwnWrites, key: string): void {
+  const record = records.get(key);
+  if (record?.write) records.set(key, { ...record, write: null });
 }
 
-function update(all: OwnWrites, key: string, change: Partial<KeyRecord>): void {
-  const record = all.get(key);
-  if (record) all.set(key, { ...record, ...change });
+function update(records: OwnWrites, key: string, change: Partial<KeyRecord>): void {
+  const record = records.get(key);
+  if (record) records.set(key, { ...record, ...change });
 }
 
 /**
@@ -87,40 +87,40 @@ export function withEnd(key: string, given: KeyRecord, run: Run): KeyRecord {
   return { ...record, write: { ...write, ...told }, fates: [...earlier, end].slice(-MOST_FATES) };
 }
 
-function recordEnds(all: OwnWrites, run: Run): void {
-  for (const [key, record] of all) if (record.write) all.set(key, withEnd(key, record, run));
+function recordEnds(records: OwnWrites, run: Run): void {
+  for (const [key, record] of records) if (record.write) records.set(key, withEnd(key, record, run));
 }
 
 function remember(
-  all: OwnWrites,
+  records: OwnWrites,
   key: string,
   made: WritePosition & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure' | 'hasOtherKeys'>,
   run: Run,
 ): void {
-  const { write: before, fates = [], receipts = [] } = all.get(key) ?? {};
+  const { write: before, fates = [], receipts = [] } = records.get(key) ?? {};
   const hadTtl = before?.stored?.until != null;
   const notSentTo = copiesOf(run, key).flatMap(({ name, follows }) => (follows === made.by ? name : []));
   const delivery = { sentTo: [], notSentTo };
   const write = { ...made, hadTtl, delivery, places: [], answered: null, fate: null };
-  all.delete(key);
-  all.set(key, { write, fates, receipts });
-  const [oldest] = all.keys();
-  if (all.size > MOST_KEYS && oldest !== undefined) all.delete(oldest);
+  records.delete(key);
+  records.set(key, { write, fates, receipts });
+  const [oldest] = records.keys();
+  if (records.size > MOST_KEYS && oldest !== undefined) records.delete(oldest);
 }
 
 /** Records the write's new position after MIGRATE has copied its key to another node. */
 function follow(
-  all: OwnWrites,
+  records: OwnWrites,
   key: string,
   stored: Stored | null,
   to: WritePosition & Pick<OwnWrite, 'mark'>,
   run: Run,
 ): void {
-  const write = all.get(key)?.write;
+  const write = records.get(key)?.write;
   if (!write || !stored || !isSameValue(stored.value, write.stored?.value)) return;
   if (!holders(run, key, write).some(({ isMaster }) => isMaster)) return;
   const places = [to, ...write.places].slice(0, MOST_PLACES);
-  update(all, key, { write: { ...write, places, mark: to.mark, movedUntil: stored.until } });
+  update(records, key, { write: { ...write, places, mark: to.mark, movedUntil: stored.until } });
 }
 
 /**
@@ -129,19 +129,19 @@ function follow(
  * expiry, an eviction, MIGRATE or a lost slot does not count.
  */
 function hearStream(
-  all: OwnWrites,
+  records: OwnWrites,
   commands: readonly (readonly string[])[],
   from: string,
   at: number,
   run: Run,
 ): void {
-  for (const [key, { write }] of all) {
+  for (const [key, { write }] of records) {
     if (!write || isOver(write, at)) continue;
     if (from !== write.by && from !== write.fate?.node && from !== write.places[0]?.by) continue;
     if (!commands.some((argv) => /^flushall$/i.test(argv[0] ?? '') || argv.includes(key, 1))) continue;
     const sender = copiesOf(run, key).find(({ name }) => name === from);
     if (!sender?.claims || sender.hasJustEvicted) continue;
-    if (!holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(all, key);
+    if (!holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(records, key);
   }
 }
 
@@ -149,33 +149,33 @@ function hearStream(
  * Handles the end of a server: marks its writes as away, or forgets those that were silently overwritten,
  * which no stream reveals without replicas. The note comes while the server still has its keys.
  */
-function hearEnd(all: OwnWrites, { process, at }: Note, run: Run): void {
-  for (const [key, { write }] of all) {
+function hearEnd(records: OwnWrites, { process, at }: Note, run: Run): void {
+  for (const [key, { write }] of records) {
     if (!write || write.isAway || isOver(write, at)) continue;
     if (process !== (write.fate?.node ?? write.by)) continue;
     const isOwner = copiesOf(run, key).some(({ name, claims }) => name === process && claims);
-    if (isOwner && holders(run, key, write).length === 0) supersede(all, key);
-    else update(all, key, { write: { ...write, isAway: true } });
+    if (isOwner && holders(run, key, write).length === 0) supersede(records, key);
+    else update(records, key, { write: { ...write, isAway: true } });
   }
 }
 
-function hearDemotion(all: OwnWrites, { process }: Note): void {
-  for (const [key, { write }] of all)
+function hearDemotion(records: OwnWrites, { process }: Note): void {
+  for (const [key, { write }] of records)
     if (write && process === (write.fate?.node ?? write.by))
-      update(all, key, { write: { ...write, isPassedOver: true } });
+      update(records, key, { write: { ...write, isPassedOver: true } });
 }
 
 /**
  * Removes the event that a write survived a load or a promotion, if its key is overwritten or dropped in that
  * same instant. Queued input can do that, and so can the loss of its slot.
  */
-function retractSurvival(all: OwnWrites, run: Run): void {
-  for (const [key, { write, fates }] of all) {
+function retractSurvival(records: OwnWrites, run: Run): void {
+  for (const [key, { write, fates }] of records) {
     const fate = write?.fate;
     if (!write || (fate?.type !== 'loaded' && fate?.type !== 'promoted')) continue;
     if (fate.at !== run.read((seen) => seen.run.now)) continue;
     if (holders(run, key, write).some(({ name }) => name === fate.node)) continue;
-    update(all, key, {
+    update(records, key, {
       write: { ...write, fate: null, isPassedOver: true },
       fates: fates.filter((each) => each !== fate),
     });
@@ -186,25 +186,25 @@ function retractSurvival(all: OwnWrites, run: Run): void {
  * Records that a master has sent its stream up to `offset` to the replica `to`. A master does that right
  * after its reply.
  */
-function hearFeed(all: OwnWrites, { by, offset }: WritePosition, to: string): void {
-  for (const [key, { write }] of all)
+function hearFeed(records: OwnWrites, { by, offset }: WritePosition, to: string): void {
+  for (const [key, { write }] of records)
     if (write && !write.answered && write.by === by && write.offset <= offset)
-      update(all, key, { write: { ...write, delivery: withSent(write.delivery, to) } });
+      update(records, key, { write: { ...write, delivery: withSent(write.delivery, to) } });
 }
 
 /**
  * Updates the records of the user's writes from a reply or a replication message. A reply is sent right after
  * its command, so the key is still as the command left it.
  */
-export function hearReply(all: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
+export function hearReply(records: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
   const message = flight.message as ServerMessage;
   if (message.kind !== 'stream' && message.kind !== 'reply') return;
   const [by = '', client = ''] = [names[flight.from], names[flight.to]];
-  recordEnds(all, run);
-  retractSurvival(all, run);
+  recordEnds(records, run);
+  retractSurvival(records, run);
   if (message.kind === 'stream') {
-    if (flight.arrivesAt !== null) hearFeed(all, { by, offset: message.offset }, client);
-    return hearStream(all, message.commands, by, flight.sentAt, run);
+    if (flight.arrivesAt !== null) hearFeed(records, { by, offset: message.offset }, client);
+    return hearStream(records, message.commands, by, flight.sentAt, run);
   }
   if (!message.aside.write) return;
   const { write } = message.aside;
@@ -213,7 +213,7 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   const storedIn = (key: string) => run.read((seen) => storedAt(seen.run, flight.from, key));
   const isPerson = !isTrafficName(client);
   if (isPerson && hasSeat(client)) {
-    if (write.db === 0 && all.has(write.key)) follow(all, write.key, storedIn(write.key), made, run);
+    if (write.db === 0 && records.has(write.key)) follow(records, write.key, storedIn(write.key), made, run);
     return;
   }
   const isOk = message.reply.type === 'simple' && message.reply.text === 'OK';
@@ -221,18 +221,18 @@ export function hearReply(all: OwnWrites, flight: Flight, names: readonly string
   const hasOtherKeys = write.changes?.some(({ key }) => key !== write.key) === true;
   const own = { ...made, isOk, ...(failure && { failure }), ...(hasOtherKeys && { hasOtherKeys }) };
   if (write.swaps || write.changes?.some(({ leaves }) => leaves === 'noKeys'))
-    for (const [key, { write: last }] of new Map(all)) {
+    for (const [key, { write: last }] of new Map(records)) {
       if (!last) continue;
       const isDropped = last.stored && !hasExpired(last, flight.sentAt) && !storedIn(key);
       const isOwner = copiesOf(run, key).some(({ name, claims }) => name === by && claims);
       const isFlush = write.changes?.some(({ db, leaves }) => db === 0 && leaves === 'noKeys');
-      if (isPerson && isFlush && isDropped && isOwner) remember(all, key, { ...own, stored: null }, run);
-      else if (!holders(run, key, last).some(({ isMaster }) => isMaster)) supersede(all, key);
+      if (isPerson && isFlush && isDropped && isOwner) remember(records, key, { ...own, stored: null }, run);
+      else if (!holders(run, key, last).some(({ isMaster }) => isMaster)) supersede(records, key);
     }
   for (const { key, db } of write.changes?.filter(({ leaves }) => leaves !== 'noKeys') ?? [write]) {
     if (db !== 0) continue;
-    if (isPerson) remember(all, key, { ...own, stored: storedIn(key) }, run);
-    else supersede(all, key);
+    if (isPerson) remember(records, key, { ...own, stored: storedIn(key) }, run);
+    else supersede(records, key);
   }
 }
 
@@ -295,12 +295,12 @@ function isPassedOver({ type, process }: Note, key: string, write: OwnWrite, run
   return [...sentTo, ...notSentTo].includes(process) || copy.follows === (write.fate?.node ?? write.by);
 }
 
-function hearMove(all: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>, run: Run): void {
-  for (const [key, { fates }] of all) {
+function hearMove(records: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>, run: Run): void {
+  for (const [key, { fates }] of records) {
     if (note.type === 'keyMigrated' && note.key !== key) continue;
     const copies = copiesOf(run, key);
     const move = note.type === 'keyMigrated' ? moveOf(note, copies) : takeoverOf(note, key, copies);
-    if (move) update(all, key, { fates: [...fates, move].slice(-MOST_FATES) });
+    if (move) update(records, key, { fates: [...fates, move].slice(-MOST_FATES) });
   }
 }
 
@@ -308,24 +308,24 @@ const deciding: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'b
 
 const readsValue = /^(?:get|lrange|hgetall|smembers|zrange|xrange|xrevrange)$/i;
 
-function hearRead(all: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
-  const write = all.get(key)?.write;
-  if (write?.answered && readsValue.test(name)) update(all, key, { write: { ...write, read: n } });
+function hearRead(records: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
+  const write = records.get(key)?.write;
+  if (write?.answered && readsValue.test(name)) update(records, key, { write: { ...write, read: n } });
 }
 
 /**
  * Records a stale read if a replica has answered the user's read without the written value. A replica that
  * lacks the value when its reply arrives also lacked it when it answered.
  */
-function hearAnswer(all: OwnWrites, { n, at, causes, from, reply }: NoteOf<'reply'>, run: Run): void {
-  for (const [key, { write, fates }] of all) {
+function hearAnswer(records: OwnWrites, { n, at, causes, from, reply }: NoteOf<'reply'>, run: Run): void {
+  for (const [key, { write, fates }] of records) {
     if (write?.read === undefined || !causes.includes(write.read) || reply.type === 'error') continue;
     const copies = copiesOf(run, key);
     const having = copies.filter((copy) => hasValue(copy, write)).map(({ name }) => name);
     const master = copies.find(({ name }) => name === from)?.follows;
     if (!master || !having.includes(master) || having.includes(from)) continue;
     const fate = { type: 'stale', node: from, ...describe(key, write, run), n, at } as const;
-    update(all, key, { fates: [...fates, fate].slice(-MOST_FATES) });
+    update(records, key, { fates: [...fates, fate].slice(-MOST_FATES) });
   }
 }
 
@@ -339,19 +339,20 @@ const isAddress = (by: string): boolean => by.includes(':');
  * Updates the records of the user's writes with a note, such as an acknowledgement, a promotion, a migration
  * or a loss.
  */
-export function hearFate(all: OwnWrites, note: Note, run: Run): void {
-  recordEnds(all, run);
-  for (const [key, record] of all) if (record.write?.failure) all.set(key, afterNote(key, record, note, run));
-  if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(all, note, run);
-  if (note.type === 'command') return hearRead(all, note);
-  if (note.type === 'reply') return hearAnswer(all, note, run);
-  if (note.type === 'keysDeleted') return retractSurvival(all, run);
-  if (note.type === 'becameReplica') return hearDemotion(all, note);
-  if (isProcessEnd(note)) return hearEnd(all, note, run);
+export function hearFate(records: OwnWrites, note: Note, run: Run): void {
+  recordEnds(records, run);
+  for (const [key, record] of records)
+    if (record.write?.failure) records.set(key, afterNote(key, record, note, run));
+  if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(records, note, run);
+  if (note.type === 'command') return hearRead(records, note);
+  if (note.type === 'reply') return hearAnswer(records, note, run);
+  if (note.type === 'keysDeleted') return retractSurvival(records, run);
+  if (note.type === 'becameReplica') return hearDemotion(records, note);
+  if (isProcessEnd(note)) return hearEnd(records, note, run);
   const isReply = note.type === 'writeAcknowledged' && !isTrafficName(note.process);
   if (!isReply && !deciding.has(note.type)) return;
   const { n, at, causes, process } = note;
-  for (const [key, { write, fates, receipts }] of all) {
+  for (const [key, { write, fates, receipts }] of records) {
     if (!write) continue;
     if (isReply) {
       const { by, offset } = note;
@@ -362,7 +363,7 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
         offset === write.offset
       ) {
         const places = [...write.places, { by: write.by, offset }, { by, offset }];
-        update(all, key, {
+        update(records, key, {
           write: { ...write, places, answered: { n, at, causes } },
           receipts: [...receipts, { ...write.delivery, causes }].slice(-MOST_RECEIPTS),
         });
@@ -371,13 +372,14 @@ export function hearFate(all: OwnWrites, note: Note, run: Run): void {
     }
     const type = write.answered && fateOf(note, key, write, run);
     if (!type) {
-      if (isPassedOver(note, key, write, run)) update(all, key, { write: { ...write, isPassedOver: true } });
+      if (isPassedOver(note, key, write, run))
+        update(records, key, { write: { ...write, isPassedOver: true } });
       continue;
     }
     const node = type === 'lost' ? write.by : process;
     const fate = { type, node, ...describe(key, write, run), n, at };
     const isTold = type === 'lost' || write.stored !== null; // a key that stays deleted has not survived
-    update(all, key, {
+    update(records, key, {
       write: { ...write, fate, isAway: false, isPassedOver: false },
       fates: isTold ? [...fates, fate].slice(-MOST_FATES) : fates,
     });

@@ -29,6 +29,7 @@ const ERROR_MS = 4000;
  * programs do not wait for the picture.
  */
 const PROGRAM_US = 1_500_000;
+/** The wall ms for which a request stays featured, by its priority. */
 const stays = [SAMPLE_MS, ERROR_MS, REDIRECT_MS, REDIRECT_MS] as const;
 /**
  * How many of a workload request's last hops are shown, since it may try many nodes. A user's command shows
@@ -98,22 +99,22 @@ const isSame = (a: Request, b: Request): boolean =>
  * Features a new or changed request if it should replace the current one, or updates it if it is the current
  * one.
  */
-export function offer(all: Exchanges, request: Request): void {
-  const { shown, age, favoured } = all;
+export function offer(picker: Exchanges, request: Request): void {
+  const { shown, age, favoured } = picker;
   const last = request.hops.at(-1);
   if (favoured && last && isRedirect(last))
-    Object.assign(all, createExchanges(request), { held: request.hops.length - 1 });
+    Object.assign(picker, createExchanges(request), { held: request.hops.length - 1 });
   // All lookups of a client share one id. Each restarts the timer, so that the last one, which names the new
   // master, can be read.
   else if (shown && isSame(shown, request))
-    Object.assign(all, { shown: request, age: request.number === 0 ? 0 : age });
+    Object.assign(picker, { shown: request, age: request.number === 0 ? 0 : age });
   else if (!shown || replaces(request, shown, age))
-    Object.assign(all, createExchanges(request), { favoured });
+    Object.assign(picker, createExchanges(request), { favoured });
 }
 
 /** Makes the next redirect the featured request, whatever is featured now. */
-export function favourRedirect(all: Exchanges): void {
-  all.favoured = true;
+export function favourRedirect(picker: Exchanges): void {
+  picker.favoured = true;
 }
 
 /**

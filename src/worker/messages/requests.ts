@@ -80,11 +80,11 @@ export const createRequests = (): Requests => ({
   lastStartAt: -Infinity,
 });
 
-export const copyRequests = (all: Requests): Requests => ({
-  ...all,
-  open: new Map(all.open),
-  stoppedAt: new Map(all.stoppedAt),
-  changedAt: new Map(all.changedAt),
+export const copyRequests = (tracker: Requests): Requests => ({
+  ...tracker,
+  open: new Map(tracker.open),
+  stoppedAt: new Map(tracker.stoppedAt),
+  changedAt: new Map(tracker.changedAt),
 });
 
 export const isRedirect = ({ how }: FollowedHop): boolean => how === 'moved' || how === 'ask';
@@ -121,12 +121,12 @@ export function withoutEarlyAnswer(request: Request, now: number): Request {
   };
 }
 
-function keep(all: Requests, request: Request): Request {
-  all.open.set(request.id, request);
+function keep(tracker: Requests, request: Request): Request {
+  tracker.open.set(request.id, request);
   if (request.cause === 0) {
-    all.latest = request;
-    if (request.hops.some(isNotable)) all.notable = request;
-  } else if (request.cause >= (all.own?.cause ?? 0)) all.own = request;
+    tracker.latest = request;
+    if (request.hops.some(isNotable)) tracker.notable = request;
+  } else if (request.cause >= (tracker.own?.cause ?? 0)) tracker.own = request;
   return request;
 }
 
@@ -139,17 +139,17 @@ function forgetOld({ open }: Requests, now: number): void {
 }
 
 /** Updates the tracked requests with a message. Returns the request that changed, or null. */
-export function followFlight(all: Requests, flight: Flight, places: Places): Request | null {
+export function followFlight(tracker: Requests, flight: Flight, places: Places): Request | null {
   const message = flight.message as ServerMessage;
   if (message.kind === 'request' && !places.servers.has(flight.from))
-    return onRequest(all, flight, message, places);
+    return onRequest(tracker, flight, message, places);
   if (message.kind === 'reply' && !places.servers.has(flight.to))
-    return onReply(all, flight, message, places);
+    return onReply(tracker, flight, message, places);
   return null;
 }
 
 function onRequest(
-  all: Requests,
+  tracker: Requests,
   { from, to, sentAt: at }: Flight,
   { argv: sent, aside }: RequestMessage,
   { names, sentinels }: Places,
@@ -160,8 +160,8 @@ function onRequest(
   if (number === 0 && !(sentinels.has(to) && argv[0] === 'SENTINEL')) return null;
   const id = idOf(from, number);
   const client = names[from] ?? '';
-  const repeated = program === undefined ? undefined : repeatedBy(argv, all.notable);
-  const before = repeated ?? (number > 0 ? find(all, id) : undefined);
+  const repeated = program === undefined ? undefined : repeatedBy(argv, tracker.notable);
+  const before = repeated ?? (number > 0 ? find(tracker, id) : undefined);
   const hop: FollowedHop = {
     to: names[to] ?? '',
     askedAt: at,
@@ -171,8 +171,8 @@ function onRequest(
   };
   const ended = before?.hops.filter(({ how }) => how !== 'waiting').slice(1 - MOST_HOPS);
   const cause = aside.cause > 0 && !isTrafficName(client) ? aside.cause : 0;
-  forgetOld(all, at);
-  return keep(all, {
+  forgetOld(tracker, at);
+  return keep(tracker, {
     id,
     client,
     ...(program !== undefined && { program }),
@@ -186,12 +186,12 @@ function onRequest(
 }
 
 function onReply(
-  all: Requests,
+  tracker: Requests,
   { from, to, sentAt: at, arrivesAt }: Flight,
   { reply, aside }: ReplyMessage,
   { names }: Places,
 ): Request | null {
-  const found = find(all, idOf(to, aside.exchange));
+  const found = find(tracker, idOf(to, aside.exchange));
   const last = found?.hops.at(-1);
   if (!found || last?.how !== 'waiting' || last.to !== names[from] || arrivesAt === null) return null;
   const error = reply.type === 'error' ? reply.text : null;
@@ -205,7 +205,7 @@ function onReply(
         : 'ok';
   const written = error !== null && aside.write !== null && { hasWritten: true as const };
   const hops = withLast(found, { ...last, ...written, answeredAt: arrivesAt, how, reply: beginning(reply) });
-  return keep(all, { ...found, hops, done: error === null || !isRetried(error), at });
+  return keep(tracker, { ...found, hops, done: error === null || !isRetried(error), at });
 }
 
 /** Whether a cluster-aware client retries by itself after this error. */
@@ -213,37 +213,37 @@ const isRetried = (answer: string): boolean =>
   /^(?:MOVED|ASK|CLUSTERDOWN|TRYAGAIN|LOADING|MASTERDOWN) /.test(answer);
 
 /** Updates the tracked requests with a note. Returns the request that changed, or null. */
-export function followNote(all: Requests, note: Note): Request | null {
+export function followNote(tracker: Requests, note: Note): Request | null {
   switch (note.type) {
     case 'command':
-      return note.process === 'op' ? null : onCommand(all, note, note.argv); // the operator's line is no Redis command
+      return note.process === 'op' ? null : onCommand(tracker, note, note.argv); // the operator's line is no Redis command
     case 'typed':
-      return onCommand(all, note, commandIn(note.line));
+      return onCommand(tracker, note, commandIn(note.line));
     case 'printed':
-      return onPrinted(all, note);
+      return onPrinted(tracker, note);
     case 'staleRead':
-      return onStaleRead(all, note);
+      return onStaleRead(tracker, note);
     case 'clientTimeout':
-      return onTrouble(all, note, 'timeout');
+      return onTrouble(tracker, note, 'timeout');
     case 'clientRefused':
-      return onTrouble(all, note, 'refused');
+      return onTrouble(tracker, note, 'refused');
     case 'clientDisconnected':
-      return onTrouble(all, note, 'disconnected');
+      return onTrouble(tracker, note, 'disconnected');
     case 'socketClosed':
       // Requests are not tracked by connection, so act only if the server has stopped, which ends them all.
-      if (all.stoppedAt.get(note.by) !== (all.changedAt.get(note.by) ?? NaN)) return null;
-      return onTrouble(all, { ...note, to: note.by }, 'disconnected');
+      if (tracker.stoppedAt.get(note.by) !== (tracker.changedAt.get(note.by) ?? NaN)) return null;
+      return onTrouble(tracker, { ...note, to: note.by }, 'disconnected');
     case 'killed':
     case 'unplugged':
     case 'exited':
     case 'frozen':
-      all.stoppedAt.set(note.process, note.at);
-      onChange(all, note.process, note.at);
-      return note.type === 'exited' || note.type === 'killed' ? onEnd(all, note) : null;
+      tracker.stoppedAt.set(note.process, note.at);
+      onChange(tracker, note.process, note.at);
+      return note.type === 'exited' || note.type === 'killed' ? onEnd(tracker, note) : null;
     case 'added':
     case 'restarted':
-      all.lastStartAt = note.at;
-      return onChange(all, note.process, note.at);
+      tracker.lastStartAt = note.at;
+      return onChange(tracker, note.process, note.at);
     case 'thawed':
     case 'loaded':
     case 'promoted':
@@ -253,18 +253,18 @@ export function followNote(all: Requests, note: Note): Request | null {
     case 'replicates':
     case 'clusterDown':
     case 'clusterUp':
-      return onChange(all, note.process, note.at);
+      return onChange(tracker, note.process, note.at);
     case 'cut':
     case 'healed':
-      return onChange(all, NETWORK, note.at);
+      return onChange(tracker, NETWORK, note.at);
     default:
       return null;
   }
 }
 
-function onChange(all: Requests, name: string, at: number): null {
-  all.changedAt.set(name, at);
-  all.lastChangeAt = at;
+function onChange(tracker: Requests, name: string, at: number): null {
+  tracker.changedAt.set(name, at);
+  tracker.lastChangeAt = at;
   return null;
 }
 
@@ -281,11 +281,11 @@ function commandIn(line: string): readonly string[] {
 }
 
 /** Records a user's command before it is sent, since it may never get a connection. */
-function onCommand(all: Requests, { n, at, process }: Note, argv: readonly string[]): null {
+function onCommand(tracker: Requests, { n, at, process }: Note, argv: readonly string[]): null {
   if (argv.length === 0) return null;
   const client = /^[ct]\d+$/.test(process) ? process : '';
-  all.speaker = process;
-  all.own = { id: UNSENT, client, number: UNSENT, argv, hops: [], done: false, cause: n, at };
+  tracker.speaker = process;
+  tracker.own = { id: UNSENT, client, number: UNSENT, argv, hops: [], done: false, cause: n, at };
   return null;
 }
 
@@ -302,26 +302,29 @@ function failed(request: Request, { to, how, at }: { to: string; how: How; at: n
  * Ends the user's SHUTDOWN request when its server exits. redis-cli prints nothing when that connection
  * closes.
  */
-function onEnd(all: Requests, { process: to, at }: Note): Request | null {
-  const { own } = all;
+function onEnd(tracker: Requests, { process: to, at }: Note): Request | null {
+  const { own } = tracker;
   const last = own?.hops.at(-1);
   if (own?.argv[0]?.toUpperCase() !== 'SHUTDOWN' || last?.how !== 'waiting' || last.to !== to) return null;
-  return keep(all, { ...failed(own, { to, how: 'disconnected', at }), done: true });
+  return keep(tracker, { ...failed(own, { to, how: 'disconnected', at }), done: true });
 }
 
 /**
  * Fails the user's request if redis-cli has printed a connection error. That output is the only sign of it,
  * and does not name the server.
  */
-function onPrinted(all: Requests, { text, causes, at }: Extract<Note, { type: 'printed' }>): Request | null {
-  const { own } = all;
+function onPrinted(
+  tracker: Requests,
+  { text, causes, at }: Extract<Note, { type: 'printed' }>,
+): Request | null {
+  const { own } = tracker;
   if (!own || !causes.some((cause) => cause === own.cause)) return null;
   const how = text.startsWith('Could not connect')
     ? 'refused'
     : text.startsWith('Error: Server closed')
       ? 'disconnected'
       : null;
-  return how && keep(all, { ...failed(own, { to: '', how, at }), done: true });
+  return how && keep(tracker, { ...failed(own, { to: '', how, at }), done: true });
 }
 
 /**
@@ -329,11 +332,11 @@ function onPrinted(all: Requests, { text, causes, at }: Extract<Note, { type: 'p
  * last of them, or null.
  */
 function onTrouble(
-  all: Requests,
+  tracker: Requests,
   { process, to, at }: Note & { readonly to: string },
   how: How,
 ): Request | null {
-  const { own, speaker, open } = all;
+  const { own, speaker, open } = tracker;
   const waitsThere = ({ hops }: Request) => hops.at(-1)?.how === 'waiting' && hops.at(-1)?.to === to;
   const isConnecting = ({ hops, done }: Request) =>
     !done && how !== 'disconnected' && hops.at(-1)?.how !== 'waiting';
@@ -341,7 +344,7 @@ function onTrouble(
     own && process === speaker && (waitsThere(own) || isConnecting(own))
       ? [own]
       : [...open.values()].filter((each) => each.client === process && waitsThere(each));
-  return hit.map((each) => keep(all, failed(each, { to, how, at }))).at(-1) ?? null;
+  return hit.map((each) => keep(tracker, failed(each, { to, how, at }))).at(-1) ?? null;
 }
 
 /**
@@ -349,15 +352,15 @@ function onTrouble(
  * arrived.
  */
 function onStaleRead(
-  all: Requests,
+  tracker: Requests,
   { process, from, key, at }: Extract<Note, { type: 'staleRead' }>,
 ): Request | null {
-  const found = [...all.open.values()].findLast(
+  const found = [...tracker.open.values()].findLast(
     ({ client, argv, hops }) => client === process && argv[1] === key && hops.at(-1)?.to === from,
   );
   const last = found?.hops.at(-1);
   if (!found || last?.how !== 'ok') return null;
-  return keep(all, { ...found, hops: withLast(found, { ...last, how: 'stale' }), at });
+  return keep(tracker, { ...found, hops: withLast(found, { ...last, how: 'stale' }), at });
 }
 
 /** Truncates a reply. It may be a report on a thousand nodes, but the page shows only one line of it. */

@@ -11,14 +11,14 @@ const SILENT_AFTER_S = 60;
 /** Runs in the worker: takes a Web Lock and posts its name. It posts heartbeats until it has the lock. */
 export function showLife(post: (message: FromWorker) => void): void {
   const lock = `hashslot.engine.${Math.random()}`;
-  const signs = setInterval(() => post({ type: 'ready' }), SIGN_EVERY_MS);
+  const heartbeats = setInterval(() => post({ type: 'ready' }), SIGN_EVERY_MS);
   const hold = (): Promise<never> => {
-    clearInterval(signs);
+    clearInterval(heartbeats);
     post({ type: 'ready', lock });
     return new Promise(() => {}); // until the worker ends
   };
   const ask = async (): Promise<void> => navigator.locks.request(lock, hold);
-  ask().catch(() => {}); // the signs go on
+  ask().catch(() => {}); // the heartbeats go on
 }
 
 interface Hearing {

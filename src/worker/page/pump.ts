@@ -47,33 +47,33 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
   /** The run that was opened beside `run`. Its frames come with those of `run`. */
   let beside: RunNumber = 0;
   let scheduled = false;
-  let unanswered = false;
-  let lively = false;
+  let isTickPending = false;
+  let isMoving = false;
   /**
    * Whether a message was sent while a tick was unanswered, so that the frame of that tick does not show its
    * effect.
    */
-  let untold = false;
-  let last: number | null = null;
+  let needsAnotherTick = false;
+  let lastTickAt: number | null = null;
 
   function tick(): void {
     scheduled = false;
-    if (unanswered || run === 0) return;
+    if (isTickPending || run === 0) return;
     if (clock.isHidden()) {
-      last = null; // requestAnimationFrame sleeps while hidden and wakes us when the page is seen again
+      lastTickAt = null; // requestAnimationFrame sleeps while hidden and wakes us when the page is seen again
       schedule();
       return;
     }
     const now = clock.now();
-    const elapsed = last === null ? 0 : Math.min(now - last, LONGEST_TICK_MS);
-    last = now;
-    unanswered = true;
-    untold = false;
+    const elapsed = lastTickAt === null ? 0 : Math.min(now - lastTickAt, LONGEST_TICK_MS);
+    lastTickAt = now;
+    isTickPending = true;
+    needsAnotherTick = false;
     remote.send({ type: 'tick', run, elapsed });
   }
 
   function schedule(when = clock.requestFrame): void {
-    if (scheduled || unanswered) return;
+    if (scheduled || isTickPending) return;
     scheduled = true;
     when(tick);
   }
@@ -84,21 +84,21 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       return;
     }
     if (message.type === 'frame') {
-      unanswered = false;
-      lively = message.frame.playing || message.frame.behind;
-      if (message.run !== run) lively = true;
+      isTickPending = false;
+      isMoving = message.frame.playing || message.frame.behind;
+      if (message.run !== run) isMoving = true;
       // An engine in a worker can continue at once while the page draws. On the main thread, that would leave
       // no time to draw.
-      if (lively && message.frame.behind && remote.place !== 'page') tick();
+      if (isMoving && message.frame.behind && remote.place !== 'page') tick();
     } else if (message.type === 'panic') {
-      unanswered = false;
-      lively = false;
+      isTickPending = false;
+      isMoving = false;
     }
     try {
       listener(message);
     } finally {
-      if (!lively) last = null;
-      if (lively || untold) schedule(); // also when the listener throws
+      if (!isMoving) lastTickAt = null;
+      if (isMoving || needsAnotherTick) schedule(); // also when the listener throws
     }
   });
 
@@ -108,7 +108,7 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       else if (message.type === 'open') [run, beside] = [message.run, 0];
       remote.send(message);
       if (needsNoFrame(message)) return;
-      untold = unanswered;
+      needsAnotherTick = isTickPending;
       schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
     },
   };

@@ -12,7 +12,7 @@ export interface Study {
   readonly done: Promise<void>;
 }
 
-const MOST_ENGINES = 4; // a phone has little memory, and a desk has other tabs
+const MOST_ENGINES = 4; // a phone has little memory, and a desktop has other tabs
 /** After this long, only transcripts that have had no run yet get one. */
 const WITHIN_MS = 60_000;
 
@@ -21,29 +21,29 @@ const engineCount = (): number =>
   Math.min(MOST_ENGINES, Math.max(1, (navigator.hardwareConcurrency || 2) - 1));
 
 export function startStudy(
-  turns: Turns,
+  scheduler: Turns,
   onOutcomes: (transcript: string, outcomes: readonly Outcome[]) => void,
 ): Study {
   const engines = new Set<Remote>();
   const end = performance.now() + WITHIN_MS;
-  const held = { isStopped: false };
+  const state = { isStopped: false };
   let resolveStop = (): void => {};
   const stopped = new Promise<void>((resolve) => (resolveStop = resolve));
-  const next = (): Turn | null => (held.isStopped ? null : turns.next(performance.now() > end));
+  const next = (): Turn | null => (state.isStopped ? null : scheduler.next(performance.now() > end));
   async function work(): Promise<void> {
     const engine = await startEngine();
     engines.add(engine);
     const ask = asking(engine);
-    for (let turn = next(); turn; turn = next()) {
+    for (let batch = next(); batch; batch = next()) {
       const began = performance.now();
-      const outcomes = await ask(turn);
-      turns.took(turn, performance.now() - began);
-      if (!held.isStopped) onOutcomes(turn.transcript, outcomes);
+      const outcomes = await ask(batch);
+      scheduler.took(batch, performance.now() - began);
+      if (!state.isStopped) onOutcomes(batch.transcript, outcomes);
     }
     engine.close();
   }
   const stop = (): void => {
-    held.isStopped = true;
+    state.isStopped = true;
     for (const engine of engines) engine.close();
     resolveStop();
   };
@@ -53,16 +53,16 @@ export function startStudy(
 }
 
 /** Returns a function that runs a batch of seeds on `engine`. Call it for only one batch at a time. */
-function asking(engine: Remote): (turn: Turn) => Promise<readonly Outcome[]> {
+function asking(engine: Remote): (batch: Turn) => Promise<readonly Outcome[]> {
   let answer: ((outcomes: readonly Outcome[]) => void) | null = null;
   let fail: ((error: Error) => void) | null = null;
   engine.listen((message) => {
     if (message.type === 'studied') answer?.(message.outcomes);
     else if (message.type === 'panic') fail?.(new Error(message.error));
   });
-  return (turn) =>
+  return (batch) =>
     new Promise((resolve, reject) => {
       [answer, fail] = [resolve, reject];
-      engine.send({ type: 'study', run: 0, ...turn });
+      engine.send({ type: 'study', run: 0, ...batch });
     });
 }

@@ -26,11 +26,11 @@ export const ANSWER_WITHIN_US = 100_000;
 export const LINGER_US = 25_000;
 
 /** Updates the waiting terminals with a note. Returns whether a terminal is back at its prompt. */
-export function hearTerminal(answering: Answering, note: Note): boolean {
+export function hearTerminal(pendingReplies: Answering, note: Note): boolean {
   const { type, process } = note;
-  if (type === 'typed') answering.set(process, 0);
-  if (endsCommand(note)) answering.delete(process);
-  if (type === 'prompted' || type === 'answered' || type === 'hungUp') answering.delete(process);
+  if (type === 'typed') pendingReplies.set(process, 0);
+  if (endsCommand(note)) pendingReplies.delete(process);
+  if (type === 'prompted' || type === 'answered' || type === 'hungUp') pendingReplies.delete(process);
   return type === 'prompted';
 }
 
@@ -40,19 +40,19 @@ export const isFinalReply = ({ type }: Note): boolean => type === 'reply' || typ
 export const endsCommand = (note: Note): boolean => isFinalReply(note) && isClientName(note.process);
 
 /**
- * Returns the playback speed while a terminal waits for a reply, which starts slow and grows up to `most`.
+ * Returns the playback speed while a terminal waits for a reply, which starts slow and grows up to `maxPace`.
  * Returns `usual` if none is waiting.
  */
-export function answerPace(answering: Answering, usual: number, most = MOST_PACE): number {
-  if (answering.size === 0) return usual;
-  const age = Math.min(...answering.values());
-  return Math.min(most, ANSWER_PACE * 2 ** (Math.max(0, age - STEADY_MS) / DOUBLING_MS));
+export function answerPace(pendingReplies: Answering, usual: number, maxPace = MOST_PACE): number {
+  if (pendingReplies.size === 0) return usual;
+  const age = Math.min(...pendingReplies.values());
+  return Math.min(maxPace, ANSWER_PACE * 2 ** (Math.max(0, age - STEADY_MS) / DOUBLING_MS));
 }
 
 /** Adds `elapsedMs` of wall time to each wait for a reply, and drops the waits that have lasted too long. */
-export function ageAnswering(answering: Answering, elapsedMs: number): void {
-  for (const [name, age] of answering) {
-    if (age + elapsedMs > PATIENCE_MS) answering.delete(name);
-    else answering.set(name, age + elapsedMs);
+export function ageAnswering(pendingReplies: Answering, elapsedMs: number): void {
+  for (const [name, age] of pendingReplies) {
+    if (age + elapsedMs > PATIENCE_MS) pendingReplies.delete(name);
+    else pendingReplies.set(name, age + elapsedMs);
   }
 }

@@ -12,15 +12,15 @@ export interface Beat {
   /** Whether more actions are scheduled, so that the beat would not end by itself. */
   readonly isScripted: boolean;
   /** The instant at which to pause. It is null until a turning point has come. */
-  restAt: number | null;
+  pauseAt: number | null;
   /**
-   * The kind of turning point that set `restAt`. A fault is replaced by its first consequence. After a
+   * The kind of turning point that set `pauseAt`. A fault is replaced by its first consequence. After a
    * promotion, the beat waits for the other replicas.
    */
-  restsOn: 'fault' | 'promotion' | 'other';
+  pausesOn: 'fault' | 'promotion' | 'other';
   /** The instant of the latest action, and whether a command on a key awaits its reply. */
   actedAt: number;
-  isAsking: boolean;
+  awaitsReply: boolean;
   /**
    * The instant from which the run counts as settled. It is a little after the last wait, since one wait
    * often leads to another.
@@ -31,10 +31,10 @@ export interface Beat {
 
 export const createBeat = (from: number, isScripted: boolean): Beat => ({
   isScripted,
-  restAt: null,
-  restsOn: 'other',
+  pauseAt: null,
+  pausesOn: 'other',
   actedAt: from,
-  isAsking: false,
+  awaitsReply: false,
   settledAt: from + 3 * NEWS_US,
   wallMs: 0,
 });
@@ -57,7 +57,7 @@ const faults: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'froze
  * Returns the µs from a turning point until its result is visible, or null for any other note. `isStep` is
  * true if a failover is coming and this is the first such note.
  */
-function delayAfter(note: Note, isStep: boolean, { isAsking, isScripted }: Beat): number | null {
+function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: Beat): number | null {
   switch (note.type) {
     case 'pfail':
     case 'fail':
@@ -71,7 +71,7 @@ function delayAfter(note: Note, isStep: boolean, { isAsking, isScripted }: Beat)
     case 'reply':
     case 'gaveUp':
     case 'clientError':
-      return isAsking && note.process !== 'w1' ? NEWS_US / 10 : null;
+      return awaitsReply && note.process !== 'w1' ? NEWS_US / 10 : null;
     case 'promoted':
       return 2 * NEWS_US;
     case 'replicaLinkUp':
@@ -113,18 +113,18 @@ function isFailoverStep(note: Note, { framing }: Side): boolean {
  * pause.
  */
 export function hearInBeat(beat: Beat, note: Note, side: Side): boolean {
-  if (note.type === 'restarted' && note.at === beat.actedAt) beat.restAt = null;
+  if (note.type === 'restarted' && note.at === beat.actedAt) beat.pauseAt = null;
   if (isAction(note)) beat.actedAt = note.at;
-  if (note.type === 'command' && firstKey(note.argv) !== null) beat.isAsking = true;
+  if (note.type === 'command' && firstKey(note.argv) !== null) beat.awaitsReply = true;
   const isFault = faults.has(note.type);
   const delay = isFault ? FAULT_US : delayAfter(note, isFailoverStep(note, side), beat);
   if (delay === null) return false;
-  const { restAt, restsOn } = beat;
-  if (restAt !== null && note.at <= restAt && !(restsOn === 'fault' && note.at + delay < restAt))
+  const { pauseAt, pausesOn } = beat;
+  if (pauseAt !== null && note.at <= pauseAt && !(pausesOn === 'fault' && note.at + delay < pauseAt))
     return false;
   const isPromotion = note.type === 'promoted' || note.type === '+switch-master';
-  beat.restAt = note.at + delay;
-  beat.restsOn = isFault ? 'fault' : isPromotion ? 'promotion' : 'other';
+  beat.pauseAt = note.at + delay;
+  beat.pausesOn = isFault ? 'fault' : isPromotion ? 'promotion' : 'other';
   return true;
 }
 
@@ -148,11 +148,11 @@ export function restOf(
     beat.settledAt = now + (wait === 'load' ? AVERAGED_US : 3 * NEWS_US);
   const ahead = actions.filter(({ at }) => at > now);
   const next = ahead.find(({ action }) => beginsBeat(action));
-  if (beat.restAt !== null) {
-    if (beat.restsOn === 'fault' && next?.action.type === 'heal') return next.at - 1;
+  if (beat.pauseAt !== null) {
+    if (beat.pausesOn === 'fault' && next?.action.type === 'heal') return next.at - 1;
     const extra =
-      beat.restsOn === 'promotion' && (wait === 'copy' || wait === 'detection') ? PATIENCE_US / 3 : 0;
-    return Math.min(beat.restAt + extra, (next?.at ?? Infinity) - 1);
+      beat.pausesOn === 'promotion' && (wait === 'copy' || wait === 'detection') ? PATIENCE_US / 3 : 0;
+    return Math.min(beat.pauseAt + extra, (next?.at ?? Infinity) - 1);
   }
   if (ahead.length > 0 || wait === 'operation') return Infinity;
   return Math.max(now, beat.actedAt + (wait === 'nothing' ? FAULT_US : PATIENCE_US), beat.settledAt);

@@ -45,26 +45,26 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
   director.isRealTime = isRealTime;
   director.hasWorkload = opening.config.rate > 0;
   director.scriptEnd = opening.scriptEnd ?? 0;
-  const moving: Moving = {
+  const playback: Moving = {
     playing: true,
     speed: 1,
     directed: true,
     isLive: false,
     beat: null,
-    rests: [],
-    last: Infinity,
-    owed: 0,
-    fresh: true,
-    stop: false,
+    beatStarts: [],
+    pauseAt: Infinity,
+    carryUs: 0,
+    isFirstTick: true,
+    shouldStop: false,
     steppedTo: 0,
     stepWeight: -1,
     holder: null,
     running: null,
-    rush: { until: opening.from, to: 'instant' },
+    fastForward: { until: opening.from, to: 'instant' },
   };
-  const answering: Answering = new Map();
-  const side = createSide(opening, create, earOf({ director, moving, answering }));
-  return { sides: [side], director, moving, answering, wall };
+  const pendingReplies: Answering = new Map();
+  const side = createSide(opening, create, earOf({ director, playback, pendingReplies }));
+  return { sides: [side], director, playback, pendingReplies, wall };
 }
 
 /**
@@ -74,57 +74,57 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
 export function join(clock: Clock, opening: Opening, create: CreateSimulation): Side {
   const side = createSide(opening, create, earOf(clock), clock.sides[0]);
   clock.sides.splice(1, Infinity, side);
-  clock.moving.rush ??= { until: nowOf(clock), to: 'instant' };
+  clock.playback.fastForward ??= { until: nowOf(clock), to: 'instant' };
   return side;
 }
 
 export const nowOf = ({ sides: [{ player }] }: Clock): number => player.simulation.now;
 
-const earOf = (clock: Pick<Clock, 'director' | 'moving' | 'answering'>): Ear => ({
+const earOf = (clock: Pick<Clock, 'director' | 'playback' | 'pendingReplies'>): Ear => ({
   note: (side, note, isInStory) => onNote(clock, side, note, isInStory),
   flight() {
-    if (clock.moving.rush?.to === 'message') clock.moving.stop = true;
+    if (clock.playback.fastForward?.to === 'message') clock.playback.shouldStop = true;
   },
 });
 
 function onNote(
-  { director, moving, answering }: Pick<Clock, 'director' | 'moving' | 'answering'>,
+  { director, playback, pendingReplies }: Pick<Clock, 'director' | 'playback' | 'pendingReplies'>,
   side: Side,
   note: Note,
   isInStory: boolean,
 ): void {
-  const { rush } = moving;
-  const isDone = hearTerminal(answering, note);
+  const { fastForward } = playback;
+  const isDone = hearTerminal(pendingReplies, note);
   // The terminal reads a line that was typed ahead at the same instant, and that line needs its reply too.
-  if (rush?.to === 'answer' && (isDone || note.type === 'typed')) moving.stop = isDone;
-  if (rush?.replies && endsCommand(note)) {
-    moving.rush = { ...rush, replies: rush.replies - 1 };
-    moving.stop = rush.replies === 1;
+  if (fastForward?.to === 'answer' && (isDone || note.type === 'typed')) playback.shouldStop = isDone;
+  if (fastForward?.replies && endsCommand(note)) {
+    playback.fastForward = { ...fastForward, replies: fastForward.replies - 1 };
+    playback.shouldStop = fastForward.replies === 1;
   }
-  if (moving.isLive || (rush && rush.to !== 'note' && rush.to !== 'event')) return;
-  const hasWeight = hear(director, note);
-  if (director.holding === note.n) moving.holder = side;
-  if (hasWeight && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
-  if (moving.beat) {
-    if (isInStory && hearInBeat(moving.beat, note, side)) moving.stop = true;
+  if (playback.isLive || (fastForward && fastForward.to !== 'note' && fastForward.to !== 'event')) return;
+  const causesHold = hear(director, note);
+  if (director.holdNote === note.n) playback.holder = side;
+  if (causesHold && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
+  if (playback.beat) {
+    if (isInStory && hearInBeat(playback.beat, note, side)) playback.shouldStop = true;
     return;
   }
   const isStop = side.framing.strip.marks.at(-1)?.n === note.n;
-  const isMeant = rush?.to === 'event' ? isStop : isInStory;
-  if (rush ? isMeant : hasWeight && moving.directed) moving.stop = true;
-  if (rush && isMeant) stepTo(moving, side, note);
+  const isTarget = fastForward?.to === 'event' ? isStop : isInStory;
+  if (fastForward ? isTarget : causesHold && playback.directed) playback.shouldStop = true;
+  if (fastForward && isTarget) stepTo(playback, side, note);
 }
 
 /** Returns how many ms it takes until a silent node is suspected. */
 const silenceOf = (config: Opening['config']): number =>
   config[config.deployment === 'sentinel' ? 'down-after-milliseconds' : 'cluster-node-timeout'];
 
-function stepTo(moving: Moving, side: Side, note: Note): void {
+function stepTo(playback: Moving, side: Side, note: Note): void {
   const { hold } = weightOf(note.type);
-  if (hold <= moving.stepWeight) return;
-  moving.steppedTo = note.n;
-  moving.stepWeight = hold;
-  moving.holder = side;
+  if (hold <= playback.stepWeight) return;
+  playback.steppedTo = note.n;
+  playback.stepWeight = hold;
+  playback.holder = side;
 }
 
 /**
@@ -132,30 +132,31 @@ function stepTo(moving: Moving, side: Side, note: Note): void {
  * no elapsed time and does not advance, so the page can draw the initial world while the run fast-forwards.
  */
 export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
-  const { sides, moving, director } = clock;
+  const { sides, playback, director } = clock;
   for (const { framing } of sides) ageFraming(framing, elapsedMs);
-  if (moving.playing) ageAnswering(clock.answering, elapsedMs);
-  const atStart = moving.fresh && elapsedMs === 0;
-  moving.fresh = false;
+  if (playback.playing) ageAnswering(clock.pendingReplies, elapsedMs);
+  const atStart = playback.isFirstTick && elapsedMs === 0;
+  playback.isFirstTick = false;
   const arrived = !atStart && move(clock, elapsedMs);
-  const { playing, directed, rush, steppedTo, holder } = moving;
-  const movement = rush?.to === 'instant' ? 'jumping' : rush || playing ? 'flowing' : 'paused';
+  const { playing, directed, fastForward, steppedTo, holder } = playback;
+  const movement = fastForward?.to === 'instant' ? 'jumping' : fastForward || playing ? 'flowing' : 'paused';
   if (movement === 'paused') finishInstant(clock);
-  const holding = steppedTo || (directed && !moving.beat ? director.holding : 0);
+  const holding = steppedTo || (directed && !playback.beat ? director.holdNote : 0);
   return sides.map((side) => ({
     ...frame(
       side,
       {
-        playing: playing || (rush !== null && rush.to !== 'answer' && rush.to !== 'instant'),
+        playing:
+          playing || (fastForward !== null && fastForward.to !== 'answer' && fastForward.to !== 'instant'),
         speed: paceOf(clock),
         director: directed,
-        ...(moving.isLive && { isLive: true }),
+        ...(playback.isLive && { isLive: true }),
         behind: !arrived,
         holding: holder === side ? holding : 0,
       },
       movement,
     ),
-    isWaiting: moving.beat !== null || willEnd(director, waitOf(side), nowOf(clock)),
+    isWaiting: playback.beat !== null || willEnd(director, waitOf(side), nowOf(clock)),
   }));
 }
 
@@ -164,21 +165,21 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
  * next tick.
  */
 function move(clock: Clock, elapsedMs: number): boolean {
-  const { moving, sides } = clock;
+  const { playback, sides } = clock;
   const [{ served }] = sides;
-  if (served && moving.isLive && !moving.rush && served.until - nowOf(clock) > JUMP_US) {
+  if (served && playback.isLive && !playback.fastForward && served.until - nowOf(clock) > JUMP_US) {
     leave(sides[0], served.until);
-    moving.rush = { until: served.until, to: 'instant' };
+    playback.fastForward = { until: served.until, to: 'instant' };
   }
-  if (moving.rush) return hurry(clock, elapsedMs);
-  if (!moving.playing) return true;
-  const arrived = moving.beat
-    ? playBeat(clock, moving.beat, elapsedMs)
-    : served && moving.isLive
+  if (playback.fastForward) return hurry(clock, elapsedMs);
+  if (!playback.playing) return true;
+  const arrived = playback.beat
+    ? playBeat(clock, playback.beat, elapsedMs)
+    : served && playback.isLive
       ? keepUp(clock, served, elapsedMs)
       : flow(clock, elapsedMs);
   if (served && nowOf(clock) >= served.until) {
-    moving.playing = moving.isLive = !served.isOver;
+    playback.playing = playback.isLive = !served.isOver;
     reset(clock.director, nowOf(clock));
   }
   return arrived;
@@ -195,42 +196,42 @@ const withinReach = ({ sides: [{ served }] }: Clock, at: number): number =>
  * Runs the remaining events of the current instant. A time slice or a step may end between two of them, but a
  * paused run must show them all, as a seek does.
  */
-function finishInstant({ sides, moving }: Clock): void {
+function finishInstant({ sides, playback }: Clock): void {
   for (const side of sides) {
-    moving.running = side;
+    playback.running = side;
     runUntil(side.player, side.player.simulation.now);
   }
 }
 
-const paceOf = ({ moving, director, answering }: Clock): number =>
-  moving.isLive
+const paceOf = ({ playback, director, pendingReplies }: Clock): number =>
+  playback.isLive
     ? 1
-    : moving.beat
-      ? paceIn(moving.beat)
-      : moving.directed
-        ? answerPace(answering, pace(director), director.usual)
-        : moving.speed;
+    : playback.beat
+      ? paceIn(playback.beat)
+      : playback.directed
+        ? answerPace(pendingReplies, pace(director), director.idlePace)
+        : playback.speed;
 
 /** Plays one time slice at the current speed. Returns false if the tick's time budget ran out first. */
 function flow(clock: Clock, elapsedMs: number): boolean {
-  const { sides, director, moving } = clock;
+  const { sides, director, playback } = clock;
   const now = nowOf(clock);
-  const last = now > moving.last ? Infinity : moving.last;
+  const last = now > playback.pauseAt ? Infinity : playback.pauseAt;
   const config = sides[0]?.player.simulation.config;
   followPool(director, (config?.connections ?? 0) > 0);
   if (config?.atStart?.deployment) director.nodeTimeoutMs = silenceOf(config);
-  if (moving.directed) look(director, mostUrgent(sides.map(waitOf)), now, last);
-  if (moving.directed && isStill(director) && clock.answering.size === 0) {
+  if (playback.directed) look(director, mostUrgent(sides.map(waitOf)), now, last);
+  if (playback.directed && isStill(director) && clock.pendingReplies.size === 0) {
     spend(director, elapsedMs);
     return true;
   }
-  const owed = moving.owed + elapsedMs * 1000 * paceOf(clock);
-  const until = Math.min(now + Math.floor(owed), last);
-  moving.owed = owed - Math.floor(owed);
+  const dueUs = playback.carryUs + elapsedMs * 1000 * paceOf(clock);
+  const until = Math.min(now + Math.floor(dueUs), last);
+  playback.carryUs = dueUs - Math.floor(dueUs);
   spend(director, elapsedMs);
   const arrived = advance(clock, until, elapsedMs);
-  if (arrived && until === last) [moving.playing, moving.last] = [false, Infinity];
-  return arrived || moving.stop;
+  if (arrived && until === last) [playback.playing, playback.pauseAt] = [false, Infinity];
+  return arrived || playback.shouldStop;
 }
 
 /**
@@ -238,7 +239,7 @@ function flow(clock: Clock, elapsedMs: number): boolean {
  * as nothing more is to come.
  */
 function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
-  const { sides, moving, director } = clock;
+  const { sides, playback, director } = clock;
   const now = nowOf(clock);
   const situation = mostUrgent(sides.map(waitOf));
   const wait = willEnd(director, situation, now) ? situation.waiting : 'nothing';
@@ -246,7 +247,7 @@ function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
   const step = Math.min(PAINT_EVERY_US, Math.ceil(elapsedMs * 1000 * paceIn(beat)));
   beat.wallMs += elapsedMs;
   if (now < rest) advance(clock, Math.min(rest, now + step), elapsedMs);
-  else [moving.beat, moving.playing, director.holding, director.left] = [null, false, 0, 0];
+  else [playback.beat, playback.playing, director.holdNote, director.holdLeftMs] = [null, false, 0, 0];
   for (const { framing } of sides) if (step === PAINT_EVERY_US) surveySoon(framing);
   return true;
 }
@@ -257,14 +258,14 @@ function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
  */
 function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
   const until = withinReach(clock, goal);
-  const { sides, moving, wall } = clock;
+  const { sides, playback, wall } = clock;
   const end = wall.now() + Math.max(wall.sliceMs, wall.share * elapsedMs);
   let events = 0;
-  moving.stop = false;
+  playback.shouldStop = false;
   for (;;) {
     const stop = Math.min(until, nowOf(clock) + PAINT_EVERY_US);
     for (let side = next(clock); stepUntil(side.player, stop); side = next(clock)) {
-      if (moving.stop) return meet(clock, side);
+      if (playback.shouldStop) return meet(clock, side);
       if (++events % EVENTS_BETWEEN_LOOKS === 0 && wall.now() >= end) return meet(clock, side);
     }
     for (const { player } of sides) while (stepUntil(player, stop));
@@ -279,15 +280,15 @@ function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
  */
 function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
   const until = withinReach(clock, goal);
-  const { sides, moving, wall } = clock;
+  const { sides, playback, wall } = clock;
   const isNear = wall.share > 0 && until <= sides[0].player.end;
   const end = wall.now() + Math.max(isNear ? JUMP_SLICE_MS : wall.sliceMs, wall.share * elapsedMs);
-  moving.stop = false;
+  playback.shouldStop = false;
   for (;;) {
     const from = Math.min(...sides.map(({ player }) => player.simulation.now));
     const stop = Math.min(until, from + PAINT_EVERY_US);
     for (const side of sides) {
-      moving.running = side;
+      playback.running = side;
       if (side.player.simulation.now <= stop) runUntil(side.player, stop);
       paintStrip(side.framing, side.player);
     }
@@ -297,8 +298,8 @@ function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
 }
 
 /** Returns the run whose next event is earliest, and records it as the running one. */
-function next({ sides: [first, second], moving }: Clock): Side {
-  return (moving.running = second && nextAt(second.player) < nextAt(first.player) ? second : first);
+function next({ sides: [first, second], playback }: Clock): Side {
+  return (playback.running = second && nextAt(second.player) < nextAt(first.player) ? second : first);
 }
 
 /**
@@ -313,22 +314,23 @@ function meet({ sides }: Clock, { player }: Side): false {
 
 /** Continues the current fast-forward for one tick. Returns false if work is left for the next tick. */
 function hurry(clock: Clock, elapsedMs: number): boolean {
-  const { moving, director } = clock;
-  const { rush } = moving;
-  if (!rush) return true;
-  const arrived = (rush.to === 'instant' ? rushTo : advance)(clock, rush.until, elapsedMs);
-  if (!arrived && !moving.stop) return false;
-  if (arrived && rush.goesOn?.(rush.until)) {
-    moving.rush = { ...rush, until: rush.until + LOOK_EVERY_US };
+  const { playback, director } = clock;
+  const { fastForward } = playback;
+  if (!fastForward) return true;
+  const arrived = (fastForward.to === 'instant' ? rushTo : advance)(clock, fastForward.until, elapsedMs);
+  if (!arrived && !playback.shouldStop) return false;
+  if (arrived && fastForward.goesOn?.(fastForward.until)) {
+    playback.fastForward = { ...fastForward, until: fastForward.until + LOOK_EVERY_US };
     return false;
   }
-  moving.rush = null;
-  moving.owed = 0;
-  if (rush.lingers && !arrived) moving.rush = { until: nowOf(clock) + LINGER_US, to: 'answer' };
-  if (rush.to === 'answer') return moving.rush === null;
-  if (rush.to !== 'instant') moving.playing = false;
-  if (rush.to === 'instant') clock.answering.clear(); // what was typed on the way has been answered long ago
-  if (rush.hold) [moving.steppedTo, moving.holder] = [rush.hold.n, rush.hold.side];
+  playback.fastForward = null;
+  playback.carryUs = 0;
+  if (fastForward.lingers && !arrived)
+    playback.fastForward = { until: nowOf(clock) + LINGER_US, to: 'answer' };
+  if (fastForward.to === 'answer') return playback.fastForward === null;
+  if (fastForward.to !== 'instant') playback.playing = false;
+  if (fastForward.to === 'instant') clock.pendingReplies.clear(); // what was typed on the way has been answered long ago
+  if (fastForward.hold) [playback.steppedTo, playback.holder] = [fastForward.hold.n, fastForward.hold.side];
   reset(director, nowOf(clock));
   return true;
 }
@@ -340,5 +342,5 @@ export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(s
  * asked for.
  */
 export function settle(clock: Clock): void {
-  while (clock.moving.rush?.to === 'instant') hurry(clock, 0);
+  while (clock.playback.fastForward?.to === 'instant') hurry(clock, 0);
 }

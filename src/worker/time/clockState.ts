@@ -44,18 +44,18 @@ export interface Moving {
   /** Whether the clock follows the present of a served run, at real speed. */
   isLive: boolean;
   /** The fast-forward in progress, if any. */
-  rush: Rush | null;
+  fastForward: Rush | null;
   /** The beat of the current clicker press, and the instants at which earlier presses began. */
   beat: Beat | null;
-  rests: number[];
+  beatStarts: number[];
   /** The instant at which play pauses once, or Infinity. */
-  last: number;
+  pauseAt: number;
   /** The fraction of a virtual microsecond that is carried over to the next tick. */
-  owed: number;
+  carryUs: number;
   /** Whether the first tick is still to come. */
-  fresh: boolean;
+  isFirstTick: boolean;
   /** Set by a note or a message to end the current time slice. */
-  stop: boolean;
+  shouldStop: boolean;
   /**
    * The note that a step stopped at, and its weight. Of several notes at one instant, it is the one with most
    * weight.
@@ -72,7 +72,7 @@ export interface Clock {
   /** The runs on this clock. A second run follows the time of the first. */
   readonly sides: [Side, ...Side[]];
   readonly director: Director;
-  readonly moving: Moving;
-  readonly answering: Answering;
+  readonly playback: Moving;
+  readonly pendingReplies: Answering;
   readonly wall: Wall;
 }

@@ -46,29 +46,29 @@ const looksBack: ReadonlySet<Steering['type']> = new Set([
 ] as const);
 
 export function steer(clock: Clock, message: Steering): void {
-  const { moving } = clock;
-  if (looksBack.has(message.type)) moving.isLive = false;
-  if (['play', 'pause', 'step'].includes(message.type)) moving.beat = null;
+  const { playback } = clock;
+  if (looksBack.has(message.type)) playback.isLive = false;
+  if (['play', 'pause', 'step'].includes(message.type)) playback.beat = null;
   switch (message.type) {
     case 'goLive':
       return goLive(clock);
     case 'play':
-      moving.playing = true;
-      moving.steppedTo = 0;
-      letGo(moving);
+      playback.playing = true;
+      playback.steppedTo = 0;
+      letGo(playback);
       return;
     case 'pause':
-      moving.playing = false;
-      letGo(moving);
+      playback.playing = false;
+      letGo(playback);
       return;
     case 'pauseAt':
-      moving.last = message.at;
+      playback.pauseAt = message.at;
       return;
     case 'speed':
-      moving.speed = message.speed;
+      playback.speed = message.speed;
       return;
     case 'director':
-      moving.directed = message.on;
+      playback.directed = message.on;
       reset(clock.director, nowOf(clock));
       return;
     case 'step':
@@ -81,7 +81,7 @@ export function steer(clock: Clock, message: Steering): void {
       const [{ served, player }] = clock.sides;
       const last = (served?.acted ?? player.actions).at(-1);
       if (!last) return;
-      moving.playing = true;
+      playback.playing = true;
       return goTo(clock, Math.max(0, last.at - LEAD_US));
     }
   }
@@ -90,29 +90,29 @@ export function steer(clock: Clock, message: Steering): void {
 function goLive(clock: Clock): void {
   const [{ served }] = clock.sides;
   if (!served) return;
-  clock.moving.playing = clock.moving.isLive = true;
+  clock.playback.playing = clock.playback.isLive = true;
   goTo(clock, served.until);
 }
 
 /** Cancels a fast-forward that is in progress, unless it is a seek. */
-function letGo(moving: Clock['moving']): void {
-  if (moving.rush && moving.rush.to !== 'instant') moving.rush = null;
+function letGo(playback: Clock['playback']): void {
+  if (playback.fastForward && playback.fastForward.to !== 'instant') playback.fastForward = null;
 }
 
 function step(clock: Clock, by: StepBy): void {
-  const { moving } = clock;
+  const { playback } = clock;
   settle(clock);
-  moving.steppedTo = 0;
-  moving.stepWeight = -1;
+  playback.steppedTo = 0;
+  playback.stepWeight = -1;
   if (by === 'event') return stepToEvent(clock);
   const longest = by === 'cron' ? CRON_EVERY_US : STEP_AT_MOST_US;
-  moving.rush = { until: nowOf(clock) + longest, to: by };
+  playback.fastForward = { until: nowOf(clock) + longest, to: by };
 }
 
 function stepBack(clock: Clock, by: StepBy): void {
-  const { moving, sides } = clock;
+  const { playback, sides } = clock;
   settle(clock);
-  moving.playing = false;
+  playback.playing = false;
   const now = nowOf(clock);
   switch (by) {
     case 'cron':
@@ -130,15 +130,15 @@ function stepBack(clock: Clock, by: StepBy): void {
  * Steps to the next known turning point. If none is known but one is coming, it fast-forwards until it comes.
  */
 function stepToEvent(clock: Clock): void {
-  const { moving, sides } = clock;
+  const { playback, sides } = clock;
   const now = nowOf(clock);
   const known = turnBeside(sides, now, false);
   if (known) {
-    moving.playing = false;
+    playback.playing = false;
     goToFound(clock, known);
   } else if (isComing(clock)) {
     const goesOn = (at: number): boolean => at < now + STEP_AT_MOST_US && isComing(clock);
-    moving.rush = { until: now + LOOK_EVERY_US, to: 'event', goesOn };
+    playback.fastForward = { until: now + LOOK_EVERY_US, to: 'event', goesOn };
   }
 }
 
@@ -148,33 +148,33 @@ function stepToEvent(clock: Clock): void {
  */
 function skip(clock: Clock): void {
   settle(clock);
-  const { moving, sides } = clock;
+  const { playback, sides } = clock;
   const { player } = sides[0];
   const now = nowOf(clock);
   const acted = player.log.notes.filter((note) => note.at === now && isAction(note));
-  if (moving.beat && acted.length === 0) return hurryBeat(moving.beat);
+  if (playback.beat && acted.length === 0) return hurryBeat(playback.beat);
   const beat = createBeat(
     now,
     player.actions.some(({ at }) => at > now),
   );
   for (const note of acted) hearInBeat(beat, note, sides[0]);
   const from = Math.max(0, acted.length > 0 ? now - 1 : now);
-  Object.assign(moving, {
+  Object.assign(playback, {
     beat,
     playing: true,
-    rush: null,
+    fastForward: null,
     steppedTo: 0,
-    rests: [...moving.rests.filter((at) => at < from), from],
+    beatStarts: [...playback.beatStarts.filter((at) => at < from), from],
   });
 }
 
 /** Goes back to where the previous clicker press began, or else to the previous turning point. */
 function skipBack(clock: Clock): void {
   settle(clock);
-  const { moving, sides, director } = clock;
+  const { playback, sides, director } = clock;
   const now = nowOf(clock);
-  const rest = moving.rests.findLast((at) => at < now);
-  moving.playing = false;
+  const rest = playback.beatStarts.findLast((at) => at < now);
+  playback.playing = false;
   if (rest !== undefined) return goTo(clock, rest);
   const found = stopBefore(sides, now, director.scriptEnd);
   if (found) goToFound(clock, found);
@@ -188,34 +188,36 @@ export function turnTo(clock: Clock, side: Side, message: Turn): void {
   if (side.served) {
     // A served run has only the servers' branch, but it can be watched again from its start.
     if (message.type !== 'restart') return;
-    [clock.moving.playing, clock.moving.isLive] = [true, false];
+    [clock.playback.playing, clock.playback.isLive] = [true, false];
     return goTo(clock, message.at);
   }
   settle(clock);
   const at = turn(side, message);
   if (at === null) return;
   const until = message.type === 'replaceTimeline' ? message.until : Infinity;
-  if (message.type === 'restart' || message.type === 'replaceTimeline') clock.moving.playing = until !== null;
-  clock.moving.last = until ?? Infinity;
+  if (message.type === 'restart' || message.type === 'replaceTimeline')
+    clock.playback.playing = until !== null;
+  clock.playback.pauseAt = until ?? Infinity;
   const isBrief = message.type === 'replaceTimeline' && message.isBrief;
-  clock.director.brief = isBrief ? briefFor(message.timeline, at) : null;
+  clock.director.tourBudget = isBrief ? briefFor(message.timeline, at) : null;
   goTo(clock, at);
 }
 
 /** Seeks to a step's target and holds at its note, or seeks to the start if there is no target. */
 function goToFound(clock: Clock, found: Found | null): void {
   goTo(clock, found?.at ?? 0);
-  if (found?.n && clock.moving.rush) clock.moving.rush = { ...clock.moving.rush, hold: found };
+  if (found?.n && clock.playback.fastForward)
+    clock.playback.fastForward = { ...clock.playback.fastForward, hold: found };
 }
 
 function goTo(clock: Clock, at: number): void {
-  const { sides, director, moving } = clock;
+  const { sides, director, playback } = clock;
   for (const side of sides) leave(side, at);
   reset(director, at);
-  moving.steppedTo = 0;
-  moving.beat = null;
-  clock.answering.clear();
-  moving.rush = { until: at, to: 'instant' };
+  playback.steppedTo = 0;
+  playback.beat = null;
+  clock.pendingReplies.clear();
+  playback.fastForward = { until: at, to: 'instant' };
 }
 
 /**
@@ -223,12 +225,12 @@ function goTo(clock: Clock, at: number): void {
  * is the number of client replies to wait for, and `lingers` plays on briefly after them.
  */
 export function answerSoon(clock: Clock, replies = 0, lingers = false): void {
-  const { moving } = clock;
-  if (moving.playing || (moving.rush && moving.rush.to !== 'answer')) return;
-  moving.rush = {
+  const { playback } = clock;
+  if (playback.playing || (playback.fastForward && playback.fastForward.to !== 'answer')) return;
+  playback.fastForward = {
     until: nowOf(clock) + ANSWER_WITHIN_US,
     to: 'answer',
-    replies: (moving.rush?.replies ?? 0) + replies,
+    replies: (playback.fastForward?.replies ?? 0) + replies,
     lingers,
   };
 }
