@@ -1,11 +1,12 @@
-// What a verdict must mention besides its ruling: dead servers, other pairs, guesses, and what the texts leave out.
+// Computes the caveats that the text of a verdict must mention besides its ruling: dead servers, other fatal
+// pairs, guesses, and what the pasted output leaves out.
 import { stops } from '../verdict';
 import { sentinelName } from '../verdict/members';
 import { lastCopyIn } from '../verdict/symptoms';
 import type { Assumption, Audit, AuditVerdict, Loss, Ruling } from '../verdict';
 import type { Names, Topology } from '../read';
 
-/** The processes that are dead now, and without which this loss would end otherwise. */
+/** Returns the processes that are already dead and that affect the outcome of this loss. */
 export function deadInLoss({ layout }: Audit, { ruling }: Loss): Names {
   if (ruling.rule === 'served' || ruling.rule === 'unowned') return [];
   return layout.dead
@@ -17,25 +18,37 @@ export function deadInLoss({ layout }: Audit, { ruling }: Loss): Names {
     );
 }
 
-/** How many pairs stop the deployment, if this loss is one of them and nothing smaller does. Else 0. */
+/**
+ * Returns how many pairs of servers are fatal in the same way as this loss. Returns 0 unless both this loss
+ * and the verdict's smallest fatal loss are pairs.
+ */
 export const fatalPairs = ({ verdict, losses }: Audit, loss: Loss): number =>
   loss.of === 'pair' && verdict.type === 'fatal' && verdict.loss.of === 'pair'
     ? countPairs(losses.filter((other) => promotesEmpty(other) === promotesEmpty(loss)))
     : 0;
 
-/** The pairs that lose the data if this one stops the service, and the other way round. */
+/**
+ * Returns how many pairs are fatal in the other way: those that lose the data if this loss stops the service,
+ * and the reverse.
+ */
 export const otherPairs = ({ losses }: Audit, loss: Loss): number =>
   countPairs(losses.filter((other) => promotesEmpty(other) !== promotesEmpty(loss)));
 
-/** An empty replica takes over, so the service goes on. */
+/** Whether an empty replica takes over after this loss, so that the service continues without the data. */
 export const promotesEmpty = ({ ruling }: Loss): boolean => ruling.rule === 'emptyHeir';
 
-/** The text shows no data on one of the replicas that would be promoted. */
+/**
+ * Whether all data may be lost: for an `emptyHeir` ruling, the pasted output shows no data on a replica that
+ * would be promoted. It is true for any other ruling.
+ */
 export const mayLoseAll = ({ layout }: Audit, ruling: Ruling): boolean =>
   ruling.rule !== 'emptyHeir' ||
   ruling.heirs.some((name) => layout.mayBeEmpty.includes(name) || layout.emptyReplicas.includes(name));
 
-/** The replicas that the text shows out of sync. They come before a verdict about what might fail. */
+/**
+ * Returns the replicas that the pasted output shows as out of sync, for a `fatal` or `survives` verdict. They
+ * are mentioned before what might fail.
+ */
 export const unsyncedBefore = ({ model }: Audit, { type }: AuditVerdict): Names =>
   type === 'fatal' || type === 'survives'
     ? model.topology.servers.flatMap(({ name, link }) =>
@@ -43,7 +56,7 @@ export const unsyncedBefore = ({ model }: Audit, { type }: AuditVerdict): Names 
       )
     : [];
 
-/** The sentinels that run and do not vote, by the reason that the verdict gives. */
+/** Returns the sentinels that run but do not vote, grouped by the reason that the verdict gives. */
 export function abstainersOf({ model }: Audit): Readonly<Record<'sharedId' | 'unreached' | 'other', Names>> {
   const whyOf = (name: string) => model.topology.sentinels.find((_, i) => sentinelName(i) === name)?.abstains;
   const those = (why: string): Names => model.abstaining.filter((name) => whyOf(name) === why);
@@ -56,27 +69,42 @@ export function abstainersOf({ model }: Audit): Readonly<Record<'sharedId' | 'un
 const countPairs = (losses: readonly Loss[]): number =>
   losses.reduce((sum, { of, cases }) => sum + (of === 'pair' ? cases.length : 0), 0);
 
-/** The verdict names trouble that the model does not have, so the losses are those of a repaired deployment. */
+/**
+ * Whether the verdict names trouble that is not in the model, so that the listed losses describe the
+ * deployment after its repair.
+ */
 export const lossesOmitVerdict = ({ verdict, losses }: Audit): boolean =>
   losses.length > 0 && ('symptom' in verdict || verdict.type === 'twoMasters');
 
-/** That the deployment is down now is no guess if CLUSTER INFO says so, too. Nor is a last copy, which the servers' own INFO shows. */
+/**
+ * Whether the verdict depends on a guessed assumption. An outage that CLUSTER INFO confirms does not, and
+ * neither does a last copy, which the servers' own INFO shows.
+ */
 export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
   !lastCopyIn(model.topology) &&
   deciding.some(({ isGuess }) => isGuess) &&
   !(stops(now) && model.topology.clusterState === 'fail');
 
-/** The servers about which something is assumed: what the text shows is no assumption, unless a person has answered. */
+/**
+ * Returns the servers about which an assumption really assumes something. Those whose state the pasted output
+ * shows are left out, unless the user has answered.
+ */
 export const openNamesOf = ({ names, shown = [], isAnswered }: Assumption): Names =>
   isAnswered ? names : names.filter((name) => !shown.includes(name));
 
-/** INFO shows that min-replicas-to-write is set, and not to what. With a replica missing, a higher value would refuse writes now. */
+/**
+ * Whether a master may be refusing writes now. INFO shows that min-replicas-to-write is set but not its
+ * value, and with a replica missing, a value above 1 could do that.
+ */
 export const mayRefuseNow = ({ deciding, now, layout }: Audit): boolean =>
   !stops(now) &&
   layout.dead.length + layout.unsynced.length > 0 &&
   deciding.some(({ key, value }) => key === 'min-replicas-to-write' && value === '1');
 
-/** The master that was judged, if the sentinels watch others, too. */
+/**
+ * Returns the name of the audited master and of the others that the sentinels watch, or null if they watch no
+ * others.
+ */
 export const judgedAmong = ({
   watched,
   ignored,
@@ -85,19 +113,28 @@ export const judgedAmong = ({
   return watched && others.length > 0 ? { name: watched.name, others } : null;
 };
 
-/** Addresses in an INFO or ROLE that the cluster does not list. They may be of another deployment. */
+/**
+ * Returns the addresses in an INFO or ROLE that the cluster does not list. They may belong to another
+ * deployment.
+ */
 export const strangersIn = ({ deployment, ignored }: Topology): Names =>
   deployment === 'cluster'
     ? ignored.flatMap(({ what, name }) => (what === 'server' && !name.startsWith(':') ? name : []))
     : [];
 
-/** The sentinels that flag the running master as down, if the texts tell which. */
+/**
+ * Returns the names and addresses of the sentinels that flag the running master as down, if the pasted output
+ * says which they are.
+ */
 export const missingMaster = ({ model }: Audit): Names =>
   model.topology.sentinels.flatMap(({ missesMaster, ip, port }, index) =>
     missesMaster ? `${sentinelName(index)} (${ip}:${port})` : [],
   );
 
-/** The real target of a move, where the ruling has a stand-in for it. `name` is null if no text lists that node. */
+/**
+ * Returns the real target of a slot move if the ruling names a stand-in for it, or else null. `name` is null
+ * if no pasted output lists that node.
+ */
 export function lostTarget({ model }: Audit, { slot, masters, other }: Audit['now'] & { rule: 'openSlot' }) {
   const { servers } = model.topology;
   const targets = servers.flatMap(({ migrating }) => migrating.filter((open) => open.slot === slot));

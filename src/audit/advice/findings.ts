@@ -1,5 +1,6 @@
-// What to do about a finding, how urgent it is, and where its commands are typed.
-// Boundary: a finding whose remedy is always the same text has no steps of its own. That text is in its row of audit/texts.
+// Chooses the advice for a finding, its urgency label, and where its commands are typed.
+// Boundary: a finding whose remedy is always the same text has no steps here. That text is in its row in
+// audit/texts.
 import type { Finding, FindingType, LostMaster, Severity, CommandStep } from '../findings/types';
 import type { Symptom } from '../read/symptomTypes';
 import type { Cli } from '../verdict/step';
@@ -49,10 +50,13 @@ const advisers = {
   sentinelsTogether: ({ of, commands }) => [['spreadSentinels', of, commands.length > 0]],
 } satisfies Advisers;
 
-/** The findings whose remedy is a list of steps. */
+/** The types of finding whose remedy is a list of advice steps, and not a fixed text. */
 export type AdvisedType = keyof typeof advisers;
 
-/** The step that replaces the whole remedy, if that must wait or is up to a provider. */
+/**
+ * Returns the step that replaces a finding's whole remedy, if the remedy must wait or is up to a managed
+ * service's provider.
+ */
 export function waitingStep(finding: Finding): AdviceStep | undefined {
   if (finding.awaitsLastCopy) return 'afterLastCopy';
   if (finding.isDeferred) return 'afterRepair';
@@ -66,21 +70,25 @@ function usualAdvice<Type extends FindingType>(all: Advisers, finding: Finding<T
   return 'todo' in advice ? advice : { todo: advice };
 }
 
+/** Returns the advice for a finding. It is empty if the finding's remedy is a fixed text. */
 export function adviceOn(finding: Finding): Advice {
   const waiting = waitingStep(finding);
   if (waiting) return { todo: [waiting] };
   if (finding.check) return checkedPromotion(finding as LostMaster, finding.check);
   const advice = usualAdvice(advisers, finding);
-  // Data that the sentinels are about to delete comes before the versions.
+  // Saving data that the sentinels are about to delete is more urgent than the warning about mixed versions.
   return finding.isMixed && !('demoted' in finding)
     ? { ...advice, todo: ['whileMixed', ...advice.todo] }
     : advice;
 }
 
-/** What a finding is labelled as. Trouble that cannot be judged is no risk of a later fault: it may be an outage now. */
+/**
+ * The urgency label of a finding: its severity, or `unjudged` for trouble that cannot be judged. Such trouble
+ * is not labelled a risk, since it may be an outage now.
+ */
 export type Urgency = Severity | 'unjudged';
 
-/** Signs that tell what would happen later. */
+/** The kinds of symptom that point to a later failure, and not to a current one. */
 const latent: ReadonlySet<Symptom['kind']> = new Set([
   'badSetting',
   'riskySetting',
@@ -99,7 +107,10 @@ export const urgencyOf = (finding: Finding): Urgency =>
     ? 'unjudged'
     : finding.severity;
 
-/** Where a command that names no server is typed. A sentinel keeps a change to itself, and any of them answers a question. */
+/**
+ * Returns where to type a command that names no server. A change must go to every sentinel, since they do not
+ * share it, but any one of them can answer a query.
+ */
 export function promptOf({
   argv: [program, verb],
 }: CommandStep): 'shell' | 'everySentinel' | 'sentinel' | 'server' {

@@ -1,4 +1,5 @@
-// What a planned fix achieves, or what must happen before there can be one.
+// Chooses the advice steps that summarize a planned fix: what it achieves, or what must happen before one is
+// possible.
 import type { Fix } from '../fix';
 import { underWayIn } from '../read/parsers/migration';
 import { isMixed } from '../verdict/copying';

@@ -1,4 +1,5 @@
-// What to do after a loss, or about the present state. Boundary: verdict/judge.ts has the ruling that the advice answers.
+// Chooses the advice for recovering from a loss of servers, or from the deployment's current state.
+// Boundary: verdict/judge.ts makes the ruling that the advice responds to.
 import { applies, stops } from '../verdict';
 import type { Audit, Fault, Loss, Ruling } from '../verdict';
 import { mayHaveOwners } from '../verdict/assumptions';
@@ -19,7 +20,7 @@ import type { Steps } from './steps';
 type Cases = readonly { readonly names: Names }[];
 const present: Cases = [{ names: [] }];
 
-/** Empty if the deployment serves. */
+/** Returns the advice for the deployment's current state. It is empty if the deployment serves all keys. */
 export function adviceNow(audit: Audit): Steps {
   const holders = beyondRules(audit);
   if (holders.length > 0) return [['saveOnlyCopy', holders, cliOf(audit.model)]];
@@ -27,6 +28,7 @@ export function adviceNow(audit: Audit): Steps {
   return stops(audit.now) && audit.verdict.type !== 'reportedDown' ? onRuling(audit, audit.now, present) : [];
 }
 
+/** Returns the advice for recovering from a loss. `runs` summarizes its trials, if any have run. */
 export function adviceOnLoss(
   audit: Audit,
   { ruling, cases }: Loss,
@@ -38,21 +40,27 @@ export function adviceOnLoss(
   return fault === 'partition' ? ['restoreNetwork'] : onRuling(audit, ruling, cases);
 }
 
-/** The running servers that may have the only copy of some keys, in a state for which the rules know no safe command. */
+/**
+ * Returns the running servers that may have the only copy of some keys, in a state for which the rules know
+ * no safe command.
+ */
 function beyondRules({ model, layout, now }: Audit): Names {
   if (now.rule === 'unowned') return strandedIn(model);
   return now.rule === 'noAddress' ? now.masters.flatMap((name) => unelectableOf(model, layout, name)) : [];
 }
 
-/** Slots seem to have no owner, and to assign them could take them from one that is only away. */
+/**
+ * Whether slots that seem unowned may have an owner that is only down or unlisted. Assigning them could take
+ * them from that owner.
+ */
 const isOwnerAway = ({ model, now }: Audit): boolean =>
   now.rule === 'unowned' &&
   (mayHaveOwners(model) ||
     model.config.servers.some(({ name, master }) => master === null && model.dead.includes(name)));
 
-/** After these rulings, the order of promotion and start is the whole advice. */
+/** The rulings for which the order of promoting and restarting is the whole advice. */
 const onlyRecovery: readonly Ruling['rule'][] = ['open', 'noMajority', 'noReplica', 'overdue'];
-/** After these, that order comes before the usual advice. */
+/** The rulings for which the order of promoting and restarting comes before the usual advice. */
 const alsoRecovery: readonly Ruling['rule'][] = ['minReplicas', 'openSlot', 'unowned'];
 
 function onRuling(audit: Audit, ruling: Ruling, cases: Cases): Steps {
@@ -66,7 +74,10 @@ function onRuling(audit: Audit, ruling: Ruling, cases: Cases): Steps {
   );
 }
 
-/** The advice starts servers that become replicas, and they may be older than their master. Without a failover, it says so by itself. */
+/**
+ * Whether the advice starts servers as replicas that may run an older version than their master. Plain
+ * replication is excluded, since its advice already says so.
+ */
 const mayStartOlder = ({ model }: Audit, { rule }: Ruling): boolean =>
   model.config.deployment !== 'replication' &&
   ['served', 'minReplicas', ...onlyRecovery].includes(rule) &&
@@ -92,7 +103,10 @@ function inSafeOrder(audit: Audit, ruling: Ruling, cases: Cases): Steps {
 const forceBySentinel = ({ model }: Audit): Steps =>
   steps('forceBySentinel', notOnValkey(sentinelsToldIn(model.topology)));
 
-/** What must come before a lost master is started. Empty if no replica's data is at stake. */
+/**
+ * Returns the steps that must come before a lost master is restarted. It is empty if no replica's data is at
+ * stake.
+ */
 function beforeStart(audit: Audit, cases: Cases): Steps {
   const recovery = recoveryOfCases(audit.layout, cases);
   if (!recovery) return [];
@@ -111,13 +125,19 @@ function beforeStart(audit: Audit, cases: Cases): Steps {
   return [...keepStopped(recovery), ...promotions[recovery.promotion]];
 }
 
-/** Replicas that have never synced, and that the usual advice for this ruling could promote. */
+/**
+ * Returns the replicas that may be empty because they have never synced, and that the usual advice for this
+ * ruling could promote.
+ */
 const emptyHeirs = ({ layout }: Audit, ruling: Ruling): Names =>
   ruling.rule === 'noMajority' || ruling.rule === 'noAddress' || ruling.rule === 'overdue'
     ? layout.mayBeEmpty.filter((name) => ruling.masters.includes(layout.masterOf.get(name) ?? ''))
     : [];
 
-/** For the masters whose id is gone and that have no running replica. Null if there are none. */
+/**
+ * Returns the advice for masters whose node id is gone and that have no running replica, or null if there are
+ * none.
+ */
 function onHeirless({ model, layout, now }: Audit, ruling: Ruling): Steps | null {
   if (ruling.rule !== 'noAddress' && (ruling.rule !== 'noReplica' || ruling !== now)) return null;
   const replicasOf = (master: string) => (layout.replicas.get(master) ?? []).map(({ name }) => name);

@@ -1,16 +1,23 @@
-// In which order to promote a replica and to start a lost master, so that the data is kept.
-// Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: verdict/recovery.ts says what is at stake.
+// Chooses the advice for a lost master: the order in which to promote a replica and to restart the master, so
+// that the data is kept.
+// Source: replication.c 7.0.15: a replica copies its master, whatever data that has.
+// Boundary: verdict/recovery.ts says what is at stake.
 import type { Finding } from '../findings/types';
 import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
 import type { Cli } from '../verdict/step';
 import { steps } from './steps';
 import type { Advice, AdviceStep, Steps } from './steps';
 
-/** Only a master with an append-only file may start before it is replaced, and even that one need not if a failover comes. */
+/**
+ * Whether a replica should be promoted before the lost master is restarted. Only a master with an append-only
+ * file may restart first, and even that one waits if a failover is coming.
+ */
 export const promotesFirst = ({ persistence, promotion }: Recovery): boolean =>
   persistence !== 'aof' || promotion === 'automatic';
 
-/** The advice to keep the master stopped ends with a choice between its files and the replica. */
+/**
+ * Whether the advice to keep the master stopped ends with a choice between its files and the replica's data.
+ */
 const comparesFiles = ({ persistence, isBehind, isExplained }: Recovery): boolean =>
   isBehind && persistence !== 'none' && !isExplained;
 
@@ -21,6 +28,7 @@ const dangers = {
   aof: 'mayLackWrites',
 } as const;
 
+/** Returns the steps that say to keep a lost master stopped, and what its restart would cost. */
 export function keepStopped(recovery: Recovery, master?: string): Steps {
   if (recovery.isExplained) return [['keepStoppedToo', master]];
   return steps(
@@ -30,11 +38,17 @@ export function keepStopped(recovery: Recovery, master?: string): Steps {
   );
 }
 
-/** With `areBetter` this is the whole advice. Otherwise it comes before the start of the master. */
+/**
+ * Returns the step that rescues the files of a lost master's lost replicas. With `areBetter` it is the whole
+ * advice. Otherwise it comes before the master's restart.
+ */
 export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): AdviceStep =>
   areBetter ? ['startReplicasFirst', master, replicas] : ['copyReplicaFiles', master, replicas];
 
-/** SENTINEL FAILOVER does harm on Valkey, and the version of a sentinel may be only assumed. */
+/**
+ * Returns the warning that SENTINEL FAILOVER does harm on Valkey, or false if the versions of all sentinels
+ * are known and not just assumed.
+ */
 export const notOnValkey = (told: SentinelsTold = 'none'): AdviceStep | false =>
   told !== 'all' && (told === 'none' ? 'notOnValkey' : 'onlyOnKnownSentinel');
 

@@ -1,4 +1,5 @@
-// The check before a promotion that the texts do not show to be safe, and what to do for each answer.
+// Chooses the advice for a promotion that the pasted output does not show to be safe: what to check first,
+// and what to do for each result.
 // Boundary: findings/promotion.ts decides whether a promotion needs this check.
 import type { LostMaster, PromotionCheck } from '../findings/types';
 import { keepStopped, notOnValkey, promotesFirst } from './lostMaster';

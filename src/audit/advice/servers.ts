@@ -1,4 +1,6 @@
-// What to do about servers that have too little data, too much of it, or no replica. Each export is named after its finding.
+// Chooses the advice for findings about single servers: an empty or unsynced one, a second master, or a
+// missing replica.
+// Each export is named after its type of finding, because findings.ts spreads them into its table.
 import type { Finding } from '../findings/types';
 import type { Cli } from '../verdict/step';
 import { steps } from './steps';

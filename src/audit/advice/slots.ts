@@ -1,4 +1,5 @@
-// How slots get an owner again, and how a move of slots ends, without a loss of the keys that are left.
+// Chooses the advice for findings about slots: how to give them an owner again, and how to end a slot move,
+// without losing the remaining keys.
 import type { Finding } from '../findings/types';
 import type { Cli } from '../verdict/step';
 import { steps } from './steps';
@@ -6,7 +7,7 @@ import type { Advice, AdviceStep, Steps } from './steps';
 
 type Survivors = Pick<Finding<'lostAddress'>, 'holders' | 'down'>;
 
-/** For a master that has lost its address and has no running replica. */
+/** Returns the advice for a master that has lost its address and has no running replica. */
 export function withoutHeir({ holders = [], down = [] }: Survivors, cli: Cli, hasCommands = false): Steps {
   if (holders.length === 0)
     return [

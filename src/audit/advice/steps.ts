@@ -1,9 +1,14 @@
-// Every step that advice can have, with its values. The other files here choose the steps and their order.
-// Boundary: each language in audit/texts has one row for each step. A row words its values, and never chooses a step.
+// The types of all advice steps, each with its parameters. A step is a sentence or two of advice. The other
+// files here choose the steps and their order.
+// Boundary: each language in audit/texts has one row of text for each step. A row only formats the
+// parameters, and never chooses a step.
 import type { ManagedService, Names, Refusal } from '../read/topology';
 import type { Cli } from '../verdict/step';
 
-/** Without `master`, a step is about every lost master. `inThatCase`: it applies only if the promotion before it was done. */
+/**
+ * The advice steps about a lost master, with their parameters. Without `master`, a step is about every lost
+ * master. With `inThatCase`, it applies only if the promotion before it was done.
+ */
 export interface LostMasterSteps {
   keepStopped: [master?: string];
   keepStoppedToo: [master?: string];
@@ -53,7 +58,10 @@ export interface LostMasterSteps {
   upgradeFirst: [];
 }
 
-/** Where the texts do not show that a promotion is safe. The first six are conditions that lead into the next step. */
+/**
+ * The advice steps for a promotion that the pasted output does not show to be safe. The first six are
+ * conditions that lead into the next step.
+ */
 export interface PromotionSteps {
   first: [];
   otherwiseFirst: [];
@@ -129,7 +137,7 @@ export interface SlotSteps {
   askTargetStatus: [];
 }
 
-/** For a loss or for the present state, where no finding names the servers. */
+/** The advice steps for a loss or for the current state, where no finding names the servers. */
 export interface LossSteps {
   startLost: [];
   startForNextLoss: [];
@@ -237,7 +245,7 @@ export interface ServerSteps {
   matchDownAfter: [];
 }
 
-/** Hosts and zones, and the summary of a fix. */
+/** The advice steps about hosts and zones, and those that summarize a fix. */
 export interface FixSteps {
   runFix: [];
   addReplicaElsewhere: [of: 'host' | 'zone', shards: number];
@@ -262,26 +270,29 @@ export interface FixSteps {
 
 type Values = LostMasterSteps & PromotionSteps & SlotSteps & LossSteps & ServerSteps & FixSteps;
 
-/** A name alone, or a name and its values. */
+/** One step of advice: its name, or a tuple of its name and its parameters. */
 export type AdviceStep = {
   [Name in keyof Values]: Values[Name] extends [] ? Name : readonly [Name, ...Values[Name]];
 }[keyof Values];
 
 export type Steps = readonly AdviceStep[];
 
-/** `afterwards` is read below the commands, so that they stay in sight. */
+/**
+ * The advice for a finding. `todo` is shown above its commands and `afterwards` below them, so that the
+ * commands stay in view.
+ */
 export interface Advice {
   readonly todo: Steps;
   readonly afterwards?: Steps;
 }
 
-/** What a language has for these steps. */
+/** A language's table of texts for advice steps: a string for each step, or a function of its parameters. */
 export type RowsOf<Some = Values> = {
   readonly [Name in keyof Some]: Some[Name] extends []
     ? string
     : (...values: Extract<Some[Name], unknown[]>) => string;
 };
 
-/** Leaves out the steps whose condition does not hold. */
+/** Builds a list of advice steps, and drops the falsy entries of conditional ones. */
 export const steps = (...all: readonly (AdviceStep | false | null | undefined)[]): Steps =>
   all.filter((step): step is AdviceStep => Boolean(step));

@@ -1,8 +1,11 @@
-// What to do about a sign of trouble that the model does not explain. Each case has one row in each language.
+// Chooses the advice for a symptom: a sign of trouble in the pasted output that the model does not explain.
+// Each case has one row of text in each language.
 import type { Symptom } from '../read/symptomTypes';
 import type { Steps } from './steps';
 
-/** The kind of a symptom, or a narrower one where the sign changes what to do. */
+/**
+ * Returns the key of a symptom's row of text: its kind, or a narrower case if its `sign` changes the advice.
+ */
 export function caseOf({ kind, sign }: Symptom) {
   if (kind === 'writeRefused' || kind === 'error')
     return sign === 'ERR No such master' ? 'noSuchMaster' : 'error';
@@ -14,7 +17,10 @@ export function caseOf({ kind, sign }: Symptom) {
   return kind === 'disagreement' && sign === '' ? 'checkDisagrees' : kind;
 }
 
-/** Replicas hold the last copy of data that their master has lost. The sign is the command that promotes one. */
+/**
+ * Returns the advice for replicas that hold the last copy of data which their master has lost. The symptom's
+ * `sign` is the command that promotes one.
+ */
 export function rescueLastCopy({ name, sign }: Symptom): Steps {
   const byForce = sign === 'CLUSTER FAILOVER FORCE' ? 'lastCopyByForce' : 'lastCopyByHand';
   return [

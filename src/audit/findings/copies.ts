@@ -1,5 +1,7 @@
-// The rule about servers that could not make a full copy: of their master, or of the replica that replaces them.
-// Boundary: audit/copying.ts knows the obstacles. A maxmemory that is too low is a refusal of writes, in masters.ts.
+// The finding rule about servers that could not do a full sync from their master, or from the replica that
+// would replace them.
+// Boundary: verdict/copying.ts knows the obstacles. A maxmemory that is too low is reported as refused
+// writes, in masters.ts.
 import { isAboutVersion, obstaclesOf } from '../verdict/copying';
 import type { Obstacle } from '../verdict/copying';
 import type { Finding } from './types';
@@ -16,6 +18,7 @@ export function obstaclesIn(
   return copy && source ? obstaclesOf(model, copy, source) : [];
 }
 
+/** Whether a replica's version may be too old to read its master's snapshots. */
 export const mayBeOlder = (facts: RuleFacts, replica: string, master: string): boolean =>
   obstaclesIn(facts, replica, master).some(isAboutVersion);
 
@@ -30,12 +33,13 @@ export const cannotCopy: Rule = (facts) => {
     [true, false].flatMap((areReplicas): readonly Finding[] => {
       const found = pairs
         .filter((one) => one.why === why && one.of.length > 0 === areReplicas)
-        // The finding about its link or its data has the steps that must come before the upgrade.
+        // Skip an unsynced server: the finding about its link or its data has the steps that must come before
+        // the upgrade.
         .filter(({ server }) => why !== 'version' || !facts.model.unsynced.includes(server));
       if (found.length === 0 || (why === 'tls' && !areReplicas)) return [];
       const servers = [...new Set(found.map(({ server }) => server))];
       const masters = [...new Set(found.flatMap(({ of }) => of))];
-      // Newer replicas are the usual middle of an upgrade.
+      // Replicas that are newer than their master are normal halfway through an upgrade.
       const severity = why === 'version' && !areReplicas ? 'hint' : 'risk';
       const argv = ['CONFIG', 'SET', 'masterauth', '<password>'];
       const commands = why === 'masterauth' ? servers.map((on) => ({ on, argv })) : [];

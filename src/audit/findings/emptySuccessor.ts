@@ -1,4 +1,5 @@
-// The finding for a master without keys beside a stopped server, and the remedies that have to wait for it.
+// The finding rule about a master without keys while a stopped server may still have them. It also defers the
+// remedies that would destroy that copy.
 // Boundary: verdict/emptySuccessors.ts finds such masters.
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
 import type { Finding, FindingType } from './types';
@@ -13,7 +14,7 @@ export const emptySuccessors: Rule = ({ model, layout, isCluster }) =>
     commands: [],
   }));
 
-/** The remedies of these findings start a stopped server, or restart the master. */
+/** The types of finding whose remedy starts a stopped server, or restarts the master. */
 const starting: ReadonlySet<FindingType> = new Set<FindingType>([
   'noReplica',
   'replicaDown',
@@ -23,6 +24,10 @@ const starting: ReadonlySet<FindingType> = new Set<FindingType>([
   'noSpareReplica',
 ]);
 
+/**
+ * Defers the remedies that start a server while an empty successor is reported, since that server may have
+ * the last copy.
+ */
 export const afterEmptySuccessor = (found: readonly Finding[]): readonly Finding[] =>
   found.some(({ type }) => type === 'emptySuccessor')
     ? found.map((one) => (starting.has(one.type) ? { ...one, commands: [], awaitsLastCopy: true } : one))

@@ -1,5 +1,7 @@
-// What is wrong with a deployment, the gravest first, and the commands that fix it.
-// Source: Redis 7.0.15, rule by rule in the files beside this one. Boundary: reads a model, as the verdict does; audit/advice says what to do.
+// Lists what is wrong with a deployment, the most severe first, with the commands that fix it. It runs all
+// finding rules, and then passes that defer, merge and sort the results.
+// Source: Redis 7.0.15, cited rule by rule in the other files here.
+// Boundary: reads a model, as the verdict does. audit/advice chooses the advice.
 import { cliOf, stepWithCli, usualCli } from '../verdict/cli';
 import { isMixed } from '../verdict/copying';
 import { addressOf, sentinelAddress } from '../verdict/members';
@@ -28,7 +30,7 @@ import type { ManagedService } from '../read/topology';
 
 export type * from './types';
 
-/** In the order in which findings of one severity are listed. */
+/** All finding rules, in the order in which findings of one severity are listed. */
 const rules: readonly Rule[] = [
   emptySuccessors,
   replicas.emptyReplicas,
@@ -80,37 +82,40 @@ const rules: readonly Rule[] = [
 
 type Pass = (found: readonly Finding[], facts: RuleFacts) => readonly Finding[];
 
-/** In order, for servers that no provider runs. */
+/** The passes for a self-hosted deployment, in the order in which they run. */
 const ownPasses: readonly Pass[] = [
   afterEmptySuccessor,
-  // Before afterRepair, which would defer the findings about a migration's target that this pass drops.
+  // This must precede `afterRepair`, which would defer the findings about a migration's target that this pass
+  // drops.
   besideMigrations,
   afterRepair,
   explainedOnce,
-  // After the passes that take commands away, so that it hands on only those that are left.
+  // This must follow the passes that remove commands, so that it moves only those that are left.
   loneNodesOnce,
 ];
 
 const passesFor = ({ topology: { managed } }: Model): readonly Pass[] => [
-  // First, because it reads the commands as the rules gave them.
+  // This is first, because it reads the commands as the rules gave them.
   (found, facts) => found.map((one) => withPromotionChecked(one, facts)),
   ...(managed ? [(found: readonly Finding[]) => ofProvider(found, managed)] : ownPasses),
-  // After these, because no remedy may cost the last copy, whoever has chosen it.
+  // This follows the others, because no remedy may destroy the last copy, whichever pass chose it.
   lastCopyFirst,
   (found) => severities.flatMap((severity) => found.filter((one) => one.severity === severity)),
-  // Last, because it depends on which commands are left.
+  // This is last, because it depends on which commands are left.
   withVersionsAndAddresses,
 ];
 
 const severities: readonly Severity[] = ['down', 'risk', 'hint'];
 
+/** Returns everything that is wrong with a deployment, the most severe first. */
 export function findingsOf(model: Model): readonly Finding[] {
   const facts = ruleFactsOf(model);
-  // A failover, or a restart of the old master or of a sentinel, could demote the master that works.
+  // Report only the symptom: a failover, or a restart of the old master or of a sentinel, could demote the
+  // working master.
   if (failoverUnderWay(model.topology) ?? promotionIn(model.topology)) return masters.symptom(facts);
-  // The replicas of the real master would seem to be missing.
+  // If the sentinels watch a replica, the replicas of the real master would seem to be missing.
   const isMisled = model.refusing.some(({ cause }) => cause === 'watchedReplica');
-  // While nodes do not reach each other, their flags do not tell who is dead, and a takeover would do harm.
+  // While nodes cannot reach each other, their flags do not show who is dead, and a takeover would do harm.
   const fitting = facts.now.rule === 'cutOff' ? [cutOff, servers.podsDown] : rules;
   const found = fitting.flatMap((rule) => (isMisled && rule === replicas.noReplica ? [] : rule(facts)));
   return passesFor(model).reduce<readonly Finding[]>((all, pass) => pass(all, facts), found);
@@ -149,7 +154,10 @@ const attaching: ReadonlySet<FindingType> = new Set<FindingType>([
   'replicasTogether',
 ]);
 
-/** The rules have checked the versions for the commands that they give, but cannot for what they leave to a person. */
+/**
+ * Whether a finding's remedy leaves it to the user to add or attach a server, or to move slots. The rules
+ * check versions only for the commands that they give.
+ */
 const isAttaching = (one: Finding): boolean =>
   one.type === 'fewerThanMinReplicas' ||
   one.type === 'noSpareReplica' ||
@@ -167,8 +175,8 @@ function addressFor({ model, reported }: RuleFacts, name: string | null): { read
 }
 
 /**
- * During an outage, these remedies can remove a server or a setting that the repair needs, or add load. And the picture that they
- * rest on changes with the repair.
+ * The types of finding that are deferred during an outage. Their remedies could remove a server or a setting
+ * that the repair needs, or add load. The repair also changes the state that they are based on.
  */
 const deferred: ReadonlySet<FindingType> = new Set<FindingType>([
   'leftover',
@@ -186,19 +194,26 @@ const deferred: ReadonlySet<FindingType> = new Set<FindingType>([
   'readsWhenDown',
 ]);
 
-/** An upgrade restarts a server, which may have a vote or the best copy. */
+/**
+ * Whether a finding's remedy must wait until an outage is repaired. That includes an upgrade, since it
+ * restarts a server that may have a vote or the best copy.
+ */
 const waits = (one: Finding): boolean =>
   deferred.has(one.type) || (one.type === 'cannotCopy' && one.why === 'version');
 
+/** Defers the findings whose remedy must wait, if any finding reports an outage. */
 function afterRepair(found: readonly Finding[]): readonly Finding[] {
   if (found.every(({ severity }) => severity !== 'down')) return found;
-  // To start such a master may be the repair, so nothing must say to wait with it.
+  // Starting a dead master without slots may be the repair, so drop its finding instead of deferring it.
   return found
     .filter((one) => one.type !== 'emptyMaster' || one.runs)
     .map((one) => (one.severity !== 'down' && waits(one) ? { ...one, commands: [], isDeferred: true } : one));
 }
 
-/** All lost masters share one recovery, so the first one that needs a takeover gives the reason for the others, too. */
+/**
+ * Marks all but the first finding that needs a takeover as already explained. All lost masters share one
+ * recovery, so its reason is given once.
+ */
 function explainedOnce(found: readonly Finding[]): readonly Finding[] {
   const needsTakeover = (one: Finding): one is Finding<'failedMaster'> =>
     one.type === 'failedMaster' && one.why === 'noMajority' && !one.mayBeEmpty;
@@ -210,7 +225,10 @@ function explainedOnce(found: readonly Finding[]): readonly Finding[] {
   );
 }
 
-/** The finding that the verdict names gets the commands that join such a node. */
+/**
+ * Merges the two findings about a node that has not joined the cluster. The one that the verdict names gets
+ * the commands that join it.
+ */
 function loneNodesOnce(found: readonly Finding[]): readonly Finding[] {
   const lone = found.find((one) => one.type === 'unexplained' && one.symptom.kind === 'loneNode');
   const name = lone?.type === 'unexplained' && lone.symptom.name;
@@ -229,7 +247,10 @@ function loneNodesOnce(found: readonly Finding[]): readonly Finding[] {
   );
 }
 
-/** These hold whoever replaces the masters. Votes, timeouts, hosts and node ids are the provider's own business. */
+/**
+ * The types of finding that also apply to a managed service. Votes, timeouts, hosts and node ids are the
+ * provider's responsibility.
+ */
 const anywhere: ReadonlySet<FindingType> = new Set<FindingType>([
   'noReplica',
   'sameZone',
@@ -246,7 +267,10 @@ const anywhere: ReadonlySet<FindingType> = new Set<FindingType>([
   'eviction',
 ]);
 
-/** A provider refuses CONFIG SET and the commands that change a cluster. */
+/**
+ * Returns the findings for a managed service: those that apply there, without commands. A provider refuses
+ * CONFIG SET and the commands that change a cluster.
+ */
 const ofProvider = (found: readonly Finding[], provider: ManagedService): readonly Finding[] => [
   { type: 'managed', severity: 'hint', service: provider, commands: [] },
   ...found

@@ -1,10 +1,14 @@
-// Which findings and remedies still hold while replicas have the last copy of the data.
-// Boundary: read/servers/lastCopy.ts finds these replicas. A remedy waits unless it is known to leave them and their link alone.
+// Drops or defers findings while replicas hold the last copy of data that their master has lost. A remedy is
+// deferred unless it is known to leave these replicas and their link alone.
+// Boundary: read/servers/lastCopy.ts finds these replicas.
 import type { Finding, FindingType } from './types';
 import type { Symptom } from '../read/symptomTypes';
 import type { RuleFacts } from './rules';
 
-/** The remedies of these findings only look, or concern sentinels or other shards: the shard of the last copy has a running master and replica. */
+/**
+ * The types of finding whose remedy cannot harm the last copy. They only inspect, or concern sentinels or
+ * other shards, since the last copy's shard has a running master and replica.
+ */
 const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
   'emptyReplica',
   'failedMaster',
@@ -21,7 +25,10 @@ const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
   'eviction',
 ]);
 
-/** The findings other than the warning itself. Those that say how to repair the link of these replicas are left out. */
+/**
+ * Returns the findings to list after the `warning` about a last copy. Unsafe remedies are deferred, and
+ * findings that would repair the link of its replicas are dropped.
+ */
 export function besideLastCopy(
   found: readonly Finding[],
   warning: Symptom,

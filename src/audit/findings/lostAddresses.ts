@@ -1,5 +1,6 @@
-// The rule about a master whose id no process has any more, and how its slots get back to a server with their keys.
-// Source: cluster.c 7.0.15; the repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
+// The finding rule about a master whose node id no process has any more, with the commands that return its
+// slots to a server that has their keys.
+// Source: cluster.c 7.0.15. The repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
 import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../verdict/keyHolders';
 import type { Finding, CommandStep } from './types';
 import { rangesOf } from '../read/cluster/ranges';
@@ -8,7 +9,10 @@ import { deadMasters } from './masters';
 import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';
 import type { RuleFacts, Rule } from './rules';
 
-/** After RESET HARD or the loss of nodes.conf, the process has another id. Redis never declares the old id failed. */
+/**
+ * Reports each master whose node id is gone, as after CLUSTER RESET HARD or the loss of nodes.conf. Redis
+ * never marks the old id as failed.
+ */
 export const lostAddresses: Rule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && isIdGone(facts.model, facts.layout, name))
@@ -28,7 +32,8 @@ export const lostAddresses: Rule = (facts) =>
           commands: [],
           ...failed,
         };
-      // The old id goes later, as a leftover: forgetting it before the election has ended would stop the election.
+      // The old id is forgotten later, as a leftover. Forgetting it before the election has ended would stop
+      // the election.
       const mayBeEmpty = facts.model.mayBeEmpty.includes(replicas[0] ?? '');
       const heirs = canElect(facts) && !mayBeEmpty ? replicas.slice(0, 1) : [];
       const commands = heirs.map((on) => ({ on, argv: ['CLUSTER', 'FAILOVER', 'FORCE'] }));
@@ -53,7 +58,11 @@ function withoutReplica(facts: RuleFacts, master: string, slots: readonly Range[
 const slotsIn = (ranges: readonly Range[]): readonly number[] =>
   ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
 
-/** With epoch 0, the holder would lose the slots to the old id as soon as it met a node that still knows that id. */
+/**
+ * Returns the commands that give a lost master's slots to the one server that has their keys, or none if that
+ * is not safe. They raise its epoch: with epoch 0, it would lose the slots to the old id as soon as it met a
+ * node that still knows that id.
+ */
 function giveBack(
   facts: RuleFacts,
   master: string,
@@ -65,13 +74,14 @@ function giveBack(
     deadMasters(facts).filter(({ name }) => isIdGone(facts.model, facts.layout, name)).length === 1;
   if (!holder || others.length > 0 || !id || !isOnly || join.length === 0) return [];
   const own = new Set(slotsIn(holder.slots));
-  // With the highest epoch, it would take the slots of other masters, and they would delete their keys.
+  // Give up if it also claims other masters' slots. With the highest epoch it would take them, and they would
+  // delete their keys.
   if (slotsIn(slots).filter((slot) => own.has(slot)).length < own.size) return [];
   const epoch = 1 + Math.max(...facts.model.topology.servers.map((one) => one.epoch ?? 0));
   const missing = rangesOf(slotsIn(slots).filter((slot) => !own.has(slot)))
     .flat()
     .map(String);
-  // The call must begin at a node that knows the others.
+  // `--cluster call` must start at a node that knows the others.
   const servers = facts.model.topology.servers.filter(
     ({ name }) => facts.layout.serving.has(name) && name !== holder.name,
   );

@@ -1,4 +1,5 @@
-// Rules about masters: each one runs, is the only one for its keys, has memory for writes, and enough of them vote.
+// The finding rules about masters: each must run, be the only master of its keys, and accept writes, and
+// there must be enough of them to vote.
 // Source: src/engine/SPEC.md (F, E, Q), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../engine/servers';
 import { verdictOf } from '../verdict/audit';
@@ -34,7 +35,10 @@ function filesOf({ layout }: RuleFacts, name: string) {
   return files && { files };
 }
 
-/** Such a shard is repaired first: once a majority votes again, the replica with less data may win. */
+/**
+ * Whether a master's replicas have different amounts of data. Such a shard is repaired first: once a majority
+ * votes again, the replica with less data may win.
+ */
 function areUneven(facts: RuleFacts, master: string): boolean {
   const replicas = namesOf(heirsOf(facts, master));
   return new Set(replicas.flatMap((name) => measureOf(facts, replicas)(name) ?? [])).size > 1;
@@ -43,7 +47,8 @@ function areUneven(facts: RuleFacts, master: string): boolean {
 export const failedMasters: Rule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
-    // The finding about the empty replica says how to stop that failover.
+    // Skip a master that an empty replica is about to replace. The finding about that replica says how to
+    // stop the failover.
     .filter(
       ({ name }) => !canElect(facts) || emptyWinnersAmong(heirsOf(facts, name), facts.layout).length === 0,
     )
@@ -93,7 +98,10 @@ export const masterDown: Rule = (facts) =>
     return { type: 'masterDown', severity: 'down', ...found, commands };
   });
 
-/** One sentinel needs no vote for this. Without any, a person must first be sure that the master is dead. */
+/**
+ * Returns the commands that force a Sentinel failover, which one sentinel can do without a vote. Returns none
+ * without a running sentinel or a usable replica: the user must then first make sure that the master is dead.
+ */
 function forceFailover(
   { model, layout, runs }: RuleFacts,
   replicas: readonly PlacedServer[],
@@ -115,7 +123,10 @@ function forceFailover(
   ];
 }
 
-/** Running masters that take writes for the same keys. The verdict names them only if nothing else is down. */
+/**
+ * Returns the running masters that accept writes for the same keys (split brain). The verdict names them only
+ * if nothing else is down.
+ */
 export function rivalsIn({ model }: RuleFacts): readonly string[] {
   const symptoms = model.topology.symptoms.filter(({ kind }) => kind === 'sameMaster');
   const serving = { ...model, topology: { ...model.topology, symptoms } };
@@ -155,7 +166,7 @@ export const twoMasters: Rule = (facts) => {
   return [{ type: 'twoMasters', severity: 'down', masters, alone, ...known, commands: [] }];
 };
 
-/** No other finding says what these do, so they are listed whatever the verdict is. */
+/** The kinds of symptom that are listed whatever the verdict is, because no other finding covers them. */
 const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
   'noStart',
   'sharedId',
@@ -177,7 +188,7 @@ const closeImports = ({ kind, sign, name }: Symptom): readonly CommandStep[] =>
     : [];
 
 export const symptom: Rule = ({ verdict, model }) => {
-  // The finding about the open slot has the repair of stranded keys.
+  // Stranded keys are skipped, since the finding about the open slot has their repair.
   const first = 'symptom' in verdict && verdict.symptom.kind !== 'strandedKeys' ? [verdict.symptom] : [];
   const all = [...first, ...model.topology.symptoms.filter(({ kind }) => alwaysListed.has(kind))];
   return all
@@ -208,7 +219,10 @@ const causes = [
   'noPromotion',
 ] as const;
 
-/** Full memory has a rule of its own, and so have too few replicas where the model shows that. */
+/**
+ * Reports the servers that refuse writes, or would as masters, grouped by cause. Full memory has its own
+ * rule, and so do too few replicas if the model shows that.
+ */
 export const refusesWrites: Rule = ({ model, layout }) =>
   causes.flatMap((cause) =>
     [true, false].flatMap((areMasters): readonly Finding[] => {
@@ -223,7 +237,10 @@ export const refusesWrites: Rule = ({ model, layout }) =>
     }),
   );
 
-/** A replica ignores its limit until it is promoted. */
+/**
+ * Reports the servers whose memory is full, with commands that raise maxmemory. A replica is only a risk,
+ * since it ignores its limit until it is promoted.
+ */
 export const outOfMemory: Rule = ({ model, layout, reported }) =>
   [true, false].flatMap((areMasters): readonly Finding[] => {
     const servers = model.refusing
@@ -240,7 +257,7 @@ export const outOfMemory: Rule = ({ model, layout, reported }) =>
     return servers.length > 0 ? [{ type: 'outOfMemory', severity, servers, areMasters, commands }] : [];
   });
 
-/** Without any one of them, the others are no majority. */
+/** Reports a cluster with so few masters that after the loss of any one, the others are not a majority. */
 export const fewMasters: Rule = ({ isCluster, model, layout: { voters, need } }) =>
   isCluster && voters.size > 0 && voters.size - 1 < need && !mayMissMasters(model.topology)
     ? [{ type: 'fewMasters', severity: 'risk', masters: [...voters], commands: [] }]

@@ -1,5 +1,5 @@
-// The rule about atomic slot migrations, and which remedies wait while one runs.
-// Source: src/engine/SPEC.md (A). Boundary: the words are in audit/texts.
+// The finding rule about atomic slot migrations, and the pass that defers other remedies while one runs.
+// Source: src/engine/SPEC.md (A). Boundary: the texts are in audit/texts.
 import { lacksAtomicMigration } from '../verdict/copying';
 import type { Finding } from './types';
 import { underWayIn } from '../read/parsers/migration';
@@ -22,7 +22,10 @@ export const slotMigrations: Rule = ({ model, runs, reported }) =>
     return { type: 'slotMigration', severity: 'hint', ...migration, commands, ...tooOld };
   });
 
-/** The remedies of these findings change a role or a slot, or restart a server. That ends a migration, or is refused during one. */
+/**
+ * Whether a finding's remedy changes a role or a slot, or restarts a server. That would end a migration, or
+ * be refused during one.
+ */
 const disturbs = (one: Finding): boolean =>
   one.type === 'openSlots' ||
   one.type === 'fewMasters' ||
@@ -30,7 +33,10 @@ const disturbs = (one: Finding): boolean =>
   (one.type === 'unfitReplica' && one.why === 'noSlots') ||
   (one.type === 'cannotCopy' && one.why === 'version');
 
-/** A master that is being given its first slots has a use, and so have its replicas. */
+/**
+ * Defers the findings whose remedy would disturb a running slot migration. Those that call its target or the
+ * target's replicas unused are dropped, since it is getting its first slots.
+ */
 export function besideMigrations(found: readonly Finding[], { model }: RuleFacts): readonly Finding[] {
   const running = underWayIn(model.topology);
   if (running.length === 0) return found;

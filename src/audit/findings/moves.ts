@@ -1,5 +1,7 @@
-// The rule about slots that are half moved, and how to end or undo each move without losing keys.
-// Source: src/engine/SPEC.md (M, R27), and each order tried on real clusters. Boundary: the words are in audit/texts.
+// The finding rule about open slots, which are half moved, with the commands that finish or undo each move
+// without losing keys.
+// Source: src/engine/SPEC.md (M, R27). Each order of commands was tried on real clusters.
+// Boundary: the texts are in audit/texts.
 import { canRestore } from '../verdict/copying';
 import { traitsIn } from '../verdict/layout';
 import type { Finding, CommandStep } from './types';
@@ -25,20 +27,26 @@ interface Move {
   readonly stranded?: Finding<'openSlots'>['stranded'];
 }
 
-/** The first target is the one to which the source sends clients. */
+/**
+ * One open slot with its source and its targets. The first target is the one to which the source redirects
+ * clients.
+ */
 interface OpenSlot extends Pick<Move, 'from' | 'stranded'> {
   readonly slot: number;
   readonly targets: readonly string[];
 }
 
-/** A node shows its own marks only, so a move is known from either side. Keys come from the owner, whoever a mark names. */
+/**
+ * Collects the unfinished slot moves from all servers' MIGRATING and IMPORTING marks. A node shows only its
+ * own marks, so either side reveals a move. The source is the slot's owner, whichever node a mark names.
+ */
 function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
   const {
     model: { topology },
     runs,
   } = facts;
   const open = new Map<string, OpenSlot>();
-  // The owner's keys go to all its targets, so those are one move.
+  // All targets of the owner's keys belong to one move.
   const add = (slot: number, from: string, to: string, stranded?: Move['stranded']): void => {
     const key = `${slot} ${from} ${ownerOf(slot)?.name === from ? '' : to}`;
     const known = open.get(key) ?? { slot, from, targets: [] };
@@ -63,7 +71,7 @@ function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
     for (const { slot, other } of importing)
       add(slot, sourceOf(slot, other, name), name, stranded.has(slot) ? 'missing' : undefined);
   }
-  // The topology is that after the repair of a stale view, so only the symptom has these marks.
+  // The topology shows the state after a stale view is repaired, so only the symptom has these marks.
   for (const { sign, name } of topology.symptoms.filter(({ kind }) => kind === 'staleImport'))
     for (const slot of sign.split(', ').map(Number)) {
       const owner = ownerOf(slot)?.name;
@@ -72,7 +80,10 @@ function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
   return inMoves(facts, [...open.values()], ownerOf);
 }
 
-/** Slots that are in the same state, and so get the same commands. A target that is gone counts only if it is the only one. */
+/**
+ * Groups the open slots that are in the same state, and so get the same commands. A target that is gone
+ * counts only if it is the only one.
+ */
 function inMoves(facts: RuleFacts, open: readonly OpenSlot[], ownerOf: OwnerOf): readonly Move[] {
   const moves = new Map<string, Move>();
   for (const { slot, from, targets, stranded } of open) {
@@ -88,7 +99,10 @@ function inMoves(facts: RuleFacts, open: readonly OpenSlot[], ownerOf: OwnerOf):
 const sideOf = ({ reported }: RuleFacts, name: string): Server | undefined =>
   reported.get(name)?.state === 'noaddr' ? undefined : reported.get(name);
 
-/** One that copies the source now has dropped the keys that it had got. */
+/**
+ * Returns the target server of a move, or undefined if it is gone. One that has become the source's replica
+ * counts as gone, since it has dropped the keys that it got.
+ */
 const targetOf = (facts: RuleFacts, from: string, name: string): Server | undefined =>
   sideOf(facts, name)?.master === from ? undefined : sideOf(facts, name);
 
@@ -103,7 +117,7 @@ function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
   const source = sideOf(facts, from);
   const target = targetOf(facts, from, to);
   const gone = !source || !target;
-  // The source still owns the slots. If there is no other side, it need not wait for it any more.
+  // The source still owns the slots. If the target is gone, the source can close them.
   const commands = source && !target && runs(from) ? slots.map((slot) => stable(source, slot)) : [];
   const { unreachable } = byRedisCli(facts);
   const isMissing = stranded !== undefined && now.rule === 'served';
@@ -132,7 +146,10 @@ function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
   };
 }
 
-/** Another master than the source has the slots, so the source has given up their keys. Only marks are left. */
+/**
+ * Returns the commands that clear leftover marks if the source no longer owns the slots, and so has given up
+ * their keys. Otherwise it returns undefined.
+ */
 function leftoverOf(
   { reported, runs }: RuleFacts,
   { from, to, slots }: Move,
@@ -152,7 +169,10 @@ function leftoverOf(
   return commands.length > 0 ? { isLeftover: true, commands } : undefined;
 }
 
-/** By hand, if all ends run. The keys that had moved to a replaced target are on its successor. */
+/**
+ * Returns how to finish or undo a move by hand, or undefined if that is not safe, such as when a server
+ * involved is down. The keys that had moved to a replaced target are on its successor.
+ */
 function endOfMove(facts: RuleFacts, source: Server, move: Move, ownerOf: OwnerOf): Ending | undefined {
   const { model, now, reported, runs } = facts;
   const { to, others, slots, stranded } = move;
@@ -162,11 +182,12 @@ function endOfMove(facts: RuleFacts, source: Server, move: Move, ownerOf: OwnerO
   if (target.master === null && !runs(to) && target.slots.length === 0)
     return { successor: null, commands: [] };
   const heads = [...new Set(targets.flatMap(({ name, master }) => reported.get(master ?? name) ?? []))];
-  // Beside a dead master, the commands need a cluster that serves, and ends that agree about the owner.
+  // While another master is dead, the commands need a cluster that serves, and both sides must agree on the
+  // owner.
   const doAgree = model.topology.symptoms.every(({ kind }) => kind !== 'disagreement');
   const isSound = byRedisCli(facts).unreachable.length === 0 || (now.rule === 'served' && doAgree);
   if (!isSound || !namesOf(heads).every(runs)) return undefined;
-  // The text says to close a stale import first.
+  // The advice says to close a stale import first.
   const ends = stranded === 'stale' ? heads.map((one) => ({ ...one, importing: [] })) : heads;
   const taker = ends.find((end) => [source, ...ends].every((one) => canRestore(model, end, one)));
   const rest = ends.filter((end) => end !== taker);
@@ -179,7 +200,10 @@ function endOfMove(facts: RuleFacts, source: Server, move: Move, ownerOf: OwnerO
 
 const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
 
-/** The marks that no text shows at the master itself. */
+/**
+ * Returns the SETSLOT commands for the IMPORTING and MIGRATING marks that the pasted output does not show on
+ * the masters themselves.
+ */
 function openings(source: Server, target: Server, slots: readonly number[]): readonly CommandStep[] {
   const open = (
     slot: number,
@@ -197,8 +221,10 @@ function openings(source: Server, target: Server, slots: readonly number[]): rea
 }
 
 /**
- * `--cluster fix` makes the end with more keys the owner first, and the source may hear of that and delete its keys before they
- * have moved. SETSLOT NODE does the same if it comes early, so it is no step: the text says when to send it.
+ * Returns the commands that move the first slot's keys to `target` by hand. `--cluster fix` is unsafe: it
+ * first makes the side with more keys the owner, and the source may then delete its keys before they have
+ * moved. An early SETSLOT NODE does the same, so it is not among the commands, and the advice says when to
+ * send it.
  */
 function byHand(source: Server, target: Server, others: readonly Server[], slots: readonly number[]): Ending {
   const first = slots.reduce((a, b) => Math.min(a, b));
@@ -208,19 +234,24 @@ function byHand(source: Server, target: Server, others: readonly Server[], slots
       ...openings(source, target, slots),
       ...importsOf(source, others, first),
       ...others.flatMap((other) => transfer(other, target, first)),
-      // A key that both have is read at the source, so that copy counts.
+      // If both have a key, clients read it at the source, so the source's copy wins.
       ...transfer(source, target, first, 'REPLACE'),
     ],
   };
 }
 
-/** A master may send the keys of another's slot only while it imports that slot. Redis 8 does not even list them otherwise. */
+/**
+ * Returns the commands that set `slot` to IMPORTING on these targets. A master may send the keys of another's
+ * slot only while it imports that slot. Redis 8 does not even list them otherwise.
+ */
 const importsOf = (source: Server, targets: readonly Server[], slot: number): readonly CommandStep[] =>
   targets.flatMap((target) => openings(source, target, [slot]).filter(({ on }) => on === target.name));
 
 /**
- * A source that migrates a slot refuses keys that it lacks, so it is closed first. The target may send keys only while it imports,
- * so the text says when to close that one. Without REPLACE, a key that a client has written to the source meanwhile stays.
+ * Returns the commands that move the first slot's keys back to the source. The source is closed first, since
+ * it refuses keys that it lacks while it migrates. A target may send keys only while it imports, so the
+ * advice says when to close it. REPLACE is left out, so a key that a client has written to the source
+ * meanwhile stays.
  */
 function undo(source: Server, targets: readonly Server[], slots: readonly number[]): Ending {
   const first = slots.reduce((a, b) => Math.min(a, b));

@@ -1,5 +1,5 @@
-// The rule about nodes that run and do not reach each other.
-// Source: cluster.c 7.0.15: a handshake with a known id updates its address, and gossip tells the others.
+// The finding rule about a network partition: nodes that run but cannot reach each other.
+// Source: cluster.c 7.0.15: a handshake with a known id updates its address, and gossip informs the others.
 import type { CommandStep } from './types';
 import type { NodeAddress, Partition } from '../read/topology';
 import type { Rule } from './rules';
@@ -7,7 +7,10 @@ import type { Rule } from './rules';
 const meet = ({ ip, port, busPort }: NodeAddress): readonly string[] =>
   ['CLUSTER', 'MEET', ip, port, ...(busPort === null ? [] : [busPort])].map(String);
 
-/** A server's name may be its old address, so the commands name the new one. */
+/**
+ * Returns the CLUSTER MEET commands that reconnect the nodes. They use the new addresses, since a server's
+ * name may be its old one.
+ */
 function meetSteps({ cutOff, addresses: [contact, ...others] }: Partition): readonly CommandStep[] {
   if (!contact) return [];
   if (others.length === 0) return cutOff.map((on) => ({ on, argv: meet(contact) }));

@@ -1,5 +1,6 @@
-// Rules about hosts and zones: none holds a whole shard, the votes for a failover, or the replicas that writes need.
-// Boundary: the commands are those of the fix, and are given only where they end the finding.
+// The finding rules about hosts and zones: none may hold a whole shard, the votes for a failover, or the
+// replicas that writes need.
+// Boundary: the commands come from the planned fix, and are given only if they resolve the finding.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
 import { judge, stops, votesNeeded } from '../verdict/judge';
@@ -10,7 +11,10 @@ import type { RuleFacts, Rule } from './rules';
 
 const placeOf = { host: hostOf, zone: ({ zone }: PlacedServer) => zone };
 
-/** Those on one host are not listed again for their zone. */
+/**
+ * Returns the shards whose running servers are all on one host, or all in one zone. A shard on one host is
+ * not listed again for its zone.
+ */
 function wholeShards(facts: RuleFacts, of: 'host' | 'zone') {
   return mastersOf(facts).flatMap((master) => {
     const replicas = heirsOf(facts, master.name);
@@ -39,7 +43,10 @@ const survives =
   (after: Layout): boolean =>
     !stops(judge(after, names));
 
-/** With one or two masters, every place has too many; fewMasters says that. */
+/**
+ * Reports each host or zone whose loss leaves no majority of masters. A cluster with one or two masters is
+ * skipped, since `fewMasters` reports that.
+ */
 export const majority: Rule = (facts) =>
   facts.places.flatMap(({ of, name: place, names, ruling }): readonly Finding[] => {
     if (ruling.rule !== 'noMajority' || ruling.voters !== 'masters' || facts.layout.voters.size < 3)
@@ -49,7 +56,11 @@ export const majority: Rule = (facts) =>
     return [{ type: of === 'host' ? 'hostMajority' : 'zoneMajority', severity: 'risk', ...found }];
   });
 
-/** Only shards that lose several servers there: noSpareReplica says it if one is enough. */
+/**
+ * Reports each host or zone whose loss leaves shards with fewer replicas than min-replicas-to-write. It
+ * counts only shards that lose several servers there, since `noSpareReplica` reports those for which one is
+ * enough.
+ */
 export const replicasTogether: Rule = (facts) =>
   facts.places.flatMap(({ of, name: place, names, ruling }): readonly Finding[] => {
     if (ruling.rule !== 'minReplicas' || ruling.byMigration) return [];
@@ -60,7 +71,11 @@ export const replicasTogether: Rule = (facts) =>
     return [{ type: 'replicasTogether', severity: 'risk', ...found }];
   });
 
-/** A risk where the master is lost with them. Else the master runs on, and only its next failure would not be answered. */
+/**
+ * Reports each host or zone whose loss leaves too few sentinels for a failover. That is a risk if the master
+ * is there too. Otherwise it is a hint: the master keeps running, and only its next failure would not be
+ * handled.
+ */
 export const sentinelsTogether: Rule = (facts) => {
   const { voters, need, serving, dead } = facts.layout;
   const running = [...voters].filter(facts.runs).length;

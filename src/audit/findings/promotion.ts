@@ -1,5 +1,6 @@
-// Every finding that advises a promotion passes here. It keeps its command only if the texts show that the replica has data, and
-// the most of its master's running replicas. Boundary: masters.ts says which command fits; the words are in audit/texts.
+// Checks every finding that advises promoting a replica. The finding keeps its command only if the pasted
+// output shows that the replica has data, and no less than the master's other running replicas.
+// Boundary: masters.ts chooses the command. The texts are in audit/texts.
 import type { PlacedServer } from '../../engine/servers';
 import { showsData } from '../verdict/health';
 import { firstChoices } from '../verdict/heirs';
@@ -10,13 +11,15 @@ import { mayBeOlder } from './copies';
 import { canElect, heirsOf, measureOf, namesOf } from './rules';
 import type { RuleFacts } from './rules';
 
-/** A replica that lacks more bytes than this, or half of all, is far behind. */
+/**
+ * A replica counts as far behind if it lacks more bytes than this, or more than half of its master's offset.
+ */
 const FAR_BYTES = 1024 * 1024;
 
 const isLost = (one: Finding): one is LostMaster =>
   one.type === 'failedMaster' || one.type === 'lostAddress' || one.type === 'masterDown';
 
-/** Null if the finding advises none. */
+/** Returns the promotion command that a finding advises, or null if it advises none. */
 function commandOf(finding: LostMaster, facts: RuleFacts): string | null {
   if (finding.replicas.length === 0 || (finding.type === 'masterDown' && finding.handsOver)) return null;
   const step = finding.commands.find(({ argv }) => argv[1] === 'FAILOVER');
@@ -29,7 +32,10 @@ function commandOf(finding: LostMaster, facts: RuleFacts): string | null {
 
 const isEmpty = (server: Server | undefined): boolean => server?.usage?.keys === 0;
 
-/** R27. A dead master may have been the first server to be upgraded. A replica whose link is up has read its last copy. */
+/**
+ * Whether a replica's dump.rdb may be a full copy that its version could not read (R27). The dead master may
+ * have been the first server to be upgraded. A replica whose link is up has read its last copy.
+ */
 function mayHoldCopyOf(facts: RuleFacts, replica: string, master: string): boolean {
   const copy = facts.reported.get(replica);
   const source = facts.reported.get(master);
@@ -37,6 +43,9 @@ function mayHoldCopyOf(facts: RuleFacts, replica: string, master: string): boole
   return mayBeOlder(facts, replica, master) || (isEmpty(copy) && !(copy?.version && source?.version));
 }
 
+/**
+ * Whether the pasted output shows that `heir` has data, is not far behind, and has no less than its rivals.
+ */
 function isProven(facts: RuleFacts, heir: string, rivals: readonly string[], master: string): boolean {
   const { reported } = facts;
   const measure = measureOf(facts, rivals);
@@ -52,7 +61,7 @@ function isProven(facts: RuleFacts, heir: string, rivals: readonly string[], mas
   );
 }
 
-/** By priority first, and then by offset. */
+/** Returns the replica that the sentinels would promote: by priority first, and then by offset. */
 function choiceOfSentinels(
   { layout, reported }: RuleFacts,
   running: readonly PlacedServer[],
@@ -68,7 +77,10 @@ const questions = (on: string): readonly CommandStep[] => [
   { on, argv: ['INFO', 'replication'] },
 ];
 
-/** Sentinels would promote these empty replicas by themselves, and the master would copy one when it returns. */
+/**
+ * Returns the commands that set replica-priority to 0 on empty replicas. Otherwise the sentinels would
+ * promote one, and the master would copy it when it returns.
+ */
 const barSteps = (
   { layout: { config } }: RuleFacts,
   empty: readonly PlacedServer[],
@@ -77,6 +89,10 @@ const barSteps = (
     .filter((one) => config.deployment === 'sentinel' && directiveOf(one, config, 'replica-priority') !== '0')
     .map(({ name }) => ({ on: name, argv: ['CONFIG', 'SET', 'replica-priority', '0'] }));
 
+/**
+ * Returns the finding with a check in place of its promotion command, unless the promotion is known to be
+ * safe.
+ */
 export function withPromotionChecked(finding: Finding, facts: RuleFacts): Finding {
   if (!isLost(finding)) return finding;
   const command = commandOf(finding, facts);

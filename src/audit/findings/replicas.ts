@@ -1,4 +1,5 @@
-// Rules about replicas: each master has one that can take its place, and enough of them to accept writes.
+// The finding rules about replicas: each master needs one that can replace it, and enough of them to accept
+// writes.
 // Source: src/engine/SPEC.md (E, R17), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../engine/servers';
 import { allowStep } from '../fix/commands';
@@ -43,10 +44,17 @@ export const noReplica: Rule = (facts) => {
   return [{ type: 'noReplica', severity: 'risk', ...found }];
 };
 
+/**
+ * Returns `{ mayTakeBack: true }` if one of these dead masters could raise its epoch for an open slot when it
+ * starts, as on Valkey. Otherwise it returns false.
+ */
 export const takingBack = ({ model }: RuleFacts, dead: readonly string[]) =>
   dead.some((name) => traitsIn(model.config, name).replicatesOpenSlots) && ({ mayTakeBack: true } as const);
 
-/** Dead masters without slots. A successor has a later config epoch than the master that it has replaced. */
+/**
+ * Returns the dead masters without slots that one of `masters` may have replaced. A successor has a higher
+ * config epoch than the master that it replaced.
+ */
 function replacedBy({ model, layout, reported, runs, isCluster }: RuleFacts, masters: readonly string[]) {
   const latest = Math.max(...masters.map((name) => reported.get(name)?.epoch ?? Infinity));
   return namesOf(isCluster ? model.config.servers : []).filter((name) => {
@@ -56,7 +64,10 @@ function replacedBy({ model, layout, reported, runs, isCluster }: RuleFacts, mas
   });
 }
 
-/** The running replicas that `test` holds for, and whether a master, host or zone is then lost for good. */
+/**
+ * Returns the running replicas that match `test`, and their masters that have no replica which can take over.
+ * The severity is `risk` if the loss of a master, host or zone would then be permanent.
+ */
 function barred(facts: RuleFacts, test: (replica: PlacedServer) => boolean) {
   const { model, places } = facts;
   const shards = namesOf(mastersOf(facts)).map((name) => ({ name, heirs: heirsOf(facts, name) }));
@@ -72,7 +83,10 @@ function barred(facts: RuleFacts, test: (replica: PlacedServer) => boolean) {
   return { replicas, masters, severity: isRisk ? 'risk' : 'hint' } as const;
 }
 
-/** The model bars a replica that is not in sync, too, but no setting would help that one. */
+/**
+ * Reports the replicas that a setting bars from promotion, with the commands that allow it. Replicas that are
+ * out of sync are skipped, since no setting would help them.
+ */
 export const noFailover: Rule = (facts) => {
   const { model, isCluster } = facts;
   const found = barred(
@@ -82,7 +96,8 @@ export const noFailover: Rule = (facts) => {
   );
   if (found.replicas.length === 0 || model.config.deployment === 'replication') return [];
   const commands = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
-  // Such a replica drops its data for a copy that it cannot read, and only this setting keeps it from being promoted then.
+  // An older replica drops its data for a copy that it cannot read, and only this setting then keeps it from
+  // being promoted.
   const older = found.replicas.filter((name) =>
     mayBeOlder(facts, name, facts.layout.masterOf.get(name) ?? ''),
   );
@@ -127,7 +142,10 @@ function outOfSync(facts: RuleFacts, areOlder: boolean): readonly Finding[] {
 
 const MIN_REPLICAS = 'min-replicas-to-write';
 
-/** On the servers of these shards that ask for more; on all at once if all do. */
+/**
+ * Returns the commands that lower min-replicas-to-write to `to` on the servers of these shards that ask for
+ * more. If that is every node of a cluster, it is one command.
+ */
 function lowerMinReplicas(facts: RuleFacts, masters: readonly string[], to: number): readonly CommandStep[] {
   const { model, layout } = facts;
   const asking = model.config.servers.filter((one) => minReplicasOf(one, model.config) > to);
@@ -151,10 +169,16 @@ export const fewerThanMinReplicas: Rule = (facts) => {
   return [{ type: 'fewerThanMinReplicas', severity: 'down', masters, needed, running, commands }];
 };
 
-/** Only a hint where a spare replica of another master may move over. */
+/**
+ * Reports the shards that would fall below min-replicas-to-write after losing one server. It is only a hint
+ * if a spare replica of another master may migrate there.
+ */
 export const noSpareReplica: Rule = (facts) => [...tightShards(facts, false), ...tightShards(facts, true)];
 
-/** `isOfHeirs`: a replica asks for more than its master does. */
+/**
+ * Returns the `noSpareReplica` finding for one of two cases. With `isOfHeirs`, it covers the shards in which
+ * a replica's min-replicas-to-write is higher than its master's, and otherwise the rest.
+ */
 function tightShards(facts: RuleFacts, isOfHeirs: boolean): readonly Finding[] {
   const { model, layout } = facts;
   const tight = mastersOf(facts).flatMap((master) => {
@@ -198,7 +222,11 @@ function unfit({ reported, layout }: RuleFacts, replica: Server): Unfit | null {
   return master.slots.length === 0 && !layout.serving.has(master.name) ? 'noSlots' : null;
 }
 
-/** A server without a use goes where the fix wants it, or where the fewest replicas are. Beside one or two masters, it should get slots. */
+/**
+ * Returns the command that makes an unused server a replica: of the master that the planned fix wants, or
+ * else of the one with the fewest replicas. With only one or two masters there is no command, since the
+ * server should get slots.
+ */
 export function useOf(facts: RuleFacts, name: string): Pick<Finding, 'commands' | 'awaitsUpgrade'> {
   const { layout, reported, runs, fix } = facts;
   const masters = namesOf(mastersOf(facts));

@@ -1,5 +1,6 @@
-// What every rule asks of a model: who runs, who can take over, what the fix would change, and how a command reaches all servers.
-// Boundary: whether a loss stops anything is decided in audit/verdict, never here. The rules are in the files beside this one.
+// The facts and helpers that all finding rules share: which servers run, which can take over, what the fix
+// would change, and how to send a command to all servers.
+// Boundary: audit/verdict decides whether a loss stops the service. The rules are in the other files here.
 import type { PlacedServer } from '../../engine/servers';
 import { verdictOf } from '../verdict/audit';
 import type { AuditVerdict } from '../verdict/audit';
@@ -20,18 +21,22 @@ export interface RuleFacts {
   readonly model: Model;
   readonly layout: Layout;
   readonly now: Ruling;
-  /** Without regard to losses. */
+  /** The verdict on the current state alone, without any further loss. */
   readonly verdict: AuditVerdict;
   readonly isCluster: boolean;
-  /** What the texts say about each server, by name. */
+  /** What the pasted output says about each server, by name. */
   readonly reported: ReadonlyMap<string, Server>;
   readonly runs: (name: string) => boolean;
-  /** Each host with several processes and each zone, with what its loss does. Empty unless all keys are served now. */
+  /**
+   * Each zone, and each host with several processes, with the ruling on its loss. It is empty unless all keys
+   * are served now.
+   */
   readonly places: readonly (FailureDomain & { readonly of: 'host' | 'zone'; readonly ruling: Ruling })[];
-  /** Planned when it is first asked for. */
+  /** Returns the planned fix. It is computed on the first call, and cached. */
   readonly fix: () => Fix;
 }
 
+/** A check that returns the findings of one kind, or none. */
 export type Rule = (facts: RuleFacts) => readonly Finding[];
 
 export function ruleFactsOf(model: Model): RuleFacts {
@@ -58,15 +63,21 @@ export function ruleFactsOf(model: Model): RuleFacts {
 export const namesOf = (servers: readonly { readonly name: string }[]): Names =>
   servers.map(({ name }) => name);
 
-/** A finding says nothing about a value that was only filled in. */
+/**
+ * Whether this value was only assumed, and neither reported nor answered. Findings do not judge such a value.
+ */
 export const isAssumed = ({ model }: RuleFacts, key: AssumptionKey): boolean =>
   model.assumptions.some((one) => one.key === key && !one.isAnswered);
 
-/** The running masters to which clients write. */
+/** Returns the running masters to which clients write. */
 export const mastersOf = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => runs(name));
 
-/** An append-only file brings the keys back, but no offset. Beside such a replica, only the numbers of keys compare. */
+/**
+ * Returns a function that says how much data a replica has, for comparing `replicas`: its offset, or null if
+ * unknown. If one of them was loaded from an append-only file, which restores keys but no offset, key counts
+ * are used instead.
+ */
 export function measureOf({ layout, reported }: RuleFacts, replicas: Names): (name: string) => number | null {
   const hasLostOffset = (name: string): boolean =>
     layout.neverSynced.includes(name) &&
@@ -77,7 +88,7 @@ export function measureOf({ layout, reported }: RuleFacts, replicas: Names): (na
     : (name) => reported.get(name)?.offset ?? null;
 }
 
-/** The master's running replicas, the one with the most data first. */
+/** Returns the master's running replicas, the one with the most data first. */
 export function heirsOf(facts: RuleFacts, master: string): readonly PlacedServer[] {
   const { layout, runs } = facts;
   const running = (layout.replicas.get(master) ?? []).filter(({ name }) => runs(name));
@@ -95,13 +106,15 @@ export function heirsOf(facts: RuleFacts, master: string): readonly PlacedServer
 export const canElect = ({ layout: { voters, need }, runs }: RuleFacts): boolean =>
   [...voters].filter(runs).length >= need;
 
-/** The steps of the fix, if `isFixed` holds after them. */
+/** Returns the commands of the planned fix if `isFixed` holds after them, or else none. */
 export function stepsOfFix({ fix }: RuleFacts, isFixed: (after: Layout) => boolean): readonly CommandStep[] {
   const { steps, after } = fix();
   return steps.length > 0 && isFixed(layoutOf(after)) ? steps.map(({ on, argv }) => ({ on, argv })) : [];
 }
 
-/** `redis-cli --cluster …` asks one server, and finds the others through it. */
+/**
+ * Returns a `redis-cli --cluster` command. It contacts one running server, and finds the others through it.
+ */
 export function toCluster(
   { model, runs }: RuleFacts,
   command: string,
@@ -113,7 +126,10 @@ export function toCluster(
   return [{ on: null, argv: ['redis-cli', '--cluster', command, address, ...rest] }];
 }
 
-/** The same setting on these servers, or on all. */
+/**
+ * Returns the commands that CONFIG SET one value on the running ones of `servers`, or on all running servers
+ * by default.
+ */
 export function configure(
   facts: RuleFacts,
   name: string,
@@ -131,7 +147,10 @@ export function configure(
     : chosen.map((on) => ({ on, argv }));
 }
 
-/** Joins a lone node to a running master. */
+/**
+ * Returns the CLUSTER MEET that joins the lone node `on` to a running master, or none if no master's address
+ * is known.
+ */
 export function meet({ layout, reported, runs }: RuleFacts, on: string): readonly CommandStep[] {
   const contact = [...layout.serving.keys()]
     .filter((name) => name !== on && runs(name))

@@ -1,5 +1,7 @@
-// Rules about sentinels: enough of them must run, agree that a master is down, and elect a leader.
-// Source: src/engine/SPEC.md (Q6, Q7): a leader needs a majority of all known sentinels, dead ones included, and the quorum.
+// The finding rules about sentinels: enough of them must run, agree that a master is down, and elect a
+// leader.
+// Source: src/engine/SPEC.md (Q6, Q7): a leader needs the quorum, and a majority of all known sentinels,
+// including dead ones.
 import { majorityOf, mayReset } from '../fix/group';
 import { votesNeeded } from '../verdict/judge';
 import { sentinelAddress, sentinelName } from '../verdict/members';
@@ -7,7 +9,7 @@ import type { CommandStep } from './types';
 import { heirsOf, isAssumed, mastersOf, namesOf } from './rules';
 import type { RuleFacts, Rule } from './rules';
 
-/** Null if no text counts them. */
+/** Returns the number of sentinels, or null if there are none or the pasted output does not count them. */
 const countOf = (facts: RuleFacts): number | null =>
   facts.model.config.deployment !== 'sentinel' || isAssumed(facts, 'sentinels')
     ? null
@@ -18,7 +20,10 @@ const setting = ({ model: { topology } }: RuleFacts, name: string, value: number
     ? [{ on: null, argv: ['SENTINEL', 'SET', topology.watched.name, name, String(value)] }]
     : [];
 
-/** A sentinel that has just begun to watch knows no other one. With a quorum of 1, it would fail over on its own. */
+/**
+ * Returns the command that sets the quorum to a majority, or none if only one sentinel is known. A sentinel
+ * that has just started watching knows no others, and with a quorum of 1 it would fail over on its own.
+ */
 const toMajority = (facts: RuleFacts): readonly CommandStep[] =>
   facts.layout.voters.size > 1 ? setting(facts, 'quorum', majorityOf(facts.layout.voters.size)) : [];
 
@@ -45,7 +50,10 @@ export const noSentinels: Rule = (facts) =>
     .filter((master) => heirsOf(facts, master).length > 0)
     .map((master) => ({ type: 'noSentinels', severity: 'risk', master, commands: [] }));
 
-/** There is no command, because clients that still ask these sentinels would lose their server. */
+/**
+ * Reports sentinels that watch cluster nodes. It gives no command, because clients that still ask these
+ * sentinels would lose their server.
+ */
 export const onCluster: Rule = ({ model }) => {
   const nodes = model.topology.watchedNodes;
   return nodes ? [{ type: 'sentinelsOnCluster', severity: 'risk', nodes, commands: [] }] : [];

@@ -1,4 +1,5 @@
-// Rules about single servers that the others miss, suspect or only half know. No keys are without service because of them.
+// The finding rules about single servers that are down, suspected, unused or only half known to the others.
+// None of these causes an outage.
 // Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
 import type { Finding } from './types';
 import type { Server } from '../read/topology';
@@ -6,17 +7,23 @@ import { useOf, takingBack } from './replicas';
 import { heirsOf, meet, namesOf, toCluster } from './rules';
 import type { RuleFacts, Rule } from './rules';
 
-/** Those that the model has left out. */
+/** Returns the servers of the pasted output that the model has left out. */
 const straysOf = ({ model, reported }: RuleFacts): readonly Server[] =>
   model.ignored.flatMap(({ what, name }) => (what === 'server' && reported.get(name)) || []);
 
 const isSuspect = (server?: Server): boolean => server?.state === 'fail?' || server?.state === 'unreachable';
 
-/** redis-cli --cluster check could not connect to it, and so prints neither its role nor its slots. */
+/**
+ * Whether `redis-cli --cluster check` could not connect to the server, and so printed neither its role nor
+ * its slots.
+ */
 const isUnconnected = ({ model, reported }: RuleFacts, name: string): boolean =>
   reported.get(name)?.state === 'unreachable' && model.topology.read.includes('cluster check');
 
-/** One node holds them down. A master that counts as dead has a finding of its own. */
+/**
+ * Reports the servers that one node flags as down, or that redis-cli could not reach. A master that counts as
+ * dead has its own finding.
+ */
 export const suspected: Rule = (facts) => {
   const { model, layout, reported, runs, isCluster } = facts;
   const servers = namesOf(isCluster ? model.config.servers : []).filter(
@@ -34,7 +41,10 @@ export const podsDown: Rule = ({ model }) => {
   return servers.length === 0 ? [] : [{ type: 'podDown', severity: 'risk', servers, commands: [] }];
 };
 
-/** Only those beside which another replica runs: else their master has no replica, and that is said there. */
+/**
+ * Reports the dead replicas whose master has another running replica. If it has none, `noReplica` reports
+ * that instead.
+ */
 export const replicasDown: Rule = (facts) => {
   const { layout, reported, runs, isCluster } = facts;
   const replicas = [...layout.masterOf]
@@ -49,7 +59,10 @@ export const handshakes: Rule = ({ model }) => {
   return servers.length === 0 ? [] : [{ type: 'handshake', severity: 'hint', servers, commands: [] }];
 };
 
-/** Every node must forget them within a minute, or gossip brings them back. */
+/**
+ * Reports the old node ids that the cluster still lists, with commands to forget them. Every node must forget
+ * them within a minute, or gossip brings them back.
+ */
 export const leftovers: Rule = (facts) =>
   (['leftover', 'oldId'] as const).flatMap((type): readonly Finding[] => {
     const strays = straysOf(facts).filter(
@@ -65,7 +78,7 @@ export const leftovers: Rule = (facts) =>
     return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], commands }];
   });
 
-/** Keys may have moved to it already. */
+/** Whether the server is the target of a slot move, and so may already have keys. */
 const isTarget = ({ model }: RuleFacts, { name, importing }: Server): boolean =>
   importing.length > 0 ||
   model.topology.servers.some(({ migrating }) => migrating.some(({ other }) => other === name));

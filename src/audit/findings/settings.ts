@@ -1,10 +1,14 @@
-// Rules about redis.conf: settings that turn a small fault into a large one. Only values that were reported or answered are judged.
+// The finding rules about redis.conf: settings that turn a small fault into a large one. Only values that
+// were reported or that the user entered are judged.
 // Source: redis.conf and cluster.c of 7.0.15.
 import { configure } from './rules';
 import type { RuleFacts, Rule } from './rules';
 import type { Server } from '../read/topology';
 
-/** The server's own value, else the one that no text says whose it is, else a person's answer. */
+/**
+ * Returns a server's value of a setting: its own, or else one that was pasted without naming a server, or
+ * else the user's answer.
+ */
 function settingOf(
   { model }: RuleFacts,
   { settings }: Pick<Server, 'settings'>,
@@ -14,7 +18,10 @@ function settingOf(
   return settings[name] ?? model.topology.settings[name] ?? answered?.value;
 }
 
-/** Of all servers. A value that one has is set on all: the others may not have printed theirs. */
+/**
+ * Returns a setting's known values on all nodes of a cluster, or none outside a cluster. If one node's value
+ * is bad, the rules fix all nodes, since the others may not have printed theirs.
+ */
 const valuesOf = (facts: RuleFacts, name: string): readonly string[] =>
   facts.isCluster
     ? facts.model.topology.servers.flatMap((server) => settingOf(facts, server, name) ?? [])
@@ -61,8 +68,9 @@ export const nodeTimeout: Rule = (facts) => {
 };
 
 /**
- * A replica asks for votes about a node timeout and a half after its master's death, and again four node timeouts later.
- * Its data must still count as young enough then. One node timeout is not counted.
+ * Reports a cluster-replica-validity-factor that is 0, or too low for a second election. A replica asks for
+ * votes about 1.5 node timeouts after its master's death, and again four node timeouts later. Its data must
+ * still count as recent then. Redis does not count one node timeout of its age.
  */
 export const validityFactor: Rule = (facts) => {
   const name = 'cluster-replica-validity-factor';

@@ -1,5 +1,5 @@
-// Rules about the slots of a cluster: each has one owner that serves it.
-// Source: src/engine/SPEC.md (E, S, M), and redis-cli 7.0.15 --cluster fix, tried on real clusters.
+// The finding rules about the slots of a cluster: each must have exactly one owner that serves it.
+// Source: src/engine/SPEC.md (E, S, M), and `--cluster fix` of redis-cli 7.0.15, tried on real clusters.
 import { mayHaveOwners } from '../verdict/assumptions';
 import { strandedIn } from '../verdict/keyHolders';
 import type { Finding } from './types';
@@ -15,7 +15,7 @@ interface Claim<Master> {
   readonly last: number;
 }
 
-/** What the masters claim, in the order of slots. */
+/** Returns each slot range that these masters claim, sorted by first slot. */
 const claimsOf = <Master extends Pick<Server, 'slots'>>(
   masters: readonly Master[],
 ): readonly Claim<Master>[] =>
@@ -43,7 +43,10 @@ export const unownedSlots: Rule = (facts) => {
   return [{ type: 'unownedSlots', severity: 'down', slots, ...found, commands }];
 };
 
-/** redis-cli fixes slots only while it reaches every master, also those without slots. */
+/**
+ * Returns the unreachable masters, and the `redis-cli --cluster fix` command if there are none. That command
+ * works only while it reaches every master, even those without slots.
+ */
 export function byRedisCli(facts: RuleFacts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'commands'> {
   const { topology } = facts.model;
   const isAway = ({ name, role, state }: Server): boolean =>
@@ -54,7 +57,10 @@ export function byRedisCli(facts: RuleFacts): Pick<Finding<'unownedSlots'>, 'unr
   return { unreachable, commands: unreachable.length === 0 ? toCluster(facts, 'fix') : [] };
 }
 
-/** Masters that hear each other settle this at once, so no command is needed but the link. */
+/**
+ * Reports each pair of running masters that claim the same slots. It gives no command: they settle that as
+ * soon as they can reach each other.
+ */
 export const twoOwners: Rule = (facts) => {
   const pairs = new Map<string, { masters: readonly [Server, Server]; slots: Range[] }>();
   const claims = claimsOf(rivalsIn(facts).flatMap((name) => facts.reported.get(name) ?? []));

@@ -1,5 +1,6 @@
-// What can be wrong with a deployment, as data: servers, slots and numbers, and the commands that fix it.
-// Boundary: types only. The rules are beside it, the words in audit/texts.
+// The types of findings: each thing that can be wrong with a deployment, with its servers, slots and numbers,
+// and the commands that fix it.
+// Boundary: types only. The rules are in the other files here, and the texts in audit/texts.
 import type { Obstacle } from '../verdict/copying';
 import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
 import type { Cli, CommandStep } from '../verdict/step';
@@ -9,19 +10,22 @@ import type { Abstention, ManagedService, Names, Range, Refusal } from '../read/
 
 export type { Cli, CommandStep };
 
-/** down: some keys are not served now, or writes are being lost. risk: the next fault does that. hint: worth knowing. */
+/**
+ * How severe a finding is. `down`: some keys are not served now, or writes are being lost. `risk`: the next
+ * fault would cause that. `hint`: worth knowing.
+ */
 export type Severity = 'down' | 'risk' | 'hint';
 
 /**
- * Why the slots of a failed master are without service. With `suspected` and `soon` a replica should take over by itself, and
- * with `managed` the provider replaces it.
+ * Why a failed master has not been replaced. With `suspected` and `soon`, a replica should still take over by
+ * itself. With `managed`, the provider replaces it.
  */
 export type Stuck = 'noReplica' | 'noMajority' | 'forbidden' | 'oldData' | 'suspected' | 'soon' | 'managed';
 
-/** Why a replica protects no slots. */
+/** Why a replica protects no slots: its master is unknown, has no slots, or is a replica itself. */
 export type Unfit = 'noMaster' | 'noSlots' | 'ofReplica';
 
-/** `masters` have no other replica that can take over. */
+/** Replicas that cannot be promoted, and those of their `masters` that have no other replica that can. */
 interface Barred {
   readonly replicas: Names;
   readonly masters: Names;
@@ -32,7 +36,10 @@ export interface WholeShards {
   readonly shards: readonly { readonly master: string; readonly replicas: Names; readonly place: string }[];
 }
 
-/** Without this host or zone, `left` masters remain, and an election needs `needed`. */
+/**
+ * A host or zone (`place`) with too many masters. Without it, `left` masters remain, and an election needs
+ * `needed`.
+ */
 export interface Majority {
   readonly place: string;
   readonly masters: Names;
@@ -40,135 +47,174 @@ export interface Majority {
   readonly needed: number;
 }
 
-/** Each type of finding, with what its text needs. Names are those of servers; `replicas` are running ones. */
+/**
+ * The data that the text of each type of finding needs. Names are server names, and `replicas` are running
+ * ones.
+ */
 export interface FindingData {
   // A cluster's slots.
   readonly failedMaster: {
     readonly master: string;
-    /** Empty if no text tells which they are. */
+    /** The master's slots. The list is empty if the pasted output does not show them. */
     readonly slots: readonly Range[];
     readonly replicas: Names;
     readonly why: Stuck;
     readonly recovery?: Recovery | null;
     readonly files?: ReplicaFiles;
-    /** The master is known only by its id, and is at one of these. */
+    /** The master's possible addresses, if it is known only by its id. */
     readonly addresses?: Names;
-    /** Even the best replica has never synced. */
+    /** Set if even the best replica has never synced. */
     readonly mayBeEmpty?: true;
   };
-  /** Other nodes hold the slots for an id that no process has any more. */
+  /** Other nodes still assign the slots to a node id that no process has any more. */
   readonly lostAddress: {
     readonly master: string;
     readonly slots: readonly Range[];
     readonly replicas: Names;
     readonly mayBeEmpty?: true;
-    /** No replica runs, and these servers run alone with keys of the slots. */
+    /** The servers that run outside the cluster with keys of these slots. Set if no replica runs. */
     readonly holders?: Names;
-    /** No replica runs, and these are down. */
+    /** The replicas that are down. Set if no replica runs. */
     readonly down?: Names;
-    /** The old id is flagged `fail`, too. */
+    /** Set if the old id is also flagged `fail`. */
     readonly isFailed?: true;
-    /** Some nodes have forgotten the old id, so the replicas get no votes. */
+    /** Set if some nodes have forgotten the old id, so that its replicas get no votes. */
     readonly isForgotten?: true;
   };
-  /** redis-cli fixes slots only while all masters answer: `unreachable` do not. */
+  /**
+   * Slots that have no owner. redis-cli can fix them only while all masters answer, and `unreachable` lists
+   * those that do not.
+   */
   readonly unownedSlots: {
     readonly slots: readonly Range[];
     readonly unreachable: Names;
     /** Running replicas of a forgotten master, which may have the keys. */
     readonly stranded?: Names;
-    /** Other slots are half moved, and redis-cli would close them, too. */
+    /** Set if other slots are half moved, which redis-cli would close too. */
     readonly hasOpenSlots?: true;
   };
-  /** `loser` has the smaller config epoch, null if both have the same. */
+  /**
+   * Two masters claim the same slots. `loser` is the one with the lower config epoch, or null if the epochs
+   * are equal.
+   */
   readonly twoOwners: {
     readonly slots: readonly Range[];
     readonly masters: readonly [string, string];
     readonly loser: string | null;
   };
-  /** `gone`: no server has the id of the other side, or that one has lost its address. */
+  /**
+   * Slots that are half moved. `gone` means that no server has the id of the other side, or that it has lost
+   * its address.
+   */
   readonly openSlots: {
     readonly slots: readonly Range[];
     readonly from: string;
     readonly to: string;
     readonly gone: boolean;
     readonly unreachable: Names;
-    /** Running masters serve all slots, so `unreachable` need no promotion. */
+    /** Whether running masters serve all slots, so that the `unreachable` masters need no promotion. */
     readonly areSlotless?: boolean;
-    /** M8. The replicas of both sides have the marks, too. */
+    /** Set if the replicas of both sides have the marks too (M8). */
     readonly isReplicated?: true;
-    /** The target has been replaced. `successor` has the keys that have moved; null while the old target is down. */
+    /**
+     * The master that has replaced the target, and has the moved keys. It is null while the old target is
+     * down.
+     */
     readonly successor?: string | null;
-    /** `to` began the move with another source, so clients do not find the keys that it has. stale: it ignores `from` as the owner. */
+    /**
+     * Why keys are stranded on `to`. `missing`: it began the move with another source, so clients do not find
+     * them. `stale`: it ignores that `from` is the owner.
+     */
     readonly stranded?: 'missing' | 'stale';
-    /** R27. The target may be unable to read what the source sends. The commands bring the keys of the first slot back. */
+    /**
+     * Set if the commands move the first slot's keys back, because the target may be unable to read what the
+     * source sends (R27).
+     */
     readonly isUndone?: true;
     /** Further masters that may have keys of the slots. */
     readonly others?: Names;
     /** The masters whose keys the commands take away, other than the source. */
     readonly drained?: Names;
-    /** The source no longer has the slots, and the commands only take marks away. */
+    /** Set if the source no longer has the slots, so that the commands only clear marks. */
     readonly isLeftover?: true;
-    /** The commands move the keys of the first slot by hand. Then `name`, with this id, is made its owner. */
+    /** The master to make the owner after the commands have moved the first slot's keys by hand. */
     readonly newOwner?: { readonly name: string; readonly id: string };
   };
-  /** `isSourceTooOld`: its version has no atomic migration. */
+  /** An atomic slot migration. `isSourceTooOld` is set if the source's version does not support it. */
   readonly slotMigration: Migration & { readonly isSourceTooOld?: true };
 
   // Masters and replicas.
-  /** `neverSynced` may be empty servers, and are not among `replicas`. */
+  /**
+   * A dead master outside a cluster. Its `neverSynced` replicas may be empty, and are not among `replicas`.
+   */
   readonly masterDown: {
     readonly master: string;
     readonly replicas: Names;
     readonly neverSynced: Names;
     readonly files?: ReplicaFiles;
     readonly recovery?: Recovery | null;
-    /** A sentinel runs, but its version may refuse a late SENTINEL FAILOVER. */
+    /** Set if a sentinel runs, but its version may refuse a late SENTINEL FAILOVER. */
     readonly cannotForce?: true;
     /** The former master, which was handing over to this one with FAILOVER. */
     readonly handsOver?: string;
   };
-  /** `servers` run, and reach no majority of the masters. */
+  /** A partition: `servers` run, but cannot reach a majority of the masters. */
   readonly cutOff: { readonly servers: Names };
-  /** Servers outside a cluster. */
+  /** Several servers outside a cluster act as masters of the same data. */
   readonly twoMasters: {
     readonly masters: Names;
-    /** These masters have no replica, and nothing suggests that they have the most keys. */
+    /** The masters that have no replica, and do not seem to have the most keys. */
     readonly alone: Names;
-    /** Of those whose keys a text counts. */
+    /** The key counts of the masters for which the pasted output has one. */
     readonly keyCounts?: readonly { readonly name: string; readonly keys: number }[];
-    /** These masters may have keys, and running sentinels name another master. */
+    /**
+     * The masters that may have keys, while running sentinels name another master and so will demote them.
+     */
     readonly demoted?: Names;
     /** The one of `demoted` with the most keys, if it has more than the sentinels' master. */
     readonly fullest?: string;
   };
   readonly fewMasters: { readonly masters: Names };
-  /** `down`: their replicas that do not run. `left`: masters that still have no replica after the commands. */
+  /**
+   * Masters without a running replica. `down` are their dead replicas, and `left` are the masters that still
+   * have none after the commands.
+   */
   readonly noReplica: {
     readonly masters: Names;
     readonly down: Names;
     readonly left: Names;
-    /** Dead masters without slots, which they may have replaced. */
+    /** Dead masters without slots, which `masters` may have replaced. */
     readonly replaced?: Names;
     /** The old ids of servers that have a new one, and may run outside the cluster. */
     readonly oldIds?: Names;
-    /** On Valkey, one that was importing a slot may raise its epoch when it starts. */
+    /**
+     * Set on Valkey, where a replaced master that was importing a slot may raise its epoch when it starts.
+     */
     readonly mayTakeBack?: true;
   };
   readonly unfitReplica: { readonly replica: string; readonly master: string | null; readonly why: Unfit };
   readonly noFailover: Barred;
   readonly priorityZero: Barred;
-  /** `heirs`: those that sentinels would promote now, all the same. `areOlder`: they may be unable to read their masters' snapshots. */
+  /**
+   * Replicas that are out of sync. `heirs` are those that the sentinels would still promote now. `areOlder`
+   * is set if they may be unable to read their masters' snapshots.
+   */
   readonly unsynced: Barred & {
     readonly heirs?: Names;
     readonly areOlder?: true;
     readonly isCluster?: boolean;
   };
-  /** `replica` has none of the keys of `master`, and can be elected. `isOlder`: it may be unable to read that master's snapshots. */
+  /**
+   * A replica that has none of its master's keys, but can be elected. With `isOlder`, it may be unable to
+   * read that master's snapshots.
+   */
   readonly emptyReplica: { readonly replica: string; readonly master: string; readonly isOlder: boolean };
-  /** A running master with few or no keys. `stopped` would copy it. */
+  /** A running master with few or no keys. The `stopped` servers would copy it if they were started. */
   readonly emptySuccessor: { readonly master: string; readonly stopped: Names; readonly isCluster: boolean };
-  /** `servers` could not copy `masters`. Without any, they are masters, and could not copy a successor. */
+  /**
+   * `servers` could not do a full sync from `masters`. If `masters` is empty, they are masters that could not
+   * sync from a successor.
+   */
   readonly cannotCopy: {
     readonly servers: Names;
     readonly masters: Names;
@@ -176,7 +222,7 @@ export interface FindingData {
   };
   readonly outOfMemory: { readonly servers: Names; readonly areMasters: boolean };
   readonly refusesWrites: { readonly servers: Names; readonly cause: Refusal; readonly areMasters: boolean };
-  /** As the verdicts of these names. */
+  /** This finding and the next match the verdicts of the same names. */
   readonly reportedDown: { readonly symptom: Symptom };
   readonly unexplained: { readonly symptom: Symptom };
   readonly managed: { readonly service: ManagedService };
@@ -186,7 +232,7 @@ export interface FindingData {
   readonly sameZone: WholeShards;
   readonly hostMajority: Majority;
   readonly zoneMajority: Majority;
-  /** Without this place, the shards of `masters` have fewer than `needed` replicas. */
+  /** A host or zone without which the shards of `masters` have fewer than `needed` replicas. */
   readonly replicasTogether: {
     readonly of: 'host' | 'zone';
     readonly place: string;
@@ -197,11 +243,11 @@ export interface FindingData {
   // Single servers.
   readonly podDown: { readonly servers: Names };
   readonly suspected: { readonly servers: Names };
-  /** redis-cli could not connect to their client ports. */
+  /** Servers to whose client ports redis-cli could not connect. */
   readonly unconnected: { readonly servers: Names };
   readonly replicaDown: { readonly replicas: Names };
   readonly handshake: { readonly servers: Names };
-  /** Known to the others, but without address and slots. */
+  /** Nodes that the others still list, but without an address or slots. */
   readonly leftover: { readonly servers: Names };
   /** Addresses at which a running server and a failed id without slots are listed. */
   readonly oldId: { readonly servers: Names };
@@ -218,24 +264,33 @@ export interface FindingData {
     readonly needed: number;
     readonly running: number;
   };
-  /** `heirs`: these replicas ask for `needed`, and their masters for fewer. */
+  /**
+   * Shards with no more replicas than they need. `heirs` are the replicas that ask for `needed` while their
+   * masters ask for fewer.
+   */
   readonly noSpareReplica: { readonly masters: Names; readonly needed: number; readonly heirs?: Names };
-  /** `servers` is left out if it holds for all. */
+  /** Servers that save nothing to disk. `servers` is absent if that is true of all. */
   readonly noPersistence: { readonly servers?: Names };
   readonly eviction: { readonly policy: string };
   readonly nodeTimeout: { readonly ms: number };
-  /** `ageMs`: a replica whose data is older is not elected. null: any replica is. */
+  /**
+   * A risky validity factor. A replica whose data is older than `ageMs` is not elected. If that is null, any
+   * replica can be.
+   */
   readonly validityFactor: { readonly factor: number; readonly ageMs: number | null };
   readonly fullCoverage: object;
   readonly readsWhenDown: object;
 
   // Sentinels.
-  /** Without commands if the majority is 1. */
+  /** A quorum above the majority of the sentinels. The finding has no commands if the majority is 1. */
   readonly quorum: { readonly quorum: number; readonly sentinels: number; readonly running: number };
   readonly noSentinels: { readonly master: string };
   readonly fewSentinels: { readonly sentinels: number };
   readonly evenSentinels: { readonly sentinels: number };
-  /** `master` is null if it runs elsewhere. Without this place, `left` sentinels run, and a failover needs `needed`. */
+  /**
+   * A host or zone with too many sentinels. Without it, `left` sentinels run, and a failover needs `needed`.
+   * `master` is null if the master runs elsewhere.
+   */
   readonly sentinelsTogether: {
     readonly of: 'host' | 'zone';
     readonly place: string;
@@ -261,16 +316,19 @@ export interface FindingData {
   readonly downAfter: { readonly ms: number };
 }
 
-/** The texts do not show that the replica to promote has data, and the most of these running `replicas`. */
+/**
+ * The check to make before a promotion, if the pasted output does not show that the chosen replica has data,
+ * and the most among the running `replicas`.
+ */
 export interface PromotionCheck {
   readonly command: string;
   readonly replicas: Names;
-  /** All are known to have no keys, so there is nothing to ask. */
+  /** Whether all replicas are known to have no keys, so that there is nothing to check. */
   readonly areEmpty: boolean;
-  /** The dump.rdb of these replicas may be a full copy that they could not read. */
+  /** The replicas whose dump.rdb may be a full copy that they could not read. */
   readonly mayHoldCopy?: Names;
   readonly masterOffset: number | null;
-  /** Too few masters run for the command to work. */
+  /** Whether too few masters run for the command to work. */
   readonly needsVotes: boolean;
 }
 
@@ -281,27 +339,33 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly type: T;
     readonly severity: Severity;
     /**
-     * The commands fit the deployment as it was read: after one finding is fixed, read again. Empty if no command fixes it without harm;
-     * the text then says what to do.
+     * The commands that fix the finding. They fit the deployment as it was read, so read it again after
+     * fixing one finding. The list is empty if no command is safe, and the advice then says what to do.
      */
     readonly commands: readonly CommandStep[];
     /** The provider in whose console this is fixed. The finding has no commands then. */
     readonly provider?: ManagedService;
-    /** The remedy must wait until nothing is failing. The finding has no commands then. */
+    /** Set if the remedy must wait until nothing is failing. The finding has no commands then. */
     readonly isDeferred?: true;
-    /** The same, until the last copy of the data is safe. */
+    /** Set if the remedy must wait until the last copy of the data is safe. It has no commands then. */
     readonly awaitsLastCopy?: true;
-    /** The same, until an atomic slot migration has ended. */
+    /** Set if the remedy must wait until an atomic slot migration has ended. It has no commands then. */
     readonly awaitsMigration?: true;
-    /** The same, until these servers are known not to be older than their masters. */
+    /**
+     * The servers that may be older than their masters. The remedy has no commands until they are known not
+     * to be.
+     */
     readonly awaitsUpgrade?: Names;
-    /** The remedy adds or attaches a server, or moves slots, and the versions differ. */
+    /** Set if the remedy adds or attaches a server, or moves slots, while the servers' versions differ. */
     readonly isMixed?: true;
-    /** The client that its texts name, if it is not redis-cli. */
+    /** The client program that the finding's texts name, if it is not redis-cli. */
     readonly cli?: Cli;
-    /** Of a dead master, if a sentinel has told its version. */
+    /** How many sentinels have reported their version. It is set only for a dead master, if any has. */
     readonly sentinelsTold?: SentinelsTold;
-    /** The commands only ask; the promotion depends on the answers. */
+    /**
+     * The check that a promotion needs first. The commands then only query, and the promotion depends on the
+     * answers.
+     */
     readonly check?: PromotionCheck;
   } & FindingData[T];
 }[Type];

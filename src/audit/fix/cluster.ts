@@ -1,5 +1,5 @@
-// The plans for a cluster, and the servers that it lacks if none is enough.
-// Boundary: planFix.ts has each plan judged, and chooses.
+// Proposes fix plans for a cluster, and lists the servers that it lacks if no plan is enough.
+// Boundary: planFix.ts has each plan judged, and chooses one.
 import type { Layout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
 import { clusterSteps } from './clusterSteps';
@@ -13,13 +13,18 @@ import { spreadReplicas } from './spreadReplicas';
 
 const FEWEST_MASTERS = 3;
 
-/** Moving replicas first often brings one to where a master is needed. The other order spares moves that a failover makes needless. */
+/**
+ * The orders in which to search. Moving replicas first often brings one to where a master is needed. Choosing
+ * masters first avoids moves that a failover makes unnecessary.
+ */
 const searches = [
   [spreadReplicas, spreadMasters, spreadReplicas],
   [spreadMasters, spreadReplicas],
 ];
 
-/** Each tries to survive the loss of any one of `guarded`. */
+/**
+ * Returns candidate plans. Each tries to make the cluster survive the loss of any one domain in `guarded`.
+ */
 export function clusterPlans(
   model: Model,
   layout: Layout,
@@ -66,7 +71,10 @@ export function missingInCluster(model: Model, layout: Layout, domains: Domains)
   return [...votes, ...replicas];
 }
 
-/** Counts the places for masters: no domain may hold more than `mostMasters`, or than it has servers. */
+/**
+ * Returns the masters, servers or domains that are missing for a majority of masters to survive any one loss.
+ * A domain can hold at most `maxLostMasters` masters, and no more than it has servers.
+ */
 function missingVotes({ shards, idle, mostMasters }: FixDraft): readonly Missing[] {
   const masters = Math.max(shards.length, FEWEST_MASTERS);
   const most = Math.max(mostMasters, 1);

@@ -1,5 +1,6 @@
-// The commands that turn one layout of a cluster into another, in an order that keeps it serving.
-// Source: CLUSTER REPLICATE and CLUSTER FAILOVER of 7.0.15; SPEC R17, S24. Boundary: both layouts are given.
+// Computes the commands that turn one layout of a cluster into another, in an order that keeps it serving.
+// Source: CLUSTER REPLICATE and CLUSTER FAILOVER of 7.0.15; SPEC R17, S24.
+// Boundary: the caller chooses both layouts.
 import type { Model } from '../verdict/model';
 import { allowStep } from './commands';
 import type { FixStep } from './fix';
@@ -14,7 +15,10 @@ interface Move {
   readonly to: DraftShard;
 }
 
-/** `draft` is the cluster as it is, and is changed into `goal`. Null if writes would stop on the way. */
+/**
+ * Returns the steps that turn the current cluster, `draft`, into `goal`, or null if writes would stop on the
+ * way. It mutates `draft`.
+ */
 export function clusterSteps(
   model: Model,
   draft: FixDraft,
@@ -62,7 +66,10 @@ export function clusterSteps(
   return steps;
 }
 
-/** One replica outside the master's domains must be allowed to take over. */
+/**
+ * Returns the replica that must be allowed to take over, if none outside the master's domain is. The list has
+ * at most one.
+ */
 function toAllow({ master, replicas }: DraftShard): readonly DraftNode[] {
   for (const domain of master.domains.toReversed()) {
     const outside = replicas.filter(({ domains }) => !domains.includes(domain));
@@ -87,7 +94,10 @@ function movesTo({ config }: Model, { shards, idle }: FixDraft, goal: readonly D
   );
 }
 
-/** A failover into a domain that is full waits until another one has made room. */
+/**
+ * Returns the next failover that can run. One into a full domain waits until another has made room, unless
+ * `isForced`.
+ */
 function nextFailover(
   draft: FixDraft,
   failovers: ReadonlyMap<DraftShard, DraftNode>,
@@ -100,7 +110,10 @@ function nextFailover(
   return fits ?? (isForced ? ready[0] : undefined);
 }
 
-/** The move that takes the least from a shard, so that a shard gets a replica before it gives one. */
+/**
+ * Returns the next replica move, optionally into `to`: the one that harms its old shard least. So a shard
+ * gets a replica before it gives one away.
+ */
 function nextMove(draft: FixDraft, moves: ReadonlySet<Move>, to: DraftShard | null): Move | undefined {
   const ready = [...moves].filter((one) => one.node !== one.from?.master);
   const refilled = new Set(ready.map((one) => one.to));

@@ -1,5 +1,6 @@
-// What the steps of a fix do to a model: roles, slots, epochs and settings, in the world and in the topology alike.
-// Boundary: it does not ask whether a step is wise.
+// Applies the steps of a fix to a model. It updates roles, slots, epochs and settings, in both the world and
+// the topology.
+// Boundary: does not check whether a step is safe or useful.
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import type { Server } from '../read';
@@ -7,6 +8,7 @@ import { namesIn } from '../verdict/assumptions';
 import type { Model } from '../verdict/model';
 import type { FixStep } from './fix';
 
+/** Returns the CONFIG SET step that allows the replica `on` to be promoted. */
 export function allowStep({ config }: Model, on: string): FixStep {
   const setting =
     config.deployment === 'cluster' ? ['cluster-replica-no-failover', 'no'] : ['replica-priority', '100'];
@@ -63,7 +65,10 @@ export function applySteps(model: Model, steps: readonly FixStep[]): Model {
   };
 }
 
-/** As in every model: masters by their slots, their replicas in the same order, then sentinels. */
+/**
+ * Sorts servers as every model does: masters by their slots, then their replicas in the same order, then
+ * sentinels.
+ */
 function inOrder(servers: readonly PlacedServer[], { config }: Model): readonly PlacedServer[] {
   const followed = new Set(servers.map(({ master }) => master));
   const rankOf = ({ name, slots }: PlacedServer): number =>

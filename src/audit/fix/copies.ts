@@ -1,4 +1,5 @@
-// Who copies whom anew after each step of a fix, and which of these copies would fail.
+// Works out which replicas start to sync from a new master after each step of a fix, and which of these syncs
+// would fail.
 // Boundary: copying.ts knows the obstacles.
 import { isAboutVersion, obstaclesOf } from '../verdict/copying';
 import type { Model } from '../verdict/model';
@@ -7,11 +8,14 @@ import type { FixStep, Missing } from './fix';
 export interface Copy {
   readonly replica: string;
   readonly master: string;
-  /** The replica's master before the step; null if it was a master. */
+  /** The replica's master before the step, or null if it was a master. */
   readonly before: string | null;
 }
 
-/** For each step. A failover makes the old master and its other running replicas copy the new one. */
+/**
+ * Returns, for each step, the replicas that get a new master. A failover makes the old master and its other
+ * running replicas sync from the new one.
+ */
 export function copiesOf({ config, dead }: Model, steps: readonly FixStep[]): readonly (readonly Copy[])[] {
   const masters = new Map(config.servers.map(({ name, master }) => [name, master]));
   const follow = (replica: string, master: string): Copy => {
@@ -42,7 +46,10 @@ export function failingCopies(model: Model, steps: readonly FixStep[]): readonly
     });
 }
 
-/** Replicas that the steps promote, or allow to be promoted, although they may be unable to read their master's snapshots. */
+/**
+ * Returns the replicas that the steps promote, or allow to be promoted, although they may be unable to read
+ * their master's snapshots.
+ */
 export function olderHeirs(model: Model, steps: readonly FixStep[]): readonly Missing[] {
   const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
   return steps.flatMap((step): readonly Missing[] => {

@@ -1,4 +1,4 @@
-// The failure domains of a deployment, and which of them stop it.
+// Lists a deployment's failure domains (servers, hosts and zones), and finds those whose loss stops it.
 // Boundary: judge.ts judges each loss.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
@@ -8,16 +8,16 @@ import type { DeploymentState } from '../verdict/model';
 import type { Domain } from './fix';
 
 export interface FailureDomain extends Domain {
-  /** The domain's place in the list of all. */
+  /** The domain's index in the list of all domains. */
   readonly index: number;
   /** The domain's running processes. */
   readonly names: readonly string[];
 }
 
 export interface Domains {
-  /** Servers, then hosts, then zones. */
+  /** All domains: servers, then hosts, then zones. */
   readonly all: readonly FailureDomain[];
-  /** By the name of a running process, the smallest first. */
+  /** The domains that contain each running process, by its name, the smallest first. */
   readonly around: ReadonlyMap<string, readonly FailureDomain[]>;
 }
 
@@ -27,7 +27,10 @@ const nameIn = {
   zone: ({ zone }: PlacedServer) => zone,
 };
 
-/** A host with one process is the same loss as that process, so it is left out. */
+/**
+ * Returns the failure domains of all running processes. A host with one process is left out, since its loss
+ * equals that of the process.
+ */
 export function failureDomains({ config, dead }: DeploymentState): Domains {
   const gone = new Set(dead);
   const running = config.servers.filter(({ name }) => !gone.has(name));
@@ -48,7 +51,7 @@ export function fatalDomains(deployment: DeploymentState, { all }: Domains): Rea
   return new Set(all.filter(({ names }) => stops(judge(layout, names))));
 }
 
-/** For a sentence: a single server is no place. */
+/** Returns the hosts and zones among these domains, for use in a sentence. Single servers are dropped. */
 export const placesIn = (domains: readonly Domain[]): readonly Domain[] =>
   domains.filter(({ of }) => of !== 'server').map(({ of, name }) => ({ of, name }));
 

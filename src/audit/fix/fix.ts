@@ -1,5 +1,6 @@
-// A fix as data: its commands, the deployment after them, and what no command can replace.
-// Boundary: types only. The words are in audit/texts, the script in script/.
+// The types of a fix: its commands, the deployment after them, and what is missing that no command can
+// supply.
+// Boundary: types only. The texts are in audit/texts, and the shell script in script/.
 import type { CommandStep } from '../verdict/step';
 import type { Obstacle } from '../verdict/copying';
 import type { Loss } from '../verdict/losses';
@@ -8,9 +9,11 @@ import type { Names } from '../read/topology';
 
 export interface Fix {
   /**
-   * needless: no single loss stops it. complete: none does after the steps. partial: fewer do. impossible: no command helps.
-   * Nothing is planned for the others: down (keys are not served now), openSlot (a slot is being moved), managed,
-   * blocked (the steps that would help make a server copy a master that it cannot, promote an older one, or lower a master's min-replicas-to-write).
+   * What the fix achieves. `needless`: no single loss stops the deployment. `complete`: none does after the
+   * steps. `partial`: fewer do. `impossible`: no command helps.
+   * Nothing is planned for the other outcomes. `down`: keys are not served now. `openSlot`: a slot is being
+   * moved. `managed`: a provider runs it. `blocked`: the helpful steps would need a sync that fails, promote
+   * an older server, or lower a master's min-replicas-to-write.
    */
   readonly outcome:
     | 'needless'
@@ -21,42 +24,57 @@ export interface Fix {
     | 'openSlot'
     | 'managed'
     | 'blocked';
-  /** In order. Each must have taken effect before the next is sent, unless it says otherwise. */
+  /**
+   * The commands, in order. Each must have taken effect before the next is sent, unless its `waits` is false.
+   */
   readonly steps: readonly FixStep[];
-  /** Replica migration could undo a step while the news of it spreads, so it should be off until all nodes agree. */
+  /**
+   * Whether replica migration should be off until all nodes agree, since it could undo a step while gossip
+   * spreads.
+   */
   readonly pausesMigration: boolean;
-  /** The model itself if there are no steps. */
+  /** The model after the steps. It is the original model if there are none. */
   readonly after: Model;
   /** The losses of one server, host or zone that stop `after`. Empty while it is down or managed. */
   readonly fatal: readonly Loss[];
-  /** What it takes to survive `fatal`. One new server may answer two of these. */
+  /** What is missing to survive the losses in `fatal`. One new server may cover two of these entries. */
   readonly missing: readonly Missing[];
 }
 
-/** Where no text has a node's id, `argv` has `<id of NAME>`. */
+/**
+ * One command of a fix, with what it does. If the pasted output lacks a node's id, `argv` has `<id of NAME>`
+ * instead.
+ */
 export type FixStep = CommandStep &
   (
     | { readonly type: 'failover'; readonly on: string; readonly master: string }
-    /** `waits` is false if this leaves a master without a replica: the next step gives it one, and is sent at once. */
+    /**
+     * CLUSTER REPLICATE. `waits` is false if this leaves a master without a replica: the next step gives it
+     * one, and is sent at once.
+     */
     | { readonly type: 'replicate'; readonly on: string; readonly master: string; readonly waits: boolean }
-    /** CONFIG SET, so that it may be promoted. */
+    /** CONFIG SET, to allow the replica to be promoted. */
     | { readonly type: 'allow'; readonly on: string }
     /** CONFIG SET replica-priority, so that the sentinels choose `to`. */
     | { readonly type: 'prefer'; readonly on: string; readonly to: string }
-    /** Sent to one sentinel. */
+    /** SENTINEL FAILOVER, which is sent to one sentinel. */
     | { readonly type: 'sentinelFailover'; readonly on: string; readonly master: string; readonly to: string }
-    /** Sent to every sentinel. */
+    /** SENTINEL SET of the quorum, which is sent to every sentinel. */
     | { readonly type: 'quorum'; readonly on: null; readonly quorum: number }
   );
 
-/** What can be lost at once. */
+/** A server, host or zone: something that can fail as a whole. */
 export interface Domain {
   readonly of: 'server' | 'host' | 'zone';
   readonly name: string;
 }
 
+/** Something that a deployment lacks, or that blocks a plan, and that the fix's commands cannot supply. */
 export type Missing =
-  /** `masters` is empty if any master can have them. `outside` is empty if any other host will do. */
+  /**
+   * More replicas are needed. `masters` is empty if any master can have them, and `outside` is empty if any
+   * other host will do.
+   */
   | {
       readonly type: 'replica';
       readonly count: number;
@@ -64,9 +82,12 @@ export type Missing =
       readonly outside: readonly Domain[];
     }
   | { readonly type: 'sentinel'; readonly count: number; readonly outside: readonly Domain[] }
-  /** Masters with slots, each with a replica. */
+  /** More masters with slots are needed, each with a replica. */
   | { readonly type: 'master'; readonly count: number }
-  /** However the `masters` are spread over `have` zones or hosts, one holds too many. */
+  /**
+   * More zones or hosts are needed. However the `masters` are spread over the `have` existing ones, one holds
+   * too many.
+   */
   | {
       readonly type: 'domain';
       readonly of: 'host' | 'zone';
@@ -74,7 +95,7 @@ export type Missing =
       readonly need: number;
       readonly masters: number;
     }
-  /** The plan needs this copy, and it would fail. */
+  /** The plan needs a sync of `replica` from `master`, which would fail. */
   | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: Obstacle }
   /** The plan would hand the shard of `master` back to an older version. */
   | {
@@ -93,7 +114,13 @@ export type Missing =
     }
   /** These sentinels are dead, and count towards the majority until the others forget them. */
   | { readonly type: 'reset'; readonly names: Names; readonly watched: string }
-  /** Replicas of a master that no node knows. Those that run can be given a master; those that are down must join anew. */
+  /**
+   * These replicas have a master that no node knows. Running ones can be given a master, and those that are
+   * down must join again.
+   */
   | { readonly type: 'masterless'; readonly names: Names; readonly areDown: boolean }
-  /** Not used, because they are down or not in sync. They may be the servers that are missing. */
+  /**
+   * These processes were not used, because they are down or out of sync. Repaired, they may be the ones that
+   * are missing.
+   */
   | { readonly type: 'repair'; readonly names: Names };

@@ -1,5 +1,7 @@
-// The plans for one master with its replicas and sentinels: where the master should be, and who may replace it.
-// Source: SPEC Q6; sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0. Boundary: planFix.ts chooses.
+// Proposes fix plans for one master with its replicas and sentinels: which server should be the master, and
+// which may replace it. It also lists what such a deployment lacks.
+// Source: SPEC Q6, and sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0.
+// Boundary: planFix.ts chooses a plan.
 import type { PlacedServer } from '../../engine/servers';
 import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout';
 import type { Layout } from '../verdict/layout';
@@ -14,12 +16,15 @@ import { unusableIn } from './shards';
 
 const FEWEST_SENTINELS = 3;
 const USUAL_PRIORITY = 100;
-/** Each is judged several times, and among so many places one will do. */
+/**
+ * How many servers are tried as the master. Each is judged several times, and among this many places one will
+ * do.
+ */
 const MOST_CANDIDATES = 12;
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
-/** The master first. */
+/** Returns the servers that a plan can use, with the master first. */
 function usableIn(layout: Layout): readonly PlacedServer[] {
   const unusable = unusableIn(layout);
   return [...layout.serving.values()]
@@ -27,7 +32,10 @@ function usableIn(layout: Layout): readonly PlacedServer[] {
     .filter(({ name }) => !unusable.has(name));
 }
 
-/** Every master with every choice of lowering the quorum and of allowing a replica. */
+/**
+ * Returns the candidate plans: each possible master, with and without lowering the quorum, and with and
+ * without allowing a barred replica.
+ */
 export function groupPlans(
   model: Model,
   layout: Layout,
@@ -52,14 +60,14 @@ export function groupPlans(
   const topOf = ({ name }: PlacedServer) => around.get(name)?.at(-1);
   const [, ...replicas] = servers;
   const byPlace = groupBy(replicas, (one) => around.get(one.name)?.[1] ?? one);
-  // Of those in one place, one that may take over needs fewer steps.
+  // Take one replica from each place. One that may already take over needs fewer steps.
   const kinds = [
     master,
     ...[...byPlace.values()].flatMap(
       (same) => same.find((one) => canTakeOver(one, config)) ?? same.slice(0, 1),
     ),
   ];
-  // No second failover while one is in progress.
+  // Do not plan a second failover while one is in progress.
   const isBusy = model.topology.watched?.isReconfiguring || failoverUnderWay(model.topology);
   return kinds.slice(0, isBusy ? 1 : MOST_CANDIDATES).flatMap((next) => {
     const argv = ['SENTINEL', 'FAILOVER', watched];
@@ -79,14 +87,17 @@ export function groupPlans(
           ];
     const barred = servers.filter((one) => one !== next && !canTakeOver(one, config));
     const heir = barred.find((one) => topOf(one) !== topOf(next)) ?? barred[0];
-    // The heir is allowed after the failover, so that the sentinels do not choose it.
+    // A barred replica is allowed only after the failover, so that the sentinels do not choose it.
     return [[], ...(need > quorum && quorum > 1 ? [[lower]] : [])].flatMap((first) =>
       [[], ...(heir ? [[allowStep(model, heir.name)]] : [])].map((last) => [...first, ...failover, ...last]),
     );
   });
 }
 
-/** SENTINEL FAILOVER names no replica, so the priorities must leave one choice. */
+/**
+ * Returns the replica-priority changes that make the sentinels promote `next`. SENTINEL FAILOVER names no
+ * replica, so the priorities must leave one choice.
+ */
 function prefer({ config, replicas, dead }: Layout, next: PlacedServer): readonly FixStep[] {
   const priorityOf = (server: PlacedServer): number =>
     Number(directiveOf(server, config, 'replica-priority') ?? USUAL_PRIORITY);
@@ -132,8 +143,9 @@ function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[]
 }
 
 /**
- * A sentinel that is reset learns the replicas from the master again, so it loses all that the master does not list now. One or two
- * that miss most others may themselves be cut off, and would then be a majority of their own.
+ * Whether SENTINEL RESET is safe. A reset sentinel learns the replicas from the master again, so it forgets
+ * any that the master does not list now. And one or two sentinels that cannot see most others may be cut off
+ * themselves, and would then form their own majority.
  */
 export function mayReset({ topology, dead, unsynced, abstaining }: Model, { voters }: Layout): boolean {
   const running = [...voters].filter((name) => !dead.includes(name)).length;
@@ -144,7 +156,10 @@ export function mayReset({ topology, dead, unsynced, abstaining }: Model, { vote
   );
 }
 
-/** Where enough sentinels run, dead ones that still count are forgotten before any is added. */
+/**
+ * Returns the replicas and sentinels that the deployment lacks. If enough sentinels run, it first proposes a
+ * reset to forget the dead ones, which still count towards the majority.
+ */
 export function missingAfterReset(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
   const missing = missingInGroup(layout, domains);
   const names = layout.dead.filter((name) => layout.voters.has(name));

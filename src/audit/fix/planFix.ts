@@ -1,5 +1,6 @@
-// Finds few commands after which no single server, host or zone stops a deployment, or says which servers are missing for that.
-// Boundary: cluster.ts and group.ts propose plans; the rules of judge.ts decide what each achieves.
+// Plans a fix: a short list of commands after which no single server, host or zone stops a deployment. If
+// there is none, it says which servers are missing.
+// Boundary: cluster.ts and group.ts propose plans. The rules of judge.ts decide what each achieves.
 import { underWayIn } from '../read/parsers/migration';
 import { verdictOf } from '../verdict/audit';
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
@@ -24,7 +25,10 @@ interface Plan {
   readonly fatal: ReadonlySet<FailureDomain>;
 }
 
-/** Servers times tries: a small cluster tries to save each domain by itself, and a large one only a few. */
+/**
+ * The search budget, as servers times tries. A small cluster tries to save each fatal domain separately, and
+ * a large one only a few.
+ */
 const EFFORT = 2000;
 
 export function planFix(model: Model): Fix {
@@ -33,7 +37,7 @@ export function planFix(model: Model): Fix {
   const { type } = verdictOf(model, judge(layout), []);
   if (model.topology.managed) return { ...nothing, outcome: 'managed' };
   if (type !== 'survives' && type !== 'fatal') return { ...nothing, outcome: 'down' };
-  // The replica is in its place, and only needs repair.
+  // A replica that would refuse writes as a master is already well placed, and only needs repair.
   if (model.refusing.some(({ name }) => 'heirs' in judge(layout, [layout.masterOf.get(name) ?? name])))
     return { ...nothing, outcome: 'down' };
   // More sentinels would not find each other either.
@@ -67,7 +71,10 @@ export function planFix(model: Model): Fix {
   };
 }
 
-/** Copies that would fail, and failovers that would undo an upgrade or drop a master's protection against lost writes. */
+/**
+ * Returns what makes these steps unsafe: syncs that would fail, and failovers that would undo an upgrade or
+ * lower min-replicas-to-write.
+ */
 function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[] {
   const needs = new Map(model.config.servers.map((one) => [one.name, minReplicasOf(one, model.config)]));
   const weakening = steps.flatMap((step): readonly Missing[] => {
@@ -83,7 +90,10 @@ function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[
 const fatalLosses = (layout: Layout): Fix['fatal'] =>
   singleLossesOf(layout).filter(({ ruling }) => stops(ruling));
 
-/** A plan counts only if every loss that is survived today is survived after it. */
+/**
+ * Returns the allowed plan that leaves the fewest fatal domains, and then has the fewest steps. A plan counts
+ * only if it survives every loss that the deployment survives today.
+ */
 function bestPlan(
   today: Plan,
   layout: Layout,
@@ -114,7 +124,7 @@ function bestPlan(
     const [left = today.fatal] = clusterPlans(model, layout, domains, guarded).map(consider);
     return [...left].filter((domain) => today.fatal.has(domain));
   };
-  // Without the domains that cannot be saved, no step is spent on them.
+  // Search again without the domains that cannot be saved, so that no step is spent on them.
   giveUp(giveUp([]));
   giveUp([...today.fatal].filter(({ of }) => of === 'zone'));
   giveUp([...today.fatal].filter(({ of }) => of !== 'server'));
@@ -124,7 +134,10 @@ function bestPlan(
   return best;
 }
 
-/** S24. A node that has heard of one move, and not yet of the next, may see a master without replicas. */
+/**
+ * Whether replica migration (S24) could interfere with these steps. A node that has heard of one move, but
+ * not yet of the next, may see a master without replicas.
+ */
 const mayMigrate = ({ config }: Model, steps: readonly FixStep[]): boolean =>
   steps.some(({ type }) => type === 'replicate') &&
   config.servers.some((server) => directiveOf(server, config, 'cluster-allow-replica-migration') !== 'no');
@@ -144,7 +157,7 @@ function missingIn(model: Model, layout: Layout, domains: Domains): readonly Mis
   const names = [...unusableIn(layout)]
     .filter((name) => !masterless.includes(name))
     .filter((name) => (layout.voters.has(name) ? lacksSentinels : lacksServers));
-  // More sentinels would not vote either, for the same reason.
+  // While some sentinels do not vote, new ones would not vote either, for the same reason.
   const more = missing.filter(({ type }) => type !== 'sentinel' || model.abstaining.length === 0);
   return [...unattached, ...(names.length > 0 ? [{ type: 'repair', names } as const] : []), ...more];
 }

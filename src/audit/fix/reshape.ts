@@ -1,22 +1,27 @@
-// The last resort where min-replicas-to-write leaves no server to spare, and no one or two moves help: all shards are filled anew.
-// A shard survives with `most + survivors` servers, of which no domain has more than `most`. Finding them is a bipartite matching.
+// Reassigns the replicas of all shards at once, by bipartite matching. This is the last resort when
+// min-replicas-to-write leaves no spare server, and one or two moves do not help.
+// A shard survives any one loss if it has `maxPerPlace + survivors` servers, with at most `maxPerPlace` in
+// each domain.
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
 import { move } from './shards';
 import type { FixDraft, DraftNode, DraftShard } from './shards';
 
-/** A server outside every guarded domain is a place of its own. */
+/** The largest guarded domain that a server is in, or the server itself if it is in none. */
 type Place = FailureDomain | DraftNode;
 const placeOf = (node: DraftNode): Place => node.top ?? node;
 
 interface Quota {
   readonly shard: DraftShard;
   readonly most: number;
-  /** How many servers it gets from each place, its master included. */
+  /** How many servers the shard gets from each place, including its master. */
   readonly counts: Map<Place, number>;
 }
 
-/** Changes nothing if there are too few servers. */
+/**
+ * Moves replicas in `draft` so that every shard survives the loss of any one domain. It changes nothing if
+ * there are too few servers.
+ */
 export function reshape(draft: FixDraft): void {
   const membersOf = ({ master, replicas }: DraftShard): readonly DraftNode[] => [master, ...replicas];
   const nodes = [...draft.idle, ...draft.shards.flatMap(membersOf)];
@@ -43,7 +48,10 @@ export function reshape(draft: FixDraft): void {
   carryOut(draft, quotas);
 }
 
-/** The sum of `most` over all shards for which there are enough servers, as near as can be to that of today. */
+/**
+ * Returns a sum of `maxPerPlace` over all shards for which there are enough servers, as close as possible to
+ * today's. Returns undefined if there is none.
+ */
 const sumOfMost = (sizes: readonly number[], shards: number, survivors: number, today: number) =>
   Array.from({ length: shards * (survivors - 1) + 1 }, (_, more) => shards + more)
     .toSorted((a, b) => Math.abs(a - today) - Math.abs(b - today))
@@ -59,7 +67,10 @@ function take(quota: Quota, place: Place, count: number, free: Map<Place, number
   free.set(place, (free.get(place) ?? 0) - count);
 }
 
-/** One more server: a free one, or that of a shard which can get another instead. */
+/**
+ * Gives a shard one more server along an augmenting path: a free one, or one from a shard that can get
+ * another instead. Returns whether it found one.
+ */
 function augment(quota: Quota, all: readonly Quota[], free: Map<Place, number>, seen: Set<Place>): boolean {
   const open = [...free.keys()].filter((place) => !seen.has(place) && countIn(quota, place) < quota.most);
   for (const place of open) seen.add(place);
@@ -75,7 +86,10 @@ function augment(quota: Quota, all: readonly Quota[], free: Map<Place, number>, 
   return place !== undefined;
 }
 
-/** Servers beyond a quota stay where they are, unless another shard needs them. */
+/**
+ * Moves the replicas so that each shard meets its quota. Servers beyond a quota stay where they are, unless
+ * another shard needs them.
+ */
 function carryOut(draft: FixDraft, quotas: readonly Quota[]): void {
   const spare: { node: DraftNode; from: DraftShard | null }[] = [...draft.idle].map((node) => ({
     node,

@@ -1,5 +1,6 @@
-// A cluster while it is planned: shards whose members and masters can be exchanged, and how far a shard is from being safe.
-// Boundary: an estimate that guides the search. judge.ts has the last word on every plan.
+// The mutable draft of a cluster on which the planner moves replicas and promotes them, and the risk score of
+// a shard.
+// Boundary: the score is an estimate that guides the search. judge.ts decides what a plan achieves.
 import { canTakeOver, minReplicasOf } from '../verdict/layout';
 import type { Layout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
@@ -9,7 +10,7 @@ export interface DraftNode {
   readonly name: string;
   /** The node's domains whose loss the plan must survive, the smallest first. */
   readonly domains: readonly FailureDomain[];
-  /** The largest of them. */
+  /** The largest of `domains`. */
   readonly top: FailureDomain | undefined;
   readonly minReplicas: number;
   readonly canTakeOver: boolean;
@@ -24,24 +25,30 @@ export interface FixDraft {
   readonly shards: readonly DraftShard[];
   /** Masters without slots, and their replicas. */
   readonly idle: Set<DraftNode>;
-  /** The most masters that may be lost at once. */
+  /** How many masters may be lost at once while a majority remains. */
   readonly mostMasters: number;
-  /** 0 if the shard takes writes after the loss of any one domain. */
+  /** Returns a shard's risk score. It is 0 if the shard accepts writes after the loss of any one domain. */
   readonly risk: (master: DraftNode, replicas: readonly DraftNode[]) => number;
 }
 
-/** Servers that are dead, not in sync or out of memory are neither moved, nor promoted, nor relied on. */
+/**
+ * Returns the servers that a plan must not move, promote or rely on: those that are dead, out of sync, or
+ * refuse writes.
+ */
 export const unusableIn = ({ dead, unsynced, stuck, refusing }: Layout): ReadonlySet<string> =>
   new Set([...dead, ...unsynced, ...stuck, ...refusing.map(({ name }) => name)]);
 
-/** How many servers a shard lacks after the loss of a domain. */
+/** Returns how many servers a shard would lack to accept writes after the loss of a domain. */
 export function shortfall({ master, replicas }: DraftShard, domain: FailureDomain): number {
   const left = [master, ...replicas].filter(({ domains }) => !domains.includes(domain));
   const next = left[0] === master ? [master] : left;
   return Math.max(0, Math.max(0, ...next.map(({ minReplicas }) => minReplicas)) + 1 - left.length);
 }
 
-/** The loss of one server is the likeliest, so it is never traded for that of a host or a zone. */
+/**
+ * The weight of each kind of domain in the risk score. The loss of one server is the likeliest, so it is
+ * never traded for that of a host or a zone.
+ */
 const weights = { server: 1_000_000, host: 1000, zone: 1 };
 export const WRITES_STOP = 1e12;
 
@@ -79,7 +86,10 @@ export function draftOf(
   return { shards, idle: new Set(idle), mostMasters: voters.size - need, risk: riskWith(all.length) };
 }
 
-/** The weighted sum of all shortfalls. It is asked a million times for a large cluster, so it counts in one array. */
+/**
+ * Returns the risk function: the weighted sum of a shard's shortfalls over all domains. It is called a
+ * million times for a large cluster, so it reuses one array.
+ */
 function riskWith(domainCount: number): FixDraft['risk'] {
   const counts = new Int32Array(domainCount);
   return (master, replicas) => {
@@ -106,7 +116,7 @@ function riskWith(domainCount: number): FixDraft['risk'] {
 export const without = (nodes: readonly DraftNode[], node: DraftNode): readonly DraftNode[] =>
   nodes.filter((one) => one !== node);
 
-/** `from` is null for an idle server. */
+/** Moves a replica between shards of the draft. `from` is null for an idle server. */
 export function move({ idle }: FixDraft, node: DraftNode, from: DraftShard | null, to: DraftShard): void {
   if (from) from.replicas = without(from.replicas, node);
   else idle.delete(node);
@@ -118,6 +128,9 @@ export function promote(shard: DraftShard, replica: DraftNode): void {
   shard.master = replica;
 }
 
-/** What it costs a shard to give this replica away. */
+/**
+ * Returns how much a shard's risk grows if it gives this replica away. It is 0 for an idle server, whose
+ * `shard` is null.
+ */
 export const harmOf = ({ risk }: FixDraft, shard: DraftShard | null, replica: DraftNode): number =>
   shard ? risk(shard.master, without(shard.replicas, replica)) - risk(shard.master, shard.replicas) : 0;

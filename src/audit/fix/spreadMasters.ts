@@ -1,5 +1,5 @@
-// Chooses other masters until a majority of them is left after the loss of any one domain.
-// Source: SPEC F5, E1. Boundary: it may leave a shard at risk; spreadReplicas.ts repairs that.
+// Promotes replicas in a draft until a majority of the masters survives the loss of any one domain.
+// Source: SPEC F5, E1. Boundary: it may leave a shard at risk, which spreadReplicas.ts repairs.
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
 import { harmOf, move, promote, without } from './shards';
@@ -8,7 +8,9 @@ import type { FixDraft, DraftNode, DraftShard } from './shards';
 type Top = FailureDomain | undefined;
 export type Failover = readonly [shard: DraftShard, replica: DraftNode];
 
-/** A longer chain of failovers has more steps than fetching a replica from elsewhere. */
+/**
+ * The longest chain of failovers to try. A longer one has more steps than moving a replica in from elsewhere.
+ */
 const LONGEST_CHAIN = 3;
 
 export const mastersByDomain = ({ shards }: FixDraft): ReadonlyMap<Top, readonly DraftShard[]> =>
@@ -33,11 +35,17 @@ function relieve(draft: FixDraft, top: Top): boolean {
   return chain !== null || fetchMaster(draft, here, hasRoom);
 }
 
-/** A replica that was barred on purpose, or whose zone is unknown, is the last choice. */
+/**
+ * Returns a replica's rank for promotion, where lower is better. One that was barred on purpose, or whose
+ * zone is unknown, comes last.
+ */
 const rankOf = ({ canTakeOver, top }: DraftNode): number =>
   2 * Number(!canTakeOver) + Number(top?.of !== 'zone');
 
-/** The fewest failovers that pass one master on to a domain with room. */
+/**
+ * Returns the shortest chain of failovers that shifts one master from `start` to a domain with room, or null.
+ * It is a breadth-first search.
+ */
 function chainFrom(
   start: Top,
   masters: ReadonlyMap<Top, readonly DraftShard[]>,
@@ -58,7 +66,10 @@ function chainFrom(
   return null;
 }
 
-/** No replica of these shards is in a domain with room, so one is moved there first. */
+/**
+ * Moves a server from a domain with room into one of these shards, and promotes it. This is for shards that
+ * have no replica in such a domain. Returns whether it found one.
+ */
 function fetchMaster(
   draft: FixDraft,
   shards: readonly DraftShard[],
@@ -74,7 +85,7 @@ function fetchMaster(
   const [offer] = offers.toSorted((a, b) => a.harm - b.harm || rankOf(a.node) - rankOf(b.node));
   if (!offer) return false;
   const { node, from } = offer;
-  // The shard that needs a replica anyway, or whose own replica can fill the gap.
+  // Prefer the shard that needs a replica anyway, or whose own replica can fill the gap.
   const riskAfterSwap = ({ replicas: [first] }: DraftShard): number =>
     from ? draft.risk(from.master, [...without(from.replicas, node), ...(first ? [first] : [])]) : 0;
   const [to] = shards.toSorted((a, b) => riskOf(b) - riskOf(a) || riskAfterSwap(a) - riskAfterSwap(b));

@@ -1,20 +1,25 @@
-// Moves replicas until every shard survives the loss of any one domain, or until no move helps.
-// A shard takes a spare server, or takes a needed one and replaces it. Boundary: the masters stay.
+// Moves replicas in a draft, greedily, until every shard survives the loss of any one domain or no move
+// helps. A shard takes a spare server, or takes one that another shard needs and replaces it.
+// Boundary: the masters do not change.
 import { groupBy } from './domains';
 import { reshape } from './reshape';
 import { harmOf, move, without } from './shards';
 import type { FixDraft, DraftNode, DraftShard } from './shards';
 
+/** A replica or idle server that could move to another shard, and how much that would harm its own. */
 interface Offer {
   readonly node: DraftNode;
-  /** Null for an idle server. */
+  /** The shard that the server is in now, or null for an idle server. */
   readonly from: DraftShard | null;
   readonly harm: number;
-  /** Offers of one kind are interchangeable. */
+  /** A key that is equal for interchangeable candidates. */
   readonly kind: string;
 }
 
-/** Servers in one domain do the same for a shard, so a few from different domains stand for all. */
+/**
+ * From how many domains candidates are tried. Servers in one domain do the same for a shard, so a few
+ * represent all.
+ */
 const KINDS = 4;
 
 type Moves = readonly (readonly [Offer, to: DraftShard])[];
@@ -32,7 +37,7 @@ export function spreadReplicas(draft: FixDraft): void {
   const isAtRisk = ({ master, replicas }: DraftShard): boolean => draft.risk(master, replicas) > 0;
   for (let hasMoved = true; hasMoved;) {
     hasMoved = false;
-    // What has not helped one shard does not help a like one in the same round.
+    // If nothing has helped one shard, skip similar shards in this round.
     const helpless = new Set<string>();
     // The domain with the most shards at risk chooses first: its shards cannot help each other.
     const groups = [...groupBy(draft.shards.filter(isAtRisk), ({ master }) => master.top).values()];
@@ -59,7 +64,7 @@ export function spreadReplicas(draft: FixDraft): void {
 const shapeOf = ({ master, replicas }: DraftShard): string =>
   [master, ...replicas].map(({ top }) => top?.index).join();
 
-/** One or two moves that lower the risk of the whole cluster. */
+/** Returns one or two moves that help `shard` and lower the risk of the whole cluster, or none. */
 function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): Moves {
   const { risk } = draft;
   const { master, replicas } = shard;
@@ -100,7 +105,7 @@ function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): 
 const oneOfEachKind = (offers: readonly Offer[]): readonly Offer[] =>
   [...groupBy(offers, ({ node }) => node.top).values()].slice(0, KINDS).flatMap((kind) => kind.slice(0, 2));
 
-/** The first with the highest score, if that is above 0. */
+/** Returns the first item with the highest score, or undefined if no score is above 0. */
 function best<Item>(items: readonly Item[], scoreOf: (item: Item) => number): Item | undefined {
   let found: Item | undefined;
   let highest = 0;

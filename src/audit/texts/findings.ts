@@ -1,5 +1,5 @@
-// The shape of a language's texts for what is wrong with a deployment.
-// Boundary: audit/findings says what is wrong, and audit/advice what to do. Here are only the words.
+// The types of a language's texts for findings and fixes, and the functions that assemble a finding's text.
+// Boundary: audit/findings says what is wrong, and audit/advice what to do. This folder only has the wording.
 import type { Audit } from '../verdict';
 import type { Fix, FixStep, Missing } from '../fix';
 import type { Symptom } from '../read/symptomTypes';
@@ -13,51 +13,51 @@ import { sentences } from '../../i18n/sentences';
 export interface Description {
   /** One short sentence with the names of the servers. */
   readonly title: string;
-  /** What it costs, now or at the next fault. */
+  /** What the problem costs, now or at the next fault. */
   readonly cost: string;
-  /** The rule of Redis behind it. */
+  /** The Redis rule that explains the problem. */
   readonly rule: string;
 }
 
 export interface FindingText extends Description {
-  /** What to do, above the commands if there are any. */
+  /** What to do. It is shown above the commands, if there are any. */
   readonly todo: string;
 }
 
 export interface FixTexts {
   readonly heading: string;
-  /** The button that plans it. */
+  /** The label of the button that plans the fix. */
   readonly find: string;
   readonly before: string;
   readonly after: string;
-  /** The button that saves its script. */
+  /** The label of the button that saves the fix's script. */
   readonly script: string;
-  /** What it achieves, or why nothing is planned. */
+  /** Says what the fix achieves, or why nothing is planned. */
   readonly summary: (fix: Fix) => string;
-  /** What a command does. `FindingTexts.where` says where it is typed. */
+  /** Says what a command does. `FindingTexts.where` says where it is typed. */
   readonly step: (step: FixStep) => string;
   readonly missing: (missing: Missing) => string;
-  /** Below the steps, if `pausesMigration`. */
+  /** The note below the steps of a fix with `pausesMigration`. */
   readonly migration: string;
-  /** In place of the summary of a needless fix, where trials have made a loss fatal. */
+  /** The text that replaces the summary of a needless fix, if trials have shown a loss to be fatal. */
   readonly byTrials: string;
-  /** Above the losses in `fatal`. */
+  /** The heading above the losses in the fix's `fatal`. */
   readonly stillFatal: string;
 }
 
 export interface FindingTexts {
   readonly heading: (count: number) => string;
-  /** Only where every host and zone is known: `noFindingsText` chooses. */
+  /** The text for no findings, if every host and zone is known. `noFindingsText` chooses it. */
   readonly none: string;
   readonly noneUnplaced: (unknown: 'hosts' | 'zones' | 'both') => string;
   readonly fix: FixTexts;
   readonly severities: Readonly<Record<Urgency, string>>;
-  /** Where a command is typed. */
+  /** Says where a command is typed. */
   readonly where: (step: CommandStep) => string;
   readonly cost: string;
   readonly rule: string;
   readonly todo: string;
-  /** Each remedy fits what was read, and changes it. */
+  /** The reminder to paste the output again after each remedy, since the others fit only what was read. */
   readonly readAgain: string;
   readonly say: (steps: Steps) => string;
   readonly of: {
@@ -71,7 +71,7 @@ export type SymptomRows = Readonly<
   Record<ReturnType<typeof caseOf>, (symptom: Symptom, cli: Cli) => readonly [shown: string, todo: string]>
 >;
 
-/** Turns steps into one paragraph, with the rows of a language. */
+/** Returns a function that turns advice steps into one paragraph, using a language's table of texts. */
 export const sayWith =
   (rows: RowsOf) =>
   (steps: Steps): string =>
@@ -88,7 +88,10 @@ const rowOf = <Type extends FindingType>(
   finding: Finding<Type>,
 ): Description & { readonly todo?: string } => texts.of[finding.type](finding);
 
-/** `afterwards` is read below the commands, so that they stay in sight. */
+/**
+ * Returns a finding's texts with its advice in two pieces. `todo` is shown above the commands and
+ * `afterwards` below them, so that the commands stay in view.
+ */
 export function findingParts(
   texts: FindingTexts,
   finding: Finding,
@@ -102,16 +105,19 @@ export function findingParts(
   };
 }
 
-/** With all that is to do in one paragraph. */
+/** Returns a finding's texts with all of its advice in one paragraph. */
 export function findingText(texts: FindingTexts, finding: Finding): FindingText {
   const { afterwards, ...text } = findingParts(texts, finding);
   return afterwards ? { ...text, todo: `${text.todo} ${afterwards}` } : text;
 }
 
-/** A part of a language's `of`. */
+/** Some rows of a language's table of finding texts (`FindingTexts.of`). */
 export type FindingRows = Partial<FindingTexts['of']>;
 
-/** For an empty list. `isPlaced` is that of the audit. */
+/**
+ * Returns the text for an empty list of findings. Given the audit's `isPlaced`, it warns if hosts or zones
+ * are unknown.
+ */
 export function noFindingsText(texts: FindingTexts, { hosts, zones }: Audit['isPlaced']): string {
   if (hosts && zones) return texts.none;
   return texts.noneUnplaced(hosts ? 'zones' : zones ? 'hosts' : 'both');

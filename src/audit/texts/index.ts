@@ -1,4 +1,5 @@
-// The audit's texts in each language. They are loaded with the audit, so the playground's catalogue does not have them.
+// The audit's texts in each language. They are lazy-loaded with the audit, so the playground's catalogue does
+// not have them.
 import type { Language } from '../../i18n';
 import { findings } from './en/findings';
 import { report } from './en/report';

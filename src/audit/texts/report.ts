@@ -1,9 +1,9 @@
-// The shape of a language's texts for the report about a deployment.
+// The type of a language's texts for the audit's report about a deployment.
 import type { LossEnd } from '../trials/result';
 import type { Urgency } from '../advice/findings';
 
 export interface ReportTexts {
-  /** As `lang` of HTML. */
+  /** The language's code, for the `lang` attribute in HTML. */
   readonly language: string;
   readonly findings: (count: number) => string;
   readonly severities: Readonly<Record<Urgency, string>>;

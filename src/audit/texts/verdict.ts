@@ -1,69 +1,80 @@
-// The shape of a language's sentences about a pasted deployment: the verdict, the losses, and what had to be assumed.
-// The page, the report and `hashslot audit` say the same ones.
+// The types of a language's sentences about a pasted deployment (the verdict, the losses and the
+// assumptions), and helpers that all languages share. The page, the report and `hashslot audit` use the same
+// sentences.
 import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, AuditVerdict } from '../verdict';
 import type { LossEnd, LossResult, RestartResult } from '../trials/result';
 import type { Summary } from '../../runs/study/summary';
 import type { IgnoredFact } from '../read';
 
 export interface VerdictSentences {
-  /** Without a full stop. */
+  /** The headline, without a full stop. */
   readonly title: string;
-  /** The reason, and whether it rests on a guess. */
+  /** The reason, and whether it depends on a guess. */
   readonly line: string;
 }
 
 export interface VerdictTexts {
-  /** `verdict` may know more than `audit.verdict`; `summary` then has the runs of its loss. */
+  /**
+   * Returns the verdict's sentences. Pass `verdict` if trials have changed `audit.verdict`, with the
+   * `summary` of its loss's runs.
+   */
   readonly verdict: (audit: Audit, verdict?: AuditVerdict, summary?: Summary | null) => VerdictSentences;
-  /** What the rules, or stuck trials, say of the first case of a loss, without a full stop. */
+  /**
+   * Says what the rules, or trials that stayed down, show for the first case of a loss. It has no full stop.
+   */
   readonly ifLost: (audit: Audit, loss: Loss, summary?: Summary | null) => string;
-  /** What cannot be judged because hosts or zones are unknown. '' if all are known. */
+  /** Says what cannot be judged because hosts or zones are unknown, or '' if all are known. */
   readonly unplaced: (audit: Audit) => string;
-  /** What a person can do about the present state. '' if it serves. */
+  /** Says what an operator can do about the current state, or '' if the deployment serves. */
   readonly remedyNow: (audit: Audit) => string;
-  /** That the losses leave out what the verdict names. '' if they do not. */
+  /** Warns that the losses leave out the trouble that the verdict names, or returns '' if they do not. */
   readonly lossesCaveat: (audit: Audit) => string;
-  /** One sentence for a person who plays on from the verdict. */
+  /** Says in one sentence what the simulation leaves out, for a user who plays on from the verdict. */
   readonly unsimulated: (facts: readonly Unsimulated[]) => string;
-  /** By the rules of Redis 7.0. */
+  /** Says whose rules were used, such as "By the rules of Redis 7.0". */
   readonly rules: (versions: string) => string;
-  /** The first case of a loss, as a noun: zone a. */
+  /** Names the first case of a loss as a noun, such as "zone a". */
   readonly lost: (loss: Loss) => string;
 }
 
 export interface LossTexts {
-  /** The heading of a row: Lose zone a. */
-  /** If several losses of `among` would have this name, it also says which one this is. */
+  /**
+   * Returns the heading of a row, such as "Lose zone a". If several losses in `among` would have this name,
+   * it also says which one this is.
+   */
   readonly lossName: (loss: Loss, fault?: Fault, among?: readonly Loss[]) => string;
-  /** What happens then. It holds for every case of the loss. */
+  /** Says what happens after a loss. It holds for every case of the loss. */
   readonly result: (audit: Audit, result: LossResult) => string;
-  /** The rule that decides the first case. */
+  /** Explains the rule that decides the first case of a loss. */
   readonly reason: (audit: Audit, loss: Loss) => string;
-  /** What an operator has to do then. */
+  /** Says what an operator has to do after a loss. */
   readonly remedy: (audit: Audit, result: LossResult) => string;
   readonly restartName: (result: Pick<RestartResult, 'failoverFirst'>) => string;
   readonly restartResult: (result: RestartResult) => string;
-  /** Whose rules, how many runs, and the load that lost writes depend on. */
+  /** Says what a result is based on: whose rules, how many runs, and the load that lost writes depend on. */
   readonly basis: (model: Model, result: LossResult | RestartResult) => string;
-  /** Real servers under load need a second election more often. */
+  /** The caveat that real servers under load need a second election more often. */
   readonly splitVotes: string;
-  /** Severity without colour. */
+  /** The label of each outcome of a loss, so that colour is not the only sign of severity. */
   readonly endings: Readonly<Record<LossEnd, string>>;
 }
 
 export interface AssumptionTexts {
-  /** What is assumed, as a sentence with the value. */
+  /** Says what is assumed, as a sentence with the value. */
   readonly assumption: (assumption: Assumption) => string;
-  /** One line for each kind of fact. */
+  /** Lists the facts that the model does not use, with one line for each kind. */
   readonly ignored: (facts: readonly IgnoredFact[]) => readonly string[];
-  /** `place` names the line of a refused file, if its number is not enough. */
+  /** Says why there is no model. `place` names the line of a refused file, if its number is not enough. */
   readonly noModel: (refusal: NoModel, place?: string) => string;
 }
 
-/** Names that are ports or ends of addresses do not read as names. */
+/** Whether all names are only digits and dashes, such as ports. Those do not read as names in a sentence. */
 export const areNumbers = (names: readonly string[]): boolean => names.every((name) => /^[\d-]+$/.test(name));
 
-/** A loss of data takes the headline from “survives”. Other verdicts keep theirs, and the line goes on with it. */
+/**
+ * Adds a warning about lost data to a verdict's sentences. It replaces the headline of a `survives` verdict.
+ * Other verdicts keep their headline, and the warning is appended to the line.
+ */
 export function withDataLoss(
   { title, line }: VerdictSentences,
   { type }: AuditVerdict,
@@ -74,18 +85,20 @@ export function withDataLoss(
   return { title, line: `${line} ${loss.title}. ${loss.line}` };
 }
 
-/** What is wrong now takes the headline, and the line goes on with what might fail. */
+/**
+ * Makes current `trouble`, if there is any, the headline of a verdict. The old headline moves into the line.
+ */
 export const withTroubleFirst = (said: VerdictSentences, trouble: string | false): VerdictSentences =>
   trouble ? { title: trouble, line: `${said.title}. ${said.line}` } : said;
 
-/** µs as seconds: tenths below ten, and never 0 for a time that is not. */
+/** Formats µs as seconds, with tenths below ten. A time above 0 is never rounded to 0. */
 export function roundedSeconds(us: number): string {
   const value = us / 1_000_000;
   if (value > 0 && value < 0.1) return String(Number(value.toPrecision(1)));
   return String(value < 10 ? Math.round(value * 10) / 10 : Math.round(value));
 }
 
-/** The names of each kind of fact, in the order in which the kinds first appear. */
+/** Groups the names of ignored facts by kind, in the order in which the kinds first appear. */
 export function byKind(facts: readonly IgnoredFact[]): readonly (readonly [IgnoredFact['what'], string[]])[] {
   const kinds = [...new Set(facts.map(({ what }) => what))];
   return kinds.map((kind) => [
@@ -94,14 +107,14 @@ export function byKind(facts: readonly IgnoredFact[]): readonly (readonly [Ignor
   ]);
 }
 
-/** The losses that have the name of this one, itself too. */
+/** Returns the losses in `among` that have the same kind and name as this one, including itself. */
 export const namesakesOf = (
   loss: Loss,
   among: readonly Loss[],
   nameOf: (loss: Loss) => string,
 ): readonly Loss[] => among.filter((other) => other.of === loss.of && nameOf(other) === nameOf(loss));
 
-/** Whether the loss is one process with the name of a host that has a row of its own. */
+/** Whether the loss is of a single server that has the same name as a host with its own row. */
 export const isNamedLikeHost = ({ of, cases }: Loss, among: readonly Loss[]): boolean =>
   (of === 'master' || of === 'replica') &&
   cases.length <= 2 &&
@@ -110,6 +123,6 @@ export const isNamedLikeHost = ({ of, cases }: Loss, among: readonly Loss[]): bo
       other.of === 'host' && other.cases.some(({ domain }) => cases.some(({ names }) => names[0] === domain)),
   );
 
-/** Whether what runs on its hosts tells it from its namesakes. */
+/** Whether the roles on a lost host distinguish this loss from the others with the same name. */
 export const differsByRoles = ({ of, roles }: Loss, namesakes: readonly Loss[]): boolean =>
   of === 'host' && namesakes.filter((other) => other.roles.join() === roles.join()).length === 1;

@@ -1,10 +1,14 @@
-// The shape of a language's texts for the panel about a person's own cluster. verdict.ts has the sentences about it.
+// The type of a language's texts for the audit's panel, in which users paste their own cluster. verdict.ts
+// has the sentences about the deployment.
 import type { Fault, Loss, Model } from '../verdict';
 import type { ServersKey } from '../verdict/assumptions';
 import type { NoTopology, UnreadReason } from '../read';
 import type { AssumptionTexts, LossTexts, VerdictTexts } from './verdict';
 
-/** What a text did to the one before. updated: it has superseded older output. alone: it was chosen instead of both. */
+/**
+ * How a new paste has affected the earlier one. With `updated`, it has replaced older output. With `alone`,
+ * the user chose it instead of both.
+ */
 export type PasteEffect = 'added' | 'updated' | 'edited' | 'replaced' | 'alone';
 
 export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
@@ -16,9 +20,9 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly example: string;
   readonly file: string;
   readonly nothing: (refusal: NoTopology) => string;
-  /** 6 servers from your CLUSTER NODES, judged by the rules of Redis 7.0. */
+  /** Says what was read, such as "6 servers from your CLUSTER NODES, judged by the rules of Redis 7.0". */
   readonly from: (servers: number, model: Pick<Model, 'config' | 'topology'>) => string;
-  /** Asked where no text gives it. */
+  /** The question for the version, if no pasted output gives it. */
   readonly whichVersion: string;
   readonly notKept: string;
   readonly another: string;
@@ -36,12 +40,12 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   /** The two lines in the middle of the ring. */
   readonly centre: (loss: Loss, fault: Fault) => { readonly title: string; readonly line: string };
   readonly present: { readonly title: string; readonly line: string };
-  /** On the stage, for a process that does not answer and for a link that does not work. */
+  /** The labels on the stage for a process that does not answer, and for a link that does not work. */
   readonly symptoms: { readonly silent: string; readonly unlinked: string };
   readonly back: string;
-  /** The row of a deployment that does not serve now. */
+  /** The heading of the row for a deployment that does not serve now. */
   readonly now: string;
-  /** Instead of the other rows. */
+  /** The text that replaces the other rows during an outage. */
   readonly noRows: string;
   readonly how: string;
   readonly faults: Readonly<Record<Fault, string>>;
@@ -63,19 +67,19 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly both: string;
   readonly running: (done: number, wanted: number) => string;
   readonly stop: string;
-  /** Above the dots that stand for runs. */
+  /** The caption above the dots, each of which is a run. */
   readonly outages: string;
-  /** Below the dots of runs that did not recover. */
+  /** The label below the dots of runs that did not recover. */
   readonly never: string;
 
-  /** Servers to lose together, by hand. */
+  /** The label for choosing servers to lose together. */
   readonly choose: string;
   readonly change: string;
   readonly changeHelp: string;
   readonly timeout: (setting: string) => string;
   readonly then: string;
 
-  /** What one takes along. */
+  /** The texts of the tab with the downloads: the report, compose.yaml and the transcript. */
   readonly home: {
     readonly report: string;
     readonly html: string;
@@ -84,14 +88,14 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
     readonly transcript: string;
     readonly save: string;
     readonly hidden: string;
-    /** Beside a button that saves the report. */
+    /** The note beside a save button that the report has real names and addresses. */
     readonly named: string;
   };
 
-  /** Before the assumptions that decide the verdict. */
+  /** The label before the assumptions that decide the verdict. */
   readonly assumed: string;
   readonly guessed: string;
-  /** Before the commands that would tell. */
+  /** The label before the commands whose output would settle them. */
   readonly toBeSure: string;
   readonly more: string;
   readonly moreLead: string;
@@ -103,10 +107,10 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
     readonly undo: string;
   };
   readonly cancel: string;
-  /** The fold with all of them. */
+  /** The summary of the collapsed list of all assumptions. */
   readonly assumptions: (count: number) => string;
   readonly notUsed: string;
-  /** What a tick beside a server means. */
+  /** What a ticked checkbox beside a server means, for each kind of assumption. */
   readonly ticked: Readonly<Record<ServersKey, string>>;
   readonly yes: string;
   readonly no: string;

@@ -1,19 +1,29 @@
-// What the pasted texts leave open, the value that is used instead, and the command that would tell.
-// Boundary: types, and the list that grows while a model is built. The words are in audit/texts.
+// Collects the assumptions of a model. Each is a gap in the pasted output, with the value that is used
+// instead and the command that would fill it.
+// Boundary: has the types, and the list that grows while a model is built. The texts are in audit/texts.
 import { parseRelease } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Topology } from '../read';
 import type { VersionSign } from '../read/topology';
 import type { CommandStep } from './step';
 
-/** A person's own values, by the key of an assumption. `host:NAME` and `zone:NAME` place one server; '' means unknown. */
+/**
+ * The user's own values for assumptions, by key. `host:NAME` and `zone:NAME` place one server, and '' means
+ * unknown.
+ */
 export type Answers = Readonly<Record<string, string>>;
 
-/** Each of these has a list of names as its value, with commas between them. */
+/** The keys of the assumptions whose value is a comma-separated list of servers. */
 export type ServersKey =
-  /** Flagged `fail?`, `s_down` or `disconnected` by the one server that was asked. The listed ones are dead. */
+  /**
+   * Servers flagged `fail?`, `s_down` or `disconnected` by the one server that was asked. The listed ones are
+   * dead.
+   */
   | 'suspected'
-  /** No text shows them as down, but it may be too old or have no flag for that. The listed ones are dead. */
+  /**
+   * Servers not shown as down, though the output may be too old or have no flag for that. The listed ones are
+   * dead.
+   */
   | 'down'
   /** Replicas that have not replaced their dead master, or have just lost their link. The listed ones never will: their data is too old. */
   | 'stuck'
@@ -23,7 +33,9 @@ export type ServersKey =
   | 'not-watching'
   /** Running sentinels that may be newer than the dead ones, or have been reset. The listed ones do not count the dead. */
   | 'not-counting'
-  /** The format has no `nofailover` flag or priority. The listed ones may not be promoted. */
+  /**
+   * Replicas for which the output has no `nofailover` flag or priority. The listed ones may not be promoted.
+   */
   | 'no-failover';
 
 export type SettingKey =
@@ -42,10 +54,12 @@ export type AssumptionKey =
   | SettingKey
   /** Whether a server that restarts has its data: yes or no. */
   | 'persistence'
-  /** How many there are, where no text lists them all. */
+  /** The number of replicas or sentinels, if no output lists them all. */
   | 'replicas'
   | 'sentinels'
-  /** Of trials: requests a second, half of them writes; how far replicas are behind; how long a restart takes. */
+  /**
+   * The load in trials: requests a second (half of them writes), replica lag, and the duration of a restart.
+   */
   | 'rate'
   | 'lag-ms'
   | 'restart-ms'
@@ -55,67 +69,98 @@ export type AssumptionKey =
   | 'zones'
   /** `names` printed no settings, and get those of the others. */
   | 'same-settings'
-  /** The sentinels differ in quorum or down-after-milliseconds, and one whose own is unknown has the highest. */
+  /**
+   * The sentinels differ in quorum or down-after-milliseconds, and one whose own value is unknown has the
+   * highest.
+   */
   | 'same-sentinels'
-  /** The format leaves out servers that are down. There are no others, and the slots and masters of `names` are inferred. */
+  /**
+   * The output's format leaves out servers that are down. It is assumed that there are no others, and the
+   * slots and masters of `names` are inferred.
+   */
   | 'unlisted'
-  /** `names` have refused a connection, and are replicas that the sentinels count and no text lists. */
+  /**
+   * `names` have refused a connection. They are assumed to be the replicas that the sentinels count but no
+   * output lists.
+   */
   | 'refused'
-  /** What is missing or damaged in the text changes nothing. The value is the kind of symptom that shows the gap, or `damaged`. */
+  /**
+   * Missing or damaged lines of the output change nothing. The value is the kind of symptom that shows the
+   * gap, or `damaged`.
+   */
   | 'complete'
-  /** The value lists settings that the model does not use, and that can stop service or a failover. They do not. */
+  /**
+   * The settings that the value lists do no harm. The model does not use them, but they could stop the
+   * service or a failover.
+   */
   | 'harmless'
-  /** nodes.conf is as the cluster is now. A replica that moves to another master does not save it at once. */
+  /** nodes.conf is up to date. A replica that moves to another master does not save it at once. */
   | 'saved'
-  /** Outputs that were pasted before the latest text still hold. The value names them. */
+  /** Outputs that were pasted before the latest one still hold. The value names them. */
   | 'earlier'
   /** Pods that have got new addresses since their table was pasted are still on the same nodes. */
   | 'moved-pods'
-  /** The value is a dead master that only the model has. It stands in for the lost target of a move: `names`, if a text lists it. */
+  /**
+   * The value is a dead master that exists only in the model. It replaces the lost target of a move, which is
+   * in `names` if an output lists it.
+   */
   | 'stand-in'
-  /** No slot is being moved, other than those in the text. */
+  /** No slot is being moved, other than those in the output. */
   | 'open-slots'
-  /** The format has no config epochs, or equal ones, so they are numbered. */
+  /** The output has no config epochs, or equal ones, so the model numbers them. */
   | 'epochs'
-  /** The version of `names`, or of all servers, where no text gives their release. */
+  /** The version of `names`, or of all servers, if no output gives their release. */
   | 'version'
-  /** The same of masters with an older replica that is empty and has no link, as after a copy that it could not read. */
+  /**
+   * The version of masters with an older replica that is empty and has no link, as after a copy that it could
+   * not read.
+   */
   | 'master-version'
   /** The value lists releases that are not simulated. They follow the nearest `rules`. */
   | 'release';
 
-/** How a person can change the value. `servers`: any of `names`. `none`: only by pasting more. */
+/**
+ * The kind of input with which the user can change an assumed value. `servers` is a choice among `names`.
+ * With `none`, only pasting more output changes it.
+ */
 export type AnswerInput =
   | { readonly type: 'servers' | 'yesNo' | 'version' | 'pattern' | 'none' }
   | { readonly type: 'number'; readonly min: number; readonly max: number };
 
+/** A value that the model uses because the pasted output does not give it. */
 export interface Assumption {
   readonly key: AssumptionKey;
   readonly value: string;
   readonly input: AnswerInput;
-  /** The servers that it is about; empty if it is about all. */
+  /** The servers that the assumption is about. It is empty if it is about all. */
   readonly names: readonly string[];
-  /** The value is a person's own. */
+  /** Whether the value is the user's own answer. */
   readonly isAnswered: boolean;
-  /** The text shows that something is wrong here, or leaves out servers, and no usual value stands in for the facts. */
+  /**
+   * Whether the value is a guess: the output shows trouble here or leaves out servers, and no default can
+   * replace the facts.
+   */
   readonly isGuess: boolean;
-  /** The output that was asked for is there, and does not tell. */
+  /** Set if the output that would be requested is already there, and does not fill the gap. */
   readonly isUntold?: true;
-  /** Of `version`: what speaks for the value, if anything does. */
+  /** The evidence for an assumed `version`, if there is any. */
   readonly by?: VersionSign['by'] | 'others' | 'someOthers';
-  /** Of `version`: the running ones among `names` that copy a master or are copied. Their versions may differ unseen. */
+  /**
+   * The running servers among `names` that replicate or have replicas, for an assumed `version`. Their
+   * versions may differ unnoticed.
+   */
   readonly unasked?: readonly string[];
-  /** Those of `names` about which the text leaves no doubt. */
+  /** Those of `names` about which the output leaves no doubt. */
   readonly shown?: readonly string[];
-  /** Of `release`: for each one in the value. */
+  /** The simulated version that is used for each release in the value of `release`. */
   readonly rules?: readonly Version[];
-  /** Other likely values. If one of them changes the verdict, the gap decides it. */
+  /** Other likely values. If one of them changes the verdict, the assumption counts as deciding. */
   readonly alternatives: readonly string[];
   /** The command whose output fills the gap. `on` is null for any server, or for a shell. */
   readonly ask: CommandStep | null;
 }
 
-/** An answer that is not valid, or that no assumption has the key of. */
+/** A user's answer that was not used, because its value is invalid or no assumption has its key. */
 export interface WrongAnswer {
   readonly key: string;
   readonly value: string;
@@ -125,9 +170,14 @@ export interface WrongAnswer {
 type Gap = Pick<Assumption, 'key' | 'value'> & Partial<Omit<Assumption, 'isAnswered'>>;
 
 export interface Assumptions {
-  /** Lists a gap, and returns the value to use. */
+  /**
+   * Records a gap, and returns the value to use: the user's answer if it is valid, or else the assumed value.
+   */
   assume(gap: Gap): string;
-  /** The same for a choice among servers. Without any to choose from, there is no gap. */
+  /**
+   * Records a gap whose value is a choice among servers, and returns the chosen ones. Without any to choose
+   * from, it records nothing.
+   */
   assumeServers(
     gap: Gap & { readonly key: ServersKey; readonly names: readonly string[] },
   ): readonly string[];
@@ -187,7 +237,10 @@ function accepts({ input, names }: Assumption, value: string): boolean {
   }
 }
 
-/** Nobody can tell anything about a server that only the model has. */
+/**
+ * Removes the model's stand-in server from the assumptions. It exists only in the model, so the user cannot
+ * answer anything about it.
+ */
 export const withoutStandIn = (all: readonly Assumption[], standIn?: string): readonly Assumption[] =>
   all.flatMap((one) => {
     const names = one.names.filter((name) => name !== standIn);
@@ -196,12 +249,16 @@ export const withoutStandIn = (all: readonly Assumption[], standIn?: string): re
     return names.length > 0 ? { ...one, names, ask } : [];
   });
 
+/** Returns a command step for a command line, to be run on the server `on`. */
 export const command = (line: string, on: string | null = null): CommandStep => ({
   on,
   argv: line.split(' '),
 });
 
-/** Slots without an owner may only seem so: the text is a saved file, leaves out dead servers, or is of a node that is joining. */
+/**
+ * Whether slots that seem unowned may have owners after all: the output is a saved file, is incomplete,
+ * leaves out dead servers, or comes from a node that is joining.
+ */
 export const mayHaveOwners = (model: {
   readonly assumptions: readonly Assumption[];
   readonly topology: Topology;

@@ -1,5 +1,6 @@
-// The verdict on a model: how it is now, else the smallest loss that stops it; and the gaps that could change that.
-// Boundary: rules only, so it is there at once. scenarios.ts plans the trials that measure the rest.
+// Computes the verdict on a model: what is wrong now, or else the smallest loss that would stop the
+// deployment. It also finds the assumptions that could change the verdict.
+// Boundary: uses only rules, so the result is immediate. scenarios.ts plans the trials that measure the rest.
 import type { ManagedService, Symptom } from '../read';
 import type { CommandStep } from './step';
 import { isStaleView } from '../read/symptomTypes';
@@ -16,39 +17,51 @@ import { emptiedByRestart } from './scenarios';
 import { failoverUnderWay, lastCopyIn, promotionIn, symptomIn } from './symptoms';
 
 export type AuditVerdict =
-  /** Some keys cannot be written, and that lasts until a person acts. */
+  /** Some keys cannot be written, and that lasts until an operator acts. */
   | { readonly type: 'downNow'; readonly ruling: Ruling }
   /** Some keys cannot be written, and a replica should end that by itself. */
   | { readonly type: 'failingOver'; readonly ruling: Ruling }
-  /** A server says that it does not serve, and the other texts do not show why. */
+  /** A server reports that it does not serve, and the rest of the output does not show why. */
   | { readonly type: 'reportedDown'; readonly symptom: Symptom }
-  /** Something else is wrong that the model does not have, so how it is now cannot be judged. */
+  /** Something is wrong that the model does not cover, so the current state cannot be judged. */
   | { readonly type: 'unexplained'; readonly symptom: Symptom }
   /** The master runs, and the sentinels flag it as down. */
   | { readonly type: 'unreached'; readonly ruling: Ruling }
   /** Two masters take writes for the same keys. */
   | { readonly type: 'twoMasters'; readonly masters: readonly string[] }
-  /** The provider replaces masters by rules of its own. */
+  /** The deployment is a managed service, whose provider replaces masters by its own rules. */
   | { readonly type: 'managed'; readonly service: ManagedService }
-  /** The smallest loss that stops it. A pair only if no server, host or zone does. */
+  /**
+   * `loss` is the smallest loss that stops the deployment. It is a pair only if no server, host or zone does.
+   */
   | { readonly type: 'fatal'; readonly loss: Loss }
-  /** No server, known host, known zone or pair of servers stops it. */
+  /** No server, known host, known zone or pair of servers stops the deployment. */
   | { readonly type: 'survives' };
 
+/** The result of auditing a model by the rules. `now` is the ruling on its current state. */
 export interface Audit {
   readonly model: Model;
   readonly layout: Layout;
   readonly now: Ruling;
   readonly verdict: AuditVerdict;
-  /** Empty while it is down until a person acts: every loss would end the same way. */
+  /**
+   * The losses that were examined. It is empty during a lasting outage, since every loss would end the same
+   * way.
+   */
   readonly losses: readonly Loss[];
-  /** Masters that lose all their data in a rolling restart. Empty unless it serves, and by the rules of Redis. */
+  /**
+   * The masters that would lose all their data in a rolling restart. It is empty during an outage, and for a
+   * managed service.
+   */
   readonly emptied: readonly string[];
   /** Whether every process has a known host, and a known zone. If not, no verdict is an all-clear. */
   readonly isPlaced: { readonly hosts: boolean; readonly zones: boolean };
-  /** Unanswered assumptions with a likely other value that changes the verdict, and guesses that only a text can replace. Guesses come first. */
+  /**
+   * The assumptions that could change the verdict: unanswered ones with a likely other value that does, and
+   * guesses that only more output can replace. Guesses come first.
+   */
   readonly deciding: readonly Assumption[];
-  /** The commands that fill these gaps, each once. */
+  /** The commands whose output would settle the deciding assumptions, without duplicates. */
   readonly asks: readonly CommandStep[];
 }
 
@@ -76,7 +89,10 @@ export function auditOf(model: Model): Audit {
   return { model, layout, now, verdict, losses, emptied, isPlaced, deciding, asks: [...asks.values()] };
 }
 
-/** `isFatal` may know more than the rules: trials can show that a loss stays down. */
+/**
+ * Returns the verdict from the ruling on the current state (`now`) and the losses. Pass `isFatal` to add what
+ * trials have shown: a loss may stay down although the rules leave it open.
+ */
 export function verdictOf(
   { topology, config, dead, ignored }: Model,
   now: Ruling,
@@ -90,7 +106,7 @@ export function verdictOf(
   if (now.rule === 'open') return { type: 'failingOver', ruling: now };
   const down = symptomIn(topology, 'down');
   const doubt = symptomIn(topology, 'doubt');
-  // Without full coverage, such a master goes on serving its own slots.
+  // Without full coverage, a master with a stale view still serves its own slots.
   const mayServe = !config['cluster-require-full-coverage'] && topology.clusterState !== 'fail';
   if (down && isStaleView(down.kind) && mayServe) return { type: 'unexplained', symptom: down };
   if (down) return { type: 'reportedDown', symptom: down };
@@ -112,11 +128,17 @@ export function verdictOf(
   return loss ? { type: 'fatal', loss } : { type: 'survives' };
 }
 
-/** One event is likelier than two, however many servers it takes along. */
+/**
+ * Returns the sort key by which the smallest loss is chosen. A pair comes last, since one event is likelier
+ * than two, however many servers it takes down.
+ */
 const sizeOf = ({ of, roles }: Loss): number =>
   of === 'pair' ? Number.MAX_SAFE_INTEGER : 3 * roles.length + (of === 'zone' ? 2 : Number(of === 'host'));
 
-/** How it is now, and which servers, hosts and zones stop it, as one text. */
+/**
+ * Returns a string that encodes the current ruling and which servers, hosts and zones are fatal. It is used
+ * to test whether another assumed value changes the verdict.
+ */
 function fatalIn(layout: Layout): string {
   const now = judge(layout);
   if (stops(now)) return 'down';

@@ -1,4 +1,5 @@
-// The client that the machines of a deployment have. Boundary: rules write their commands for redis-cli, and `stepWithCli` renames it.
+// Chooses the client program for a deployment's commands: redis-cli or valkey-cli.
+// Boundary: the rules write their commands for redis-cli, and `stepWithCli` renames it.
 import type { Config } from '../../engine';
 import { traitsOf, versions } from '../../engine/versions';
 import type { Topology } from '../read';
@@ -7,7 +8,10 @@ import { releaseIn } from './releases';
 
 export const usualCli: Cli = 'redis-cli';
 
-/** Valkey 7.2 gets the rules of Redis, so the product in the text decides, unless the servers differ in it. */
+/**
+ * Returns redis-cli or valkey-cli for a deployment. Valkey 7.2 is simulated with Redis's rules, so the
+ * product in the pasted output decides, unless the servers differ in it.
+ */
 export function cliOf({ config, topology }: { readonly config: Config; readonly topology: Topology }): Cli {
   const told = topology.servers.flatMap(({ version }) => releaseIn(version) ?? []);
   const releases = told.length > 0 ? told : [releaseIn(topology.versionSign?.release ?? null)];

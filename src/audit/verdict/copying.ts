@@ -1,5 +1,6 @@
-// What keeps one server from making a full copy of another, as far as the texts show.
-// Source: rdb.c and replication.c of 7.0.15, and copies between real versions. Boundary: the script of a fix asks the servers too.
+// Finds what would keep one server from doing a full sync from another, as far as the pasted output shows.
+// Source: rdb.c and replication.c of 7.0.15, and syncs between real versions.
+// Boundary: the script of a fix checks the live servers too.
 import {
   FORK,
   canCopy,
@@ -14,13 +15,17 @@ import type { Server, Topology } from '../read';
 import { releaseIn } from './releases';
 
 /**
- * version: of the snapshot · unknownVersion: the same may hold, since the versions differ and one of the two is not known ·
- * masterauth: it is empty, and the master has a password · tls: tls-replication differs · memory: maxmemory.
+ * The reasons why a full sync can fail.
+ * `version`: the replica cannot read the master's snapshot.
+ * `unknownVersion`: that may be so, since the servers' versions differ and one of these two is unknown.
+ * `masterauth`: the replica has none, and the master has a password.
+ * `tls`: tls-replication differs.
+ * `memory`: the data does not fit into the replica's maxmemory.
  */
 const obstacles = ['version', 'unknownVersion', 'masterauth', 'tls', 'memory'] as const;
 export type Obstacle = (typeof obstacles)[number];
 
-/** Of a model. */
+/** The fields of a model from which the servers' versions are read. */
 interface Known {
   readonly topology: Topology;
   readonly assumptions: readonly {
@@ -31,7 +36,10 @@ interface Known {
   }[];
 }
 
-/** By its own text, or by the answer about the servers without one. */
+/**
+ * Returns a server's release from its own output, or else from the user's answer about servers without one.
+ * Returns null if it is unknown.
+ */
 function releaseOf({ assumptions }: Known, { name, version }: Server): Release | null {
   const own = assumptions.find(({ key, names }) => key === 'master-version' && names.includes(name));
   const answer = (own ? [own] : assumptions.filter(({ key }) => key === 'version')).find(
@@ -42,7 +50,10 @@ function releaseOf({ assumptions }: Known, { name, version }: Server): Release |
 
 const found = new WeakMap<Topology, readonly Release[]>();
 
-/** Each once. A plan asks for them at every step. */
+/**
+ * Returns the distinct releases of all servers. The reported ones are cached, since a plan asks at every
+ * step.
+ */
 function releasesIn(known: Known): readonly Release[] {
   const { topology } = known;
   const told = found.get(topology) ?? distinct(topology.servers.map(({ version }) => releaseIn(version)));
@@ -58,23 +69,29 @@ const distinct = (all: readonly (Release | null)[]): readonly Release[] => [
   ...new Map(all.flatMap((one) => (one ? [[`${one.product} ${one.number}`, one] as const] : []))).values(),
 ];
 
-/** As half way through an upgrade. */
+/** Whether the servers run different releases, as they do halfway through an upgrade. */
 export const isMixed = (known: Known): boolean => releasesIn(known).length > 1;
 
-/** From here on, Valkey has a format of its own. */
+/** The release number (9.0) from which Valkey has its own snapshot format. */
 const OWN_FORMAT = 900;
 
-/** The table knows the simulated releases. Of the others, any later one counts as unreadable, since each may change the format. */
+/**
+ * Whether the release `reader` can load a full sync from `writer`. The table of traits covers the simulated
+ * releases. For others, any later release counts as unreadable, since each may change the format.
+ */
 function canRead(reader: Release, writer: Release): boolean {
   const version = nearestVersion(writer);
   if (isSimulated(writer) && isSimulated(reader))
     return canCopy({ replica: nearestVersion(reader), master: version });
-  // R28. The format for older replicas is that of the fork.
+  // R28. A writer with a fallback sends older replicas the format from the time of Valkey's fork.
   if (isSimulated(writer) && traitsOf({ version }).fallbackRdbFormat !== null) return reader.number >= FORK;
   return readsOwnFormat(reader, writer);
 }
 
-/** R27. Whether it accepts the keys that MIGRATE sends, which has no format for older servers. */
+/**
+ * Whether `target` can read the keys that MIGRATE sends from `source` (R27). MIGRATE has no fallback format
+ * for older servers. It is true if a version is unknown.
+ */
 export function canRestore(known: Known, target: Server, source: Server): boolean {
   const reader = releaseOf(known, target);
   const writer = releaseOf(known, source);
@@ -84,7 +101,10 @@ export function canRestore(known: Known, target: Server, source: Server): boolea
     : readsOwnFormat(reader, writer);
 }
 
-/** A1. False for a release that the table does not know. */
+/**
+ * Whether the server's version has no atomic slot migration (A1). It is false if the release is unknown or
+ * not simulated.
+ */
 export function lacksAtomicMigration(known: Known, server: Server): boolean {
   const release = releaseOf(known, server);
   if (!release || !isSimulated(release)) return false;
@@ -98,7 +118,10 @@ function readsOwnFormat(reader: Release, writer: Release): boolean {
     : reader.number >= FORK && writer.number < OWN_FORMAT;
 }
 
-/** A server whose version is not known may have any of those that the others have. */
+/**
+ * Returns the version obstacle to a sync of `replica` from `master`, or null. A server whose version is
+ * unknown may have any of the others' versions.
+ */
 function versionObstacle(known: Known, replica: Server, master: Server): Obstacle | null {
   const reader = releaseOf(known, replica);
   const writer = releaseOf(known, master);
@@ -111,6 +134,7 @@ function versionObstacle(known: Known, replica: Server, master: Server): Obstacl
 export const isAboutVersion = (obstacle: Obstacle): obstacle is 'version' | 'unknownVersion' =>
   obstacle === 'version' || obstacle === 'unknownVersion';
 
+/** Returns every reason why a full sync of `replica` from `master` would fail. */
 export function obstaclesOf(known: Known, replica: Server, master: Server): readonly Obstacle[] {
   const { settings } = known.topology;
   const version = versionObstacle(known, replica, master);
@@ -123,7 +147,7 @@ export function obstaclesOf(known: Known, replica: Server, master: Server): read
     unknownVersion: version === 'unknownVersion',
     masterauth: Boolean(password) && of(replica, 'masterauth') === '',
     tls: tls.size > 1,
-    // A cache is always about full, and so is a replica with the same limit.
+    // A cache is always nearly full, so a replica with the same limit as its master is fine.
     memory: limitOf(replica) < Math.min(limitOf(master), master.usage?.memory ?? 0),
   };
   return obstacles.filter((obstacle) => holds[obstacle]);

@@ -1,5 +1,6 @@
-// What brings a healthy world into the pasted state.
-// Boundary: lines of a transcript. scenarios.ts adds the losses, and unsimulated.ts lists what is missing.
+// Generates the transcript lines that put a healthy simulated world into the pasted state: kills, cuts, open
+// slots and sentinel settings.
+// Boundary: scenarios.ts adds the losses, and unsimulated.ts lists what cannot be reproduced.
 import { isSentinelName } from '../../engine/names';
 import type { Abstention, Names } from '../read/topology';
 import { sentinelName } from './members';
@@ -7,11 +8,14 @@ import type { Model } from './model';
 
 export const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 
-/** The lines below a comment that says what they stand for. Nothing without lines. */
+/** Returns transcript lines with an explaining comment above them, or nothing if there are no lines. */
 export const explained = (comment: string, lines: Names): Names =>
   lines.length > 0 ? [`# ${comment}`, ...lines] : [];
 
-/** `later` are dead, but left running here. */
+/**
+ * Returns the transcript lines that reproduce a model's current faults. The servers in `later` are dead too,
+ * but are left running for the caller to kill.
+ */
 export function damageOf(model: Model, later: Names = []): Names {
   const { config, noAddress, unsynced, moves } = model;
   const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master ?? '';
@@ -54,10 +58,13 @@ export function damageOf(model: Model, later: Names = []): Names {
   ];
 }
 
-/** Replicas of a dead master that should have replaced it by now. */
+/** Returns the replicas that should have replaced their dead master by now, but have not. */
 export const barredIn = ({ stuck, overdue }: Model): Names => [...stuck, ...(overdue?.replicas ?? [])];
 
-/** Servers with an `unlinked=` that no text has. */
+/**
+ * Returns the servers whose link-down time (`unlinked=`) the model has made up, and not read from the pasted
+ * output.
+ */
 export function agedIn({ config, topology }: Model): Names {
   const printed = new Map(topology.servers.map(({ name, linkDownSeconds }) => [name, linkDownSeconds]));
   return config.servers
@@ -68,7 +75,7 @@ export function agedIn({ config, topology }: Model): Names {
     .map(({ name }) => name);
 }
 
-/** What the list of servers has in the place of something else. */
+/** Returns the transcript comments that say where the list of servers differs from the pasted output. */
 function remarksOn(model: Model): Names {
   const { config, topology, moves } = model;
   const roles = new Map(topology.servers.map(({ name, role }) => [name, role]));
@@ -91,13 +98,19 @@ function remarksOn(model: Model): Names {
 
 const ISOLATING: ReadonlySet<Abstention> = new Set(['tilt', 'alone', 'sharedId', 'unreached']);
 
-/** These watch the master and do not vote. TILT ends by itself, and sentinels soon meet, so a cut from the others stands in. */
+/**
+ * Returns the sentinels that watch the master but do not vote, and that the simulation cuts off from the
+ * others. The real causes would not last there: TILT ends by itself, and sentinels soon meet.
+ */
 export const isolatedIn = ({ topology, abstaining }: Model): Names =>
   topology.sentinels
     .flatMap(({ abstains }, index) => (abstains && ISOLATING.has(abstains) ? sentinelName(index) : []))
     .filter((name) => abstaining.includes(name));
 
-/** The side of a partition that is known. Where every view is cut off, no text says who reaches whom. */
+/**
+ * Returns the nodes on the cut-off side of a partition, or none if the sides are unknown. If every node's
+ * view is cut off, the output does not say which nodes reach which.
+ */
 export const cutOffIn = ({ partition }: Model): Names =>
   partition && !partition.isTotal && partition.addresses.length === 0 ? partition.cutOff : [];
 
@@ -133,7 +146,10 @@ function cutsOf(model: Model): Names {
   ];
 }
 
-/** E2. With a validity factor of 0, an old link does not keep them from standing. */
+/**
+ * Returns the stuck replicas with a validity factor of 0 (E2). A link that broke long ago does not bar them
+ * from an election, so they need a cut.
+ */
 const agelessIn = ({ config, stuck }: Model): Names =>
   config.servers
     .filter(({ name }) => config.deployment === 'cluster' && stuck.includes(name))

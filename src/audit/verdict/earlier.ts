@@ -1,15 +1,19 @@
-// What is assumed about outputs that were pasted before the latest text: that they still hold.
-// Boundary: topology/read/pastes/pastes.ts finds them.
+// Records the assumption that outputs which were pasted before the latest one still hold.
+// Boundary: audit/read finds these outputs.
 import type { SourceName, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 
-/** After a change it is a guess. The value names the outputs. */
+/**
+ * Records that the earlier outputs are assumed to hold, with their names as the value. It is a guess if a
+ * later output shows a change.
+ */
 export function assumeEarlier({ earlier, watched }: Topology, gaps: Assumptions): void {
   if (!earlier) return;
   const { sources, doubted, renewed, hasMovedPods, hasRecalledReplicas } = earlier;
   const name = watched?.name ?? 'NAME';
-  // Only these have one output for the whole deployment, which a new one is sure to supersede.
+  // Only these commands have one output for the whole deployment, so that a new one is sure to replace the
+  // old.
   const commands: Partial<Record<SourceName, string>> = {
     'CLUSTER NODES': 'CLUSTER NODES',
     'SENTINEL masters': 'SENTINEL masters',

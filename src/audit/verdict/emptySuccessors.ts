@@ -1,10 +1,14 @@
-// Masters without keys, while a stopped server may have them: an empty replica may have taken over (R27).
-// Boundary: the texts cannot tell that from a shard that never had keys.
+// Finds masters that have no keys while a stopped server may have them, because an empty replica may have
+// taken over (R27).
+// Boundary: the pasted output cannot distinguish that from a shard that never had keys.
 import type { Server } from '../read';
 import type { Layout } from './layout';
 import type { Model } from './model';
 
-/** Clients write to it at once, so a few keys count as none if half of the other masters have so many times more for each slot. */
+/**
+ * A master counts as empty if half of the others have this many times more keys per slot. Clients write to it
+ * at once, so it may have a few.
+ */
 const FEW = 20;
 
 function keysPerSlot({ usage, slots }: Server): number | undefined {
@@ -21,7 +25,10 @@ function isEmptied(master: Server, masters: readonly Server[]): boolean {
     : others.filter((other) => own * FEW < other).length * 2 >= others.length;
 }
 
-/** `stopped`: its own dead replicas, and in a cluster the dead masters without slots that are older than it. */
+/**
+ * Returns each running master that is nearly empty, with the `stopped` servers that may have its data. Those
+ * are its dead replicas and, in a cluster, the dead masters without slots that have a lower epoch.
+ */
 export function emptySuccessorsIn(
   { config, topology, dead }: Model,
   { serving, masterOf }: Layout,

@@ -1,5 +1,7 @@
-// What is damaged now: who is dead, which replicas cannot take over, which slots are being moved.
-// Source: the flags of CLUSTER NODES and of SENTINEL's replies. Boundary: judge.ts says what follows from it.
+// Works out a deployment's current faults: which processes are dead, which replicas cannot take over, and
+// which slots are being moved.
+// Source: the flags of CLUSTER NODES and of SENTINEL's replies.
+// Boundary: judge.ts decides what follows from them.
 import type { Names, Partition, Refusal, Server, SourceName, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
@@ -14,9 +16,11 @@ import { hasNoGoodReplica, usableSentinels } from './symptoms';
 export interface Health extends SentinelHealth {
   /** Servers and sentinels that do not run. */
   readonly stopped: Names;
-  /** What the rules count as lost: these, and the sentinels that run and do not vote. */
+  /**
+   * The processes that the rules count as lost: the stopped ones, and the sentinels that run but do not vote.
+   */
   readonly dead: Names;
-  /** Those of them that are flagged `noaddr`: no node pings them, so none is ever marked as failed. */
+  /** The dead nodes that are flagged `noaddr`. No node pings them, so they are never marked as failed. */
   readonly noAddress: Names;
   readonly partition?: Partition;
   /** Running replicas that are not in sync with their master. */
@@ -25,13 +29,16 @@ export interface Health extends SentinelHealth {
   readonly stuck: Names;
   /** Running replicas whose link has never been up since they started. They have only what they loaded from their files. */
   readonly neverSynced: Names;
-  /** Those of them for which the text shows no data. */
+  /** The replicas in `neverSynced` for which the pasted output shows no data. */
   readonly mayBeEmpty: Names;
   /** Running replicas that have none of their master's keys, and that nothing but age or a setting keeps from a failover. */
   readonly emptyReplicas: Names;
   /** Running servers that refuse writes, or would as masters. */
   readonly refusing: readonly { readonly name: string; readonly cause: Refusal }[];
-  /** One slot for each two masters that move slots. `isMigrating` is false if only the target has begun. */
+  /**
+   * One open slot for each pair of masters that move slots. `isMigrating` is false if only the target has
+   * begun.
+   */
   readonly moves: readonly SlotMove[];
 }
 
@@ -104,17 +111,26 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
 const hasNeverSynced = ({ link, linkDownSeconds }: Server): boolean =>
   link === 'down' && linkDownSeconds === -1;
 
-/** A server that has never replicated reports the offset 0 or 1. A snapshot brings its offset along. */
+/**
+ * Whether the pasted output shows that a server has data: by its key count, or else by an offset above 1. A
+ * server that has never replicated reports 0 or 1, and a snapshot restores its offset.
+ */
 export const showsData = ({ usage, offset }: Partial<Server>): boolean =>
   usage?.keys === undefined ? (offset ?? 0) > 1 : usage.keys > 0;
 
-/** CLUSTER SHARDS shows a restarted replica at offset 0, and the last offset of its dead master. */
+/**
+ * Whether a replica has copied nothing since it restarted. CLUSTER SHARDS then shows it at offset 0, and its
+ * dead master at its last offset.
+ */
 const hasCopiedNothing = ({ offset, master, usage }: Server, servers: readonly Server[]): boolean =>
   offset === 0 && !usage?.keys && servers.some((one) => one.name === master && (one.offset ?? 0) > 0);
 
 const STOP_WRITES = 'stop-writes-on-bgsave-error';
 
-/** A failed save stops writes by default, but many people turn that off. */
+/**
+ * Returns the running servers that refuse writes, with the cause. A failed save stops writes by default, but
+ * many people turn that off, so an unknown setting is recorded as a guess.
+ */
 function refusingIn(topology: Topology, running: readonly Server[], gaps: Assumptions): Health['refusing'] {
   const isKnown = ({ settings }: Server): boolean =>
     [STOP_WRITES, 'save'].every((name) => name in settings || name in topology.settings);
@@ -167,7 +183,8 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
         mayBeDead: true,
       },
     }),
-    // No format shows a death in the last seconds, so any of them can be listed. Only the doubtful ones are asked about.
+    // No output shows a death in the last seconds, so the user may list any process. More output is requested
+    // only for the doubtful ones.
     ...gaps.assumeServers({
       key: 'down',
       names: [...namesOf(unflagged), ...sentinelsThatAre(false)],
@@ -180,18 +197,27 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
   ]);
 }
 
-/** The other formats of a cluster look the same while it is down. */
+/**
+ * Whether the pasted output would show an outage of the cluster. The other formats look the same while it is
+ * down.
+ */
 const showsOutage = (topology: Topology): boolean =>
   topology.clusterState !== null || hasAny(topology, 'CLUSTER NODES', 'cluster check');
 
-/** CLUSTER SHARDS has no `fail?`. Without a majority, it shows dead masters as `online` for good. */
+/**
+ * Whether the pasted output proves that an unflagged server runs. CLUSTER SHARDS does not: it has no `fail?`,
+ * and without a majority it shows dead masters as `online` for ever.
+ */
 function isSeenRunning({ role, port, offset }: Server, topology: Topology): boolean {
   if (topology.deployment === 'cluster') return hasAny(topology, 'CLUSTER NODES');
   const hasFlags = hasAny(topology, role === 'master' ? 'SENTINEL masters' : 'SENTINEL replicas');
   return offset !== null || (port !== 0 && hasFlags);
 }
 
-/** A node lists only its own open slots. A slot that migrates is taken to be imported, too, since redis-cli begins with that. */
+/**
+ * Returns one open slot for each pair of masters with a move in progress. A node lists only its own open
+ * slots. A migrating slot is assumed to be importing at its target too, since redis-cli sets that first.
+ */
 function movesIn(topology: Topology, servers: readonly Server[], gaps: Assumptions): readonly SlotMove[] {
   if (!hasAny(topology, 'cluster check'))
     gaps.assume({ key: 'open-slots', value: '', ask: command('redis-cli --cluster check HOST:PORT') });

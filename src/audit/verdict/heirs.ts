@@ -1,5 +1,7 @@
-// A failover does not ask whether a replica can take writes, so it may promote one that refuses them, or that is empty.
-// Source: SPEC E2, and sentinelSelectSlave of 7.0.15. Boundary: judge.ts says which replicas may be promoted.
+// Predicts which replica (the "heir") a failover would promote, and whether it is empty or would refuse
+// writes. A failover does not check that.
+// Source: SPEC E2, and sentinelSelectSlave of 7.0.15.
+// Boundary: judge.ts says which replicas may be promoted.
 import type { Config } from '../../engine/config';
 import type { PlacedServer } from '../../engine/servers';
 import type { Refusal } from '../read';
@@ -7,7 +9,10 @@ import type { Health } from './health';
 import { canTakeOver, directiveOf } from './layout';
 import type { Layout } from './layout';
 
-/** These masters run, and refuse writes. Or they are lost, and `heirs` would. `isChance`: a sound replica may be promoted instead. */
+/**
+ * The ruling that `masters` refuse writes, or that they are lost and their `heirs` would. `isChance` is set
+ * if a healthy replica may be promoted instead.
+ */
 export interface Refusing {
   readonly rule: 'refusing';
   readonly masters: readonly string[];
@@ -16,7 +21,10 @@ export interface Refusing {
   readonly isChance?: true;
 }
 
-/** The replicas of which one is promoted. Sentinels take one with the lowest priority, and of those the one with the most data. */
+/**
+ * Returns the replicas among which a failover would choose. Sentinels take those with the lowest priority,
+ * and then the one with the most data.
+ */
 export function firstChoices(
   replicas: readonly PlacedServer[],
   { config, unsynced }: Layout,
@@ -30,7 +38,10 @@ export function firstChoices(
   return config.deployment === 'sentinel' && inSync.length > 0 ? inSync : first;
 }
 
-/** Null if every candidate would take writes. Trials cannot tell who wins, since the text has no offsets of that moment. */
+/**
+ * Returns a ruling if a replica that may be promoted would refuse writes, or null if none would. Trials
+ * cannot tell which replica wins, since the pasted output has no offsets of that moment.
+ */
 export function judgeHeirs(
   refusing: Health['refusing'],
   candidates: readonly (readonly [master: string, replicas: readonly string[]])[],
@@ -54,8 +65,9 @@ export function judgeHeirs(
 }
 
 /**
- * Sentinels read the -1 of a replica that has never synced as a link that has just broken, so they do not pass it over.
- * Such a replica wins by a lower priority, or for want of another: at the same priority, the larger offset wins.
+ * Returns the replicas that have never synced, but that sentinels would promote. They read the link-down time
+ * of -1 as a link that has just broken, and so do not skip such a replica. It wins by a lower priority, or if
+ * there is no other. At the same priority, the larger offset wins.
  */
 export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Config): readonly string[] {
   if (config.deployment !== 'sentinel') return [];
@@ -66,7 +78,10 @@ export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Confi
     .map(({ name }) => name);
 }
 
-/** Of one shard: the empty replicas of which one is promoted. A replica with data has the better rank, or the larger offset. */
+/**
+ * Returns a shard's candidates for promotion if they are all empty, or else none. A candidate with data would
+ * win, by its better rank or larger offset.
+ */
 export function emptyWinnersAmong(replicas: readonly PlacedServer[], layout: Layout): readonly string[] {
   const standing = firstChoices(replicas, layout).map(({ name }) => name);
   return standing.every((name) => layout.emptyReplicas.includes(name)) ? standing : [];

@@ -1,5 +1,6 @@
-// A pasted deployment without anything that says whose it is. Its model has the same shape, and so the same verdicts.
-// Boundary: each field is named here and none is copied blindly, so the compiler asks about every new one.
+// Anonymizes a pasted deployment: it replaces names, addresses, ids, hosts and zones. The result's model has
+// the same shape, and so the same verdicts.
+// Boundary: each field is handled explicitly and none is copied blindly, so the compiler flags every new one.
 import { isParameter } from '../../engine';
 import type { PlacedServer } from '../../engine/servers';
 import type {
@@ -27,7 +28,10 @@ export const HIDDEN = '***';
 interface Hiding extends Aliases {
   id(id: string): string;
   hostname(hostname: string): string;
-  /** Where the model has it: a pattern would not find the zones in the new names. */
+  /**
+   * Returns a process's anonymized host and zone. They are taken from the model, since a pattern would not
+   * find the zones in the new names.
+   */
   placement(name: string, own: Placement): Placement;
 }
 
@@ -98,7 +102,7 @@ function hidingOf(servers: readonly PlacedServer[]): Hiding {
 
 function hideSymptom({ kind, line, sign, name }: Topology['symptoms'][number], hiding: Hiding) {
   if (kind !== 'lastCopy') return { kind, line, sign, name: name && HIDDEN };
-  // The findings must know whose link they may not repair.
+  // Keep these names as aliases, since the findings must know which replicas' links not to repair.
   const replicas = name.split(', ').map((one) => hiding.name(one));
   return { kind, line, sign, name: replicas.join(', ') };
 }
@@ -138,7 +142,10 @@ function hideServer(server: Server, hiding: Hiding): Server {
   };
 }
 
-/** Whether a password is set decides whether the fix is safe, so that stays. */
+/**
+ * Returns the settings that are safe to share. A password is masked but not dropped, since whether one is set
+ * decides whether the fix is safe.
+ */
 function keptSettings(settings: Settings): Settings {
   const marks = Object.entries(settings).flatMap(([name, value]): readonly (readonly [string, string])[] => {
     if (name === 'tls-replication') return [[name, value === 'yes' ? 'yes' : 'no'] as const];
@@ -165,7 +172,10 @@ const hideSentinel = (sentinel: Sentinel, name: string, hiding: Hiding): Sentine
   missesMaster: sentinel.missesMaster,
 });
 
-/** Settings that are left out here are listed too. Of fields and settings, only the names that Redis gave them stay. */
+/**
+ * Returns the ignored facts anonymized, plus the settings that anonymizing drops. A field or setting keeps
+ * its name only if Redis defines it.
+ */
 function hideIgnored({ ignored, settings, servers }: Topology, hiding: Hiding): readonly IgnoredFact[] {
   const leftOut = [settings, ...servers.map((server) => server.settings)].flatMap((all) => {
     const kept = keptSettings(all);
@@ -182,14 +192,14 @@ function hideIgnored({ ignored, settings, servers }: Topology, hiding: Hiding): 
   return [...new Map(hidden.map((fact) => [`${fact.what} ${fact.name}`, fact])).values()];
 }
 
-/** Only those that the model has used. */
+/** Returns the user's answers with anonymized names. Answers that the model has not used are dropped. */
 function hideAnswers(
   { assumptions, answers, config, topology }: Model,
   hiding: Hiding,
   hidden: Topology,
 ): Answers {
   const listed = new Set(topology.servers.map(({ name }) => name));
-  // A server that no text lists gets its name from the model, and gets it again.
+  // A server that no output lists gets its name from the model, and will get the same one again.
   const nameOf = (name: string): string => (listed.has(name) ? hiding.name(name) : name);
   const values = assumptions.flatMap(({ key, value, input, isAnswered }) => {
     if (!isAnswered || input.type === 'pattern') return [];
@@ -203,7 +213,7 @@ function hideAnswers(
           [`${what}:${nameOf(server.name)}`, hiding.placement(server.name, server)[what] ?? ''] as const,
       ),
   );
-  // That the zones come from a pattern is still said. This one finds nothing.
+  // The report should still say that the zones come from a pattern, so use one that matches nothing.
   const pattern = assumptions.some(({ key, value }) => key === 'zones' && value !== '') ? HIDDEN : '';
   const isNeeded = pattern !== '' || 'zones' in answers || suggestPattern(hidden) !== null;
   return { ...Object.fromEntries([...values, ...places]), ...(isNeeded && { zones: pattern }) };

@@ -1,4 +1,5 @@
-// What this folder exports: the model of a pasted deployment, the verdict on it, and the trials of its losses.
+// The exports of the verdict: the model of a pasted deployment, the verdict on it, and the trials of its
+// losses.
 export { namesIn } from './assumptions';
 export type { Answers, Assumption, AssumptionKey, AnswerInput, WrongAnswer } from './assumptions';
 export { auditOf, verdictOf } from './audit';

@@ -1,5 +1,7 @@
-// `redis-cli --cluster check` leaves out a dead master and its slots, while its replicas still name it.
-// Boundary: shares the slots that seem unowned among such masters. That is a guess, and members.ts lists it as one.
+// Infers the slots of dead masters. `redis-cli --cluster check` leaves out a dead master and its slots, while
+// its replicas still name it.
+// Boundary: divides the seemingly unowned slots among such masters. That is a guess, which members.ts
+// records.
 import type { Server, SourceName, Topology } from '../read';
 import { rangesOf } from '../read/cluster/ranges';
 import { SLOTS } from '../read/cluster/slotOwners';
@@ -22,7 +24,8 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
   const free = [...isOwned.keys()].filter((slot) => !isOwned[slot]);
   const usual = (SLOTS - free.length) / servers.filter(({ slots }) => slots.length > 0).length;
   const even = Math.ceil(free.length / silent.length);
-  // More addresses have refused than these masters have, and more slots are missing: a master without a replica is dead, too.
+  // If more addresses have refused than there are such masters, and more slots are missing, a master without
+  // a replica is dead too.
   const unplaced = silent.filter(({ port }) => port === 0);
   const hasMore =
     ignored.filter(({ what }) => what === 'server').length > unplaced.length && even > 1.25 * usual;
@@ -35,7 +38,10 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
   });
 }
 
-/** Several masters are missing, so nothing tells which of the free slots this one has. */
+/**
+ * Whether this master's slots are only a guess. That is so if several masters are missing, since nothing
+ * shows which of the free slots it has.
+ */
 export function areSlotsGuessed({ topology }: { readonly topology: Topology }, name: string): boolean {
   const all = withInferredSlots(topology);
   const inferred = all.filter((server, index) => server !== topology.servers[index]);
@@ -43,7 +49,10 @@ export function areSlotsGuessed({ topology }: { readonly topology: Topology }, n
   return inferred.some((server) => server.name === name) && (inferred.length > 1 || owned < SLOTS);
 }
 
-/** More slots are missing than the masters that are known to be unreachable would have, so further ones may own them. */
+/**
+ * Whether the pasted output may leave out masters, because more slots are missing than the known unreachable
+ * masters would have.
+ */
 export function mayMissMasters(topology: Topology): boolean {
   if (topology.read.some(listsDeadMasters)) return false;
   const all = withInferredSlots(topology);
@@ -52,7 +61,10 @@ export function mayMissMasters(topology: Topology): boolean {
   return owned < SLOTS || all.some((server) => countOf(server) > 1.25 * most);
 }
 
-/** Of a master that is known only by its id: the addresses that have refused redis-cli. The text does not say which is its own. */
+/**
+ * Returns the possible addresses of a master that is known only by its id: those that have refused redis-cli.
+ * The pasted output does not say which one is its own.
+ */
 export function possibleAddressesOf({ servers, read, ignored }: Topology, name: string): readonly string[] {
   const server = servers.find((one) => one.name === name);
   if (server?.state !== 'unreachable' || server.port !== 0 || !read.includes('cluster check')) return [];

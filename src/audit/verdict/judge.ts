@@ -1,5 +1,7 @@
-// What the rules of Redis decide about a loss. What they leave open is measured in trials.
-// Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17. Boundary: no runs.
+// Decides by Redis's rules what the loss of some processes would do to a deployment. The result is a ruling.
+// What the rules leave open is measured in trials.
+// Source: SPEC F5, E1 (a majority of masters with slots), Q6 (a majority of sentinels), R17.
+// Boundary: runs no simulation.
 import type { PlacedServer } from '../../engine/servers';
 import type { Names } from '../read/topology';
 import { emptyHeirsAmong, emptyWinnersAmong, firstChoices, judgeHeirs } from './heirs';
@@ -8,21 +10,32 @@ import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
 import type { Layout } from './layout';
 import { lostTargetsIn, stuckMoveIn } from './openSlots';
 
-/** `masters` are those whose keys are affected. `slots` is their number of slots, 0 without a cluster. */
+/**
+ * What the rules decide about a loss, or about the current state. `masters` are those whose keys are
+ * affected, and `slots` is their number of slots, which is 0 outside a cluster.
+ */
 export type Ruling =
-  /** Nothing stops. `bare`: masters that lose their last replica. `isGuarded`: enough voters are left for a failover. */
+  /**
+   * All keys are still served. `bare` are the masters that lose their last replica. `isGuarded` is true if
+   * enough voters are left for a failover.
+   */
   | { readonly rule: 'served'; readonly bare: Names; readonly isGuarded: boolean }
   /** Replicas can take over, or a spare one may move to a master that needs it. Trials say how long that takes. */
   | {
       readonly rule: 'open';
       readonly masters: Names;
       readonly slots: number;
-      /** The same for losses that go the same way. */
+      /** A key that is equal for losses that play out the same way. */
       readonly kind: string;
-      /** min-replicas-to-write is met only if a spare replica moves, so it may also stay down. */
+      /**
+       * Set if min-replicas-to-write is met only when a spare replica moves, so that it may also stay down.
+       */
       readonly isUncertain?: true;
     }
-  /** A master is lost, and `have` of the `need` voters are left. `none`: plain replication, which has no failover. */
+  /**
+   * A master is lost, and only `have` of the `need` voters are left. `voters` is `none` for plain
+   * replication, which has no failover.
+   */
   | {
       readonly rule: 'noMajority';
       readonly voters: 'masters' | 'sentinels' | 'none';
@@ -30,7 +43,7 @@ export type Ruling =
       readonly have: number;
       readonly need: number;
     }
-  /** A master is lost, and none of its replicas can take over. `all`: the other keys stop, too. */
+  /** A master is lost, and none of its replicas can take over. `all` is true if the other keys stop too. */
   | {
       readonly rule: 'noReplica';
       readonly masters: Names;
@@ -46,33 +59,44 @@ export type Ruling =
       readonly rule: 'minReplicas';
       readonly masters: Names;
       readonly need: number;
-      /** The replicas that ask for so many, where the lost master or another candidate does not. */
+      /** The replicas that ask for `need`, if the lost master or another candidate asks for fewer. */
       readonly heirs?: Names;
-      /** A replica that takes writes may be promoted instead, or a replica of another master may migrate. */
+      /**
+       * Set if a replica that accepts writes may be promoted instead, or one of another master may migrate.
+       */
       readonly isChance?: true;
-      /** `masters` lose the replica to a master that is left without any. */
+      /** Set if `masters` lose a replica by migration to a master that has none left. */
       readonly byMigration?: true;
     }
-  /** Flagged `noaddr`: never marked as failed, so never replaced. */
+  /** These masters are flagged `noaddr`. They are never marked as failed, and so never replaced. */
   | { readonly rule: 'noAddress'; readonly masters: Names; readonly slots: number }
   /** The rules allow a failover, and none has come in `ms`. */
   | { readonly rule: 'overdue'; readonly masters: Names; readonly ms: number }
   /** The master runs, and the sentinels flag it as down. */
   | { readonly rule: 'unreached'; readonly masters: Names }
-  /** These nodes run, and reach no majority of the masters. `all`: no node of the text does. They are replicas only if no master is among them. */
+  /**
+   * These nodes run, but cannot reach a majority of the masters. `all` is true if no node in the output can.
+   * `masters` lists replicas only if no master is cut off.
+   */
   | { readonly rule: 'cutOff'; readonly masters: Names; readonly all: boolean }
   | { readonly rule: 'unowned'; readonly slots: number; readonly all: boolean }
-  /** One end of a moving slot is lost, and `other` goes on waiting for it, also after a failover. */
+  /** One side of a slot move is lost, and `other` keeps waiting for it, even after a failover. */
   | { readonly rule: 'openSlot'; readonly masters: Names; readonly slot: number; readonly other: string }
   | Refusing;
 
-/** noFailover: `cluster-replica-no-failover`. priority: `replica-priority 0`. ownData: never synced, but has data. */
+/**
+ * Why a replica cannot be promoted. `noFailover` is `cluster-replica-no-failover`, and `priority` is
+ * `replica-priority 0`. `ownData` means that it has never synced, but has data.
+ */
 export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'ownData' | 'empty';
 
-/** Some keys cannot be written until a person acts, or all data is gone. */
+/** Whether a ruling is fatal: some keys cannot be written until an operator acts, or all data is gone. */
 export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
 
-/** The loss of these processes, beside those that are dead already. Without any, how it is now. */
+/**
+ * Returns the ruling on the loss of the processes `names`, in addition to those that are already dead.
+ * Without `names`, it judges the current state.
+ */
 export function judge(layout: Layout, names: Names = []): Ruling {
   const lost = new Set([...layout.dead, ...names]);
   const all = layout.config['cluster-require-full-coverage'];
@@ -106,7 +130,10 @@ function judgeMoves(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): 
     : ruling;
 }
 
-/** F5. A node that has been replaced on the other side stops no keys, and neither does a replica that alone is cut off. */
+/**
+ * Returns the `cutOff` ruling for a partition that stops keys (F5), or null. A node that has been replaced on
+ * the other side stops none, and neither does a single replica.
+ */
 function judgePartition({ partition, serving }: Layout): Ruling | null {
   if (!partition) return null;
   const { cutOff, addresses, isTotal: all } = partition;
@@ -118,13 +145,16 @@ function judgePartition({ partition, serving }: Layout): Ruling | null {
 const leftOf = ({ replicas }: Layout, lost: ReadonlySet<string>, master: string): readonly PlacedServer[] =>
   (replicas.get(master) ?? []).filter(({ name }) => !lost.has(name));
 
-/** For each lost master, the replicas of which one is promoted. */
+/** Returns each lost master with the replicas among which a failover would choose. */
 const candidatesIn = (layout: Layout, lost: ReadonlySet<string>): readonly (readonly [string, Names])[] =>
   [...lost]
     .filter((name) => layout.serving.has(name))
     .map((master) => [master, firstChoices(leftOf(layout, lost, master), layout).map(({ name }) => name)]);
 
-/** Q6. Each sentinel goes by its own quorum and by the sentinels that it knows, so the one left that needs fewest decides. */
+/**
+ * Returns how many votes a failover needs after a loss. Each sentinel uses its own quorum and the sentinels
+ * that it knows (Q6), so the surviving one that needs the fewest decides.
+ */
 export function votesNeeded(layout: Layout, lost: ReadonlySet<string>): number {
   const left = [...layout.needs].flatMap(([name, need]) => (lost.has(name) ? [] : need));
   return left.length > 0 ? Math.min(...left) : layout.need;
@@ -155,7 +185,7 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
   const heirs = unproven.filter(
     (name) => layout.mayBeEmpty.includes(name) || !layout.dead.includes(masterOf.get(name) ?? ''),
   );
-  // A person could promote any replica, but one that has never synced may be an empty master.
+  // An operator could promote any replica, but one that has never synced may become an empty master.
   const isHeir = (replica: PlacedServer): boolean =>
     who === 'none'
       ? !layout.mayBeEmpty.includes(replica.name)
@@ -188,7 +218,10 @@ function barrierOf(layout: Layout, name: string): Barrier {
   return config.deployment === 'cluster' ? 'noFailover' : 'priority';
 }
 
-/** R17. A shard that has a master may still have too few replicas. If that depends on a spare one that moves, trials decide. */
+/**
+ * Applies min-replicas-to-write (R17) to a ruling: a shard that has a master may still have too few replicas.
+ * If that depends on a spare replica moving, the result is left to trials.
+ */
 function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
   const { config, serving, written, masterOf, unsynced } = layout;
   const affected = new Set([...layout.short, ...[...lost].map((name) => masterOf.get(name) ?? name)]);
@@ -233,7 +266,10 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
   return { ...open, rule: 'open', kind: `${open.kind} short ${shards.length}`, isUncertain: true };
 }
 
-/** S25. A master with the most replicas gives one to each orphan, whatever its own min-replicas-to-write asks for. */
+/**
+ * Returns a ruling if replica migration would leave a master below its min-replicas-to-write, or else null. A
+ * master with the most replicas gives one to each orphaned master, whatever it needs itself (S25).
+ */
 function judgeMigration(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling | null {
   if (!layout.needsSeveral) return null;
   const { config, serving } = layout;
@@ -249,7 +285,7 @@ function judgeMigration(layout: Layout, lost: ReadonlySet<string>, ruling: Rulin
     const needs = heads.map((head) => minReplicasOf(head, config));
     return { name, count: countOf(name), need: Math.max(0, ...needs), least: Math.min(...needs) };
   });
-  // Before a master is left short, all others have given what they have beyond its need.
+  // Before a master is left short, all others have given the replicas that they have beyond its need.
   const drained = donors.filter(({ count, need }) => {
     const before = donors.reduce((sum, other) => sum + Math.max(0, other.count - need), 0);
     return need > 1 && count >= need && before < orphans && most - orphans < need;
@@ -266,7 +302,10 @@ function judgeMigration(layout: Layout, lost: ReadonlySet<string>, ruling: Rulin
   };
 }
 
-/** S24. The masters whose shards keep more replicas than their migration barrier. */
+/**
+ * Returns the masters that could give a replica away after this loss, because they keep more than their
+ * migration barrier (S24).
+ */
 export function donorsIn(layout: Layout, lost: ReadonlySet<string>): Names {
   const { config, serving } = layout;
   if (config.deployment !== 'cluster') return [];

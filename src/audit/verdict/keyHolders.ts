@@ -1,5 +1,7 @@
-// A node that starts without its nodes.conf has a new id and epoch 0, and claims the slots of the keys that it has loaded.
-// Source: verifyClusterConfigWithData of 7.0.15, tried on real servers. Boundary: the findings say what to do.
+// Detects lost or forgotten node ids, and finds the servers that still have their keys. A node that starts
+// without its nodes.conf has a new id and epoch 0, and claims the slots of the keys that it has loaded.
+// Source: verifyClusterConfigWithData of 7.0.15, tried on real servers.
+// Boundary: the findings say what to do.
 import { versionOf } from '../../engine/config';
 import { traitsOf } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
@@ -7,19 +9,25 @@ import type { Server, Topology } from '../read';
 import type { Layout } from './layout';
 import type { Model } from './model';
 
-/** Valkey flags an old id `fail` as well. A running replica then takes over as after any failure. */
+/**
+ * Whether no process has this master's node id any more, and no failover will replace it. Valkey also flags
+ * an old id `fail`, so there it counts only without a running replica.
+ */
 export const isIdGone = ({ topology, noAddress }: Model, layout: Layout, master: string): boolean =>
   noAddress.includes(master) ||
   (topology.servers.some(({ name, hasNoAddress }) => name === master && hasNoAddress) &&
     (layout.replicas.get(master) ?? []).every(({ name }) => layout.dead.includes(name)));
 
-/** G3. By the rules of some running server, a node is FAIL as soon as it loses its address. Returns that server's version. */
+/**
+ * Returns the version of a running server that marks a node FAIL as soon as it loses its address (G3), or
+ * undefined if none does.
+ */
 export const failsOldIds = ({ config, dead }: Model): Version | undefined =>
   config.servers
     .flatMap(({ name }) => (dead.includes(name) ? [] : versionOf(config, name)))
     .find((version) => traitsOf({ version }).strangerFails);
 
-/** The replicas whose master no node knows, as after CLUSTER FORGET. */
+/** Returns the replicas whose master no node knows, as after CLUSTER FORGET. */
 export const masterlessIn = ({ deployment, servers }: Topology): readonly string[] =>
   servers.flatMap(({ name, role, master, state }) =>
     deployment === 'cluster' && role === 'replica' && !master && state !== 'handshake' && state !== 'noaddr'
@@ -27,7 +35,10 @@ export const masterlessIn = ({ deployment, servers }: Topology): readonly string
       : [],
   );
 
-/** The running replicas of an old id that some nodes have forgotten. Those nodes give them no vote. */
+/**
+ * Returns the running replicas of `master` if some nodes have forgotten its id, or else none. Those nodes
+ * give them no vote.
+ */
 export function unelectableOf({ topology }: Model, layout: Layout, master: string): readonly string[] {
   const running = (layout.replicas.get(master) ?? []).flatMap(({ name }) =>
     layout.dead.includes(name) ? [] : name,
@@ -36,11 +47,14 @@ export function unelectableOf({ topology }: Model, layout: Layout, master: strin
   return isForgotten ? running : [];
 }
 
-/** The running replicas that may have the only copy of slots without an owner. */
+/**
+ * Returns the running replicas without a known master. They may have the only copy of slots that have no
+ * owner.
+ */
 export const strandedIn = ({ topology, dead }: Model): readonly string[] =>
   masterlessIn(topology).filter((name) => !dead.includes(name));
 
-/** The running servers that have keys in the slots of a master that has lost its address. */
+/** Returns the running servers that have keys in the slots of a master that has lost its address. */
 export function keyHoldersOf({ servers }: Topology, master: string): readonly Server[] {
   const lost = servers.find(({ name }) => name === master)?.slots ?? [];
   return servers.filter(

@@ -1,5 +1,6 @@
-// A deployment arranged for the rules: who votes, who serves, who copies whom, and what each server's settings allow.
-// Source: SPEC E1, Q6, R17. Boundary: knows no loss; judge.ts decides about those.
+// Indexes a deployment for the rules: which processes vote, which masters serve, who replicates whom, and
+// what each server's settings allow.
+// Source: SPEC E1, Q6, R17. Boundary: judge.ts judges losses.
 import { versionOf } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
@@ -19,11 +20,14 @@ export const slotsOf = ({ slots }: PlacedServer): number =>
 export const traitsIn = (config: Config, name: string): Traits =>
   traitsOf({ version: versionOf(config, name) });
 
-/** Q7. SENTINEL FAILOVER works however long the master has been down. */
+/** Whether SENTINEL FAILOVER works on all sentinels however long the master has been down (Q7). */
 export const canForceLate = ({ config, voters }: Layout): boolean =>
   [...voters].every((name) => !traitsIn(config, name).failoverMarksDown);
 
-/** In a model, only a replica whose data is too old is `unlinked`. A person may promote that one, too. */
+/**
+ * Whether a replica can be promoted: no setting bars it, and its data is not too old (`unlinked`). In plain
+ * replication the age does not matter, since an operator may promote any replica.
+ */
 export function canTakeOver(server: PlacedServer, config: Config): boolean {
   if (server.unlinked !== undefined && config.deployment !== 'replication') return false;
   return config.deployment === 'cluster'
@@ -31,16 +35,20 @@ export function canTakeOver(server: PlacedServer, config: Config): boolean {
     : directiveOf(server, config, 'replica-priority') !== '0';
 }
 
+/** A deployment with the lookup tables that the rules use. */
 export interface Layout extends DeploymentState {
-  /** Masters that vote, or sentinels. */
+  /** The processes that vote in a failover: the masters with slots, or the sentinels. */
   readonly voters: ReadonlySet<string>;
-  /** Votes that a failover needs. */
+  /** How many votes a failover needs. */
   readonly need: number;
-  /** The same for each sentinel as the leader, if they differ in quorum or in the sentinels that they know. */
+  /**
+   * How many votes each sentinel needs as the leader. It is empty unless they differ in quorum or in the
+   * sentinels that they know.
+   */
   readonly needs: ReadonlyMap<string, number>;
   /** Masters to which clients write, by name. */
   readonly serving: ReadonlyMap<string, PlacedServer>;
-  /** These, and masters that are being given their first slot. */
+  /** The serving masters, plus those that are being given their first slot. */
   readonly written: ReadonlyMap<string, PlacedServer>;
   /** Replicas by the name of their master. */
   readonly replicas: ReadonlyMap<string, readonly PlacedServer[]>;
@@ -48,11 +56,14 @@ export interface Layout extends DeploymentState {
   readonly unowned: number;
   /** Masters that refuse writes before any loss. */
   readonly short: Names;
-  /** Some server needs two replicas or more, so one that migrates may be missed. */
+  /** Whether some server needs two or more replicas, so that one migrating away could stop its writes. */
   readonly needsSeveral: boolean;
 }
 
-/** Made once, so that judging a loss looks only at what is lost: there may be a thousand servers, and a thousand losses. */
+/**
+ * Builds the index of a deployment. It is built once, so that judging a loss looks only at what is lost:
+ * there may be a thousand servers, and a thousand losses.
+ */
 export function layoutOf(deployment: DeploymentState): Layout {
   const { config, unsynced } = deployment;
   const isCluster = config.deployment === 'cluster';

@@ -1,5 +1,6 @@
-// The losses that are looked at: every zone, host and server, and the pairs that stop the service although neither does alone.
-// Losses that end alike share a row. Boundary: judge.ts judges each.
+// Lists the losses that the audit examines: every zone, host and server, and the pairs of servers that stop
+// the service although neither does alone. Losses that end the same way share a row.
+// Boundary: judge.ts judges each.
 import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
@@ -12,19 +13,20 @@ import type { Layout } from './layout';
 const roles = ['master', 'replica', 'sentinel'] as const;
 export type Role = (typeof roles)[number];
 export interface LossCase {
-  /** The zone or the host, or ''. */
+  /** The name of the lost zone or host, or '' for single processes. */
   readonly domain: string;
   /** The running processes that are lost. */
   readonly names: Names;
 }
 
+/** One row of the audit's table: losses of the same kind that end the same way. */
 export interface Loss {
   readonly of: Role | 'host' | 'zone' | 'pair' | 'chosen';
-  /** One of them happens. */
+  /** The alternative cases that this row covers. Only one of them happens at a time. */
   readonly cases: readonly [LossCase, ...LossCase[]];
-  /** Of the processes in each case, sorted. */
+  /** The roles of the processes that are lost in each case, sorted. */
   readonly roles: readonly Role[];
-  /** Of the first case. The others have the same rule. */
+  /** The ruling on the first case. The other cases have the same rule. */
   readonly ruling: Ruling;
 }
 
@@ -38,7 +40,10 @@ function runningIn({ config, dead }: Layout): readonly PlacedServer[] {
   return config.servers.filter(({ name }) => !gone.has(name));
 }
 
-/** The running processes of each zone or host. A host without a name counts only if it has several. */
+/**
+ * Returns the running processes of each zone or host. A host that is known only by its address counts only if
+ * it has several.
+ */
 export function domainsOf(layout: Layout, of: 'zone' | 'host'): readonly LossCase[] {
   const members = new Map<string, PlacedServer[]>();
   for (const server of runningIn(layout)) {
@@ -51,7 +56,7 @@ export function domainsOf(layout: Layout, of: 'zone' | 'host'): readonly LossCas
     .map(([domain, servers]) => ({ domain, names: namesOf(servers) }));
 }
 
-/** Of one zone, host or server. Those that stop the service come first. */
+/** Returns the losses of one zone, one host or one process. Those that stop the service come first. */
 export function singleLossesOf(layout: Layout): readonly Loss[] {
   const running = runningIn(layout);
   const rows = rowsIn(layout);
@@ -70,7 +75,7 @@ export function singleLossesOf(layout: Layout): readonly Loss[] {
   return single.toSorted((a, b) => Number(stops(b.ruling)) - Number(stops(a.ruling)));
 }
 
-/** Pairs come last. */
+/** Returns all losses to examine: the single ones, and then the fatal pairs. */
 export function lossesOf(layout: Layout): readonly Loss[] {
   const harmless = runningIn(layout).filter(({ name }) => !stops(judge(layout, [name])));
   const pairs = riskyPairs(layout, harmless).filter((names) => stops(judge(layout, names)));
@@ -83,7 +88,7 @@ export function lossesOf(layout: Layout): readonly Loss[] {
   ];
 }
 
-/** Servers that a person wants to lose together. */
+/** Returns the judged loss of servers that the user has chosen to lose together. */
 export const chosenLoss = (layout: Layout, names: Names): Loss =>
   rowsIn(layout)('chosen', [{ domain: '', names }])[0] as Loss;
 
@@ -103,7 +108,7 @@ function rowsIn(layout: Layout): (of: Loss['of'], cases: readonly LossCase[]) =>
   };
 }
 
-/** Equal for losses that one sentence describes. */
+/** Returns a key that is equal for rulings which one sentence can describe. */
 function kindOf(ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
@@ -124,8 +129,9 @@ function kindOf(ruling: Ruling): string {
 }
 
 /**
- * A thousand servers make half a million pairs, too many to judge. Two losses add up in these ways only: they leave too few votes,
- * they leave a shard too few servers, or one takes the spare replica that the other needs.
+ * Returns the pairs of servers that could be fatal together. A thousand servers make half a million pairs,
+ * too many to judge. Two losses add up in only three ways: they leave too few votes, they leave a shard too
+ * few servers, or one takes the spare replica that the other needs.
  */
 function riskyPairs(layout: Layout, servers: readonly PlacedServer[]): readonly Names[] {
   const { config, voters, need, dead, serving, masterOf } = layout;

@@ -1,5 +1,7 @@
-// Which servers and sentinels a model has: those of the texts without leftovers, and those that the texts only count.
-// Boundary: names, roles, addresses, slots and epochs. Their health, settings and placement have files of their own.
+// Decides which servers and sentinels a model has: those in the pasted output, without leftover ids, plus
+// those that the output only counts.
+// Boundary: covers names, roles, addresses, slots and epochs. Health, settings and placement have their own
+// files.
 import { emptyServer } from '../read';
 import type { IgnoredFact, OpenSlot, Range, Sentinel, Server, Topology } from '../read';
 import { command } from './assumptions';
@@ -9,11 +11,14 @@ import { failoverUnderWay, promotionIn } from './symptoms';
 
 export interface Members {
   readonly deployment: Topology['deployment'];
-  /** Masters by their slots, then their replicas in the same order. Without a cluster, the master of the clients is first. */
+  /**
+   * The servers: masters by their slots, then their replicas in the same order. Outside a cluster, the
+   * clients' master is first.
+   */
   readonly servers: readonly Server[];
   readonly sentinels: readonly Sentinel[];
   readonly ignored: readonly IgnoredFact[];
-  /** One of `servers` that is in no text: it stands in for the lost target of a move. */
+  /** The name of a made-up server in `servers`, which replaces the lost target of a slot move. */
   readonly standIn?: string | undefined;
 }
 
@@ -53,7 +58,10 @@ function ofCluster(topology: Topology, gaps: Assumptions): Members {
   };
 }
 
-/** CLUSTER SLOTS has no failed replicas, and `--cluster check` only servers that answer. The slots of the others seem unowned. */
+/**
+ * Records the assumption that the list of nodes is complete, if its format may omit some. CLUSTER SLOTS has
+ * no failed replicas, and `--cluster check` has only servers that answer, so the others' slots seem unowned.
+ */
 function assumeWhole({ servers, read }: Topology, gaps: Assumptions): void {
   if (read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS')) return;
   if (read.includes('nodes.conf'))
@@ -68,7 +76,10 @@ function assumeWhole({ servers, read }: Topology, gaps: Assumptions): void {
 
 export const addressOf = ({ ip, port }: Pick<Server, 'ip' | 'port'>): string => `${ip}:${port}`;
 
-/** The master at the top: while news travels, a replica may seem to copy a replica. Null in a circle, or if no text names it. */
+/**
+ * Returns the master at the top of a server's replication chain. While gossip spreads, a replica may seem to
+ * copy a replica. Returns null for a loop, or if the output does not name the master.
+ */
 function topOf({ name, master }: Server, known: ReadonlyMap<string, Server>): string | null {
   const seen = new Set([name]);
   let head = known.get(master ?? '');
@@ -88,7 +99,10 @@ function isInLoop(server: Server, known: ReadonlyMap<string, Server>): boolean {
   return head === server;
 }
 
-/** Of two claims of a slot, the one with the greater config epoch wins, as among real servers. */
+/**
+ * Resolves conflicting claims of slots, and returns each server's slots and the losers. The higher config
+ * epoch wins, as among real servers.
+ */
 function settleClaims(servers: readonly Server[]) {
   const isOwned = new Uint8Array(LAST_SLOT + 1);
   const slotsOf = new Map<string, readonly Range[]>();
@@ -108,7 +122,10 @@ function settleClaims(servers: readonly Server[]) {
   return { slotsOf, losers: [...losers] };
 }
 
-/** M4. A slot that migrates to no master of the text takes no new keys. A dead master stands in for its target. */
+/**
+ * Returns the servers with a dead master as the target of slots that migrate to no listed master, adding one
+ * if needed. Such a slot accepts no new keys (M4).
+ */
 function withLostTarget(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
   const known = new Map(servers.map((server) => [server.name, server]));
   const isAstray = ({ slots }: Server, { slot, other }: OpenSlot): boolean =>
@@ -141,7 +158,10 @@ function inOrder(servers: readonly Server[]): readonly Server[] {
   return [...masters, ...replicas.toSorted((a, b) => placeOfMaster(a) - placeOfMaster(b))];
 }
 
-/** Real masters end a collision of config epochs within seconds. During one, votes are refused. */
+/**
+ * Returns the servers with a distinct config epoch for each master, and records that if any was changed. Real
+ * masters resolve a collision within seconds, and votes are refused during one.
+ */
 function withEpochs(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
   let highest = servers.reduce((most, { epoch }) => Math.max(most, epoch ?? 0), 0);
   const taken = new Set<number>();
@@ -157,7 +177,10 @@ function withEpochs(servers: readonly Server[], gaps: Assumptions): readonly Ser
   return numbered;
 }
 
-/** Sentinels go on counting a replica that has become a master, or that follows another server now. */
+/**
+ * Returns how many of the replicas that the sentinels count are no longer this master's. They keep counting
+ * one that has become a master, or that follows another server now.
+ */
 function countMoved({ earlier, read }: Topology, others: readonly Server[], listed: number): number {
   if (earlier?.doubted.length || read.includes('SENTINEL replicas')) return others.length - listed;
   const rivals = new Set(others.filter(({ role }) => role === 'master').map(({ name }) => name));
@@ -182,7 +205,8 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
   const known = new Map(all.map((server) => [server.name, server]));
   const roots = all.filter((server) => server.role === 'master' || topOf(server, known) === null);
   const size = ({ name }: Server): number => all.filter(({ master }) => master === name).length;
-  // Servers that copy each other have no master. One of them stands in for it, and takes no writes.
+  // Servers that copy each other have no master. The model uses one of them as its master, which accepts no
+  // writes.
   const looped = all.filter((server) => isInLoop(server, known));
   const master =
     known.get(watched?.master ?? '') ??
@@ -239,7 +263,10 @@ const freeName = (name: string, known: ReadonlyMap<string, Server>): string =>
 
 const USUAL_SENTINELS = 3;
 
-/** A server's INFO does not say whether sentinels watch it. */
+/**
+ * Returns the sentinels in the pasted output, or else an assumed number of them. A server's INFO does not say
+ * whether sentinels watch it.
+ */
 function sentinelsOf({ sentinels, deployment, watched }: Topology, gaps: Assumptions): readonly Sentinel[] {
   if (sentinels.length > 0) return sentinels;
   const isWatched = deployment === 'sentinel';
@@ -260,10 +287,13 @@ function sentinelsOf({ sentinels, deployment, watched }: Topology, gaps: Assumpt
   }));
 }
 
-/** Sentinels have no names of their own. */
+/** Returns the model's name for the sentinel at `index`: s1, s2 … Real sentinels have no names. */
 export const sentinelName = (index: number): string => `s${index + 1}`;
 
-/** For a step on a sentinel, whose name is in none of the texts. */
+/**
+ * Returns the `address` field for a command on a sentinel, or {} if its address is unknown. The user needs
+ * it, since the sentinel's name is in none of the pasted output.
+ */
 export function sentinelAddress({ sentinels }: Topology, name: string | null): { readonly address?: string } {
   const sentinel = sentinels.find((_, index) => sentinelName(index) === name);
   return sentinel?.ip ? { address: addressOf(sentinel) } : {};

@@ -1,5 +1,6 @@
-// The one model of a pasted deployment: a world of the simulation, its damage, and all that had to be assumed or left out.
-// The picture, the verdict, the findings, the trials and the reports read this. Boundary: it judges nothing.
+// Builds the model of a pasted deployment: a simulated world, its current faults, and everything that had to
+// be assumed or left out. The picture, the verdict, the findings, the trials and the reports all read it.
+// Boundary: judges nothing.
 import { isConfigError, parseConfig, wrongInWorld } from '../../engine';
 import type { Config, ConfigError } from '../../engine';
 import type { ClusterCounts, IgnoredFact, SourceName, Symptom, Topology } from '../read';
@@ -19,9 +20,12 @@ import { settingsOf } from './settings';
 import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
 import { isLeftOut, sentinelVersionOf, versionsOf } from './versions';
 
-/** All that the rules need. */
+/** A deployment's configuration and current faults, which is all that the rules need to judge a loss. */
 export interface DeploymentState extends Health {
-  /** Each server with its own settings, host and zone. Sentinels are s1, s2 … in the order of the topology. */
+  /**
+   * The world, with each server's own settings, host and zone. Sentinels are s1, s2 … in the order of the
+   * topology.
+   */
   readonly config: Config;
 }
 
@@ -29,36 +33,39 @@ export interface Model extends DeploymentState {
   readonly topology: Topology;
   readonly answers: Answers;
   readonly assumptions: readonly Assumption[];
-  /** These were not used. */
+  /** The user's answers that were not used, because they are invalid. */
   readonly wrongAnswers: readonly WrongAnswer[];
   readonly ignored: readonly IgnoredFact[];
-  /** Requests a second in trials that can lose writes; half of them are writes. */
+  /** The requests per second in trials that can lose writes. Half of them are writes. */
   readonly rate: number;
   readonly lagMs: number;
   readonly restartMs: number;
 }
 
-/** The texts do not say which servers there are, and `paste` would. Or the simulation cannot have such servers. */
+/**
+ * Why no model could be built. Either the pasted output does not say which servers there are (the command
+ * `paste` would), or the simulation cannot have such servers.
+ */
 export type NoModel =
   | {
       readonly why: 'incomplete';
       readonly read: readonly SourceName[];
       readonly paste: string;
-      /** The one node of the text has no slots and knows no others. */
+      /** Set if the only node in the output has no slots and knows no others. */
       readonly isAlone?: true;
-      /** The server's memory is full, and it may have no key to evict. */
+      /** Set if the server's memory is full, and it may have no key to evict. */
       readonly isFull?: true;
-      /** Sentinels watch the cluster node of the text. */
+      /** Set if sentinels watch the cluster node in the output. */
       readonly isWatchedNode?: true;
       readonly partial?: NonNullable<Topology['partial']>;
       /** The trouble that CLUSTER INFO shows by itself. */
       readonly counts?: ClusterCounts;
     }
-  /** There are only files, and no server starts with one of them. */
+  /** Only configuration files were pasted, and a server would refuse to start with one of them. */
   | { readonly why: 'noStart'; readonly symptom: Symptom }
   /** CLUSTER NODES lacks the line of this replica's master. */
   | { readonly why: 'missingMaster'; readonly replica: string }
-  /** Redis 8 and Valkey in one cluster, which is left out. */
+  /** Redis 8 and Valkey are in one cluster, which is not simulated. */
   | { readonly why: 'mixedProducts' }
   | { readonly why: 'impossible'; readonly error: ConfigError };
 
@@ -70,6 +77,7 @@ const placing: readonly SourceName[] = [
   'cluster check',
 ];
 
+/** Builds the model of a pasted deployment with the user's answers, or returns why it cannot. */
 export function modelOf(topology: Topology, answers: Answers = {}): Model | NoModel {
   const missing = refusedFile(topology) ?? missingSource(topology) ?? missingMasters(topology);
   if (missing) return missing;
@@ -148,7 +156,10 @@ function refusedFile({ read, symptoms }: Topology): NoModel | null {
   return symptom && areFiles ? { why: 'noStart', symptom } : null;
 }
 
-/** INFO and CONFIG GET do not say which node of a cluster has which slots, and CONFIG GET alone names no server. */
+/**
+ * Returns why the pasted output is too incomplete for a model, or null. INFO and CONFIG GET do not say which
+ * cluster node has which slots, and CONFIG GET alone names no server.
+ */
 function missingSource(topology: Topology): NoModel | null {
   const { deployment, servers, read, symptoms, counts, watchedNodes } = topology;
   if (deployment === 'sentinel') return null;
@@ -184,7 +195,10 @@ const settingsBehind: Partial<Record<Assumption['key'], readonly string[]>> = {
   'no-failover': ['cluster-replica-no-failover', 'replica-priority'],
 };
 
-/** The names of the settings, among other keys, whose values are neither from a text nor from an answer. */
+/**
+ * Returns the names of the settings whose values were assumed, and neither pasted nor answered. The list also
+ * has the keys of other such assumptions.
+ */
 export const assumedSettingsOf = ({ assumptions }: Model): readonly string[] =>
   assumptions
     .filter(({ value, isAnswered }) => value !== '' && !isAnswered)

@@ -1,5 +1,5 @@
-// Masters without a known release that seem newer than their replicas. Source: SPEC R27.
-// Boundary: an assumption; versions.ts gives each server its rules.
+// Detects masters of unknown release that seem to be newer than their replicas. Source: SPEC R27.
+// Boundary: only records an assumption. versions.ts assigns each server its version.
 import { canCopy, canShareCluster, nearestBeside, traitsOf, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Server, Topology } from '../read';
@@ -7,7 +7,11 @@ import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 import { releaseIn } from './releases';
 
-/** A replica drops its keys for a full copy before it finds that it cannot read it. A log may name the format of that copy. */
+/**
+ * Assumes a newer version for the masters whose replica is empty and has no link, and returns them with it,
+ * or null. A replica drops its keys for a full sync before it finds that it cannot read it. A log may name
+ * the format of that sync.
+ */
 export function assumeNewerMasters(
   { servers, unreadFormat, deployment }: Topology,
   gaps: Assumptions,

@@ -1,12 +1,15 @@
-// What becomes of a slot that is being moved when one of its two masters is lost. Source: SPEC M3, M8, M9, E1.
-// Boundary: judge.ts has decided that each lost master with slots is replaced.
+// Decides what happens to a slot move when its source or its target is lost. Source: SPEC M3, M8, M9, E1.
+// Boundary: judge.ts has already decided that each lost master with slots is replaced.
 import type { PlacedServer } from '../../engine/servers';
 import { canTakeOver, traitsIn } from './layout';
 import type { Layout } from './layout';
 
 type Names = ReadonlySet<string>;
 
-/** M8. The replicas that would carry on with the marks of a lost master. Empty if one without them may win. */
+/**
+ * Returns the replicas that would keep a lost master's open slots after a failover (M8). It is empty if a
+ * replica without these marks may win.
+ */
 function heirsWithMarks({ config, replicas }: Layout, lost: Names, master: string): readonly PlacedServer[] {
   const heirs = (replicas.get(master) ?? []).filter((one) => !lost.has(one.name) && canTakeOver(one, config));
   const keeps = [master, ...heirs.map(({ name }) => name)].every(
@@ -15,7 +18,10 @@ function heirsWithMarks({ config, replicas }: Layout, lost: Names, master: strin
   return keeps ? heirs : [];
 }
 
-/** `other` goes on waiting for `gone`. */
+/**
+ * Returns the first slot move that stays stuck after this loss, or undefined. In it, `other` keeps waiting
+ * for the lost `gone`.
+ */
 export function stuckMoveIn(layout: Layout, lost: Names, canElect: boolean) {
   const { config, moves, serving } = layout;
   const follows = (name: string): boolean => traitsIn(config, name).replicatesOpenSlots;
@@ -32,7 +38,10 @@ export function stuckMoveIn(layout: Layout, lost: Names, canElect: boolean) {
   })[0];
 }
 
-/** Lost masters without slots to which keys have moved. Without a stuck move, a replica takes the place of each. */
+/**
+ * Returns the lost masters without slots to which keys have already moved. Unless the move is stuck, a
+ * replica replaces each.
+ */
 export const lostTargetsIn = ({ config, moves, serving }: Layout, lost: Names): readonly string[] => [
   ...new Set(
     moves.flatMap(({ from, to, isMigrating }) =>

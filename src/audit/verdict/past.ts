@@ -1,12 +1,17 @@
-// What a server brings along into a world, which otherwise begins in sync and without data: a lost link, or full memory.
-// Source: SPEC E2, Q8, N18. Boundary: never a setting, since those are shown as the person's own. damage.ts has the actions.
+// Gives a simulated server the initial state that matches the pasted output: a link that has been down
+// (`unlinked`), or full memory (`full`). A world otherwise starts in sync and without data.
+// Source: SPEC E2, Q8, N18.
+// Boundary: never changes a setting, since those are shown as the user's own. damage.ts has the actions.
 import type { PlacedServer } from '../../engine/servers';
 import type { Server, Topology } from '../read';
 import type { Health } from './health';
 import type { ModelSettings } from './settings';
 import { isTooOld } from './staleReplicas';
 
-/** Where no text gives an age that explains why a replica is passed over. It is too old under every timeout that can be tried. */
+/**
+ * The link-down time to use if the output has none that explains why a replica is skipped. It is too old
+ * under every timeout that can be tried.
+ */
 const LONG_AGO_SECONDS = 86_400;
 const MOST_SECONDS = 1_000_000_000;
 
@@ -15,7 +20,7 @@ interface Known {
   readonly deployment: Topology['deployment'];
   readonly health: Health;
   readonly settings: ModelSettings;
-  /** These replicas may still be promoted, so a cut alone stands in for their lost link. */
+  /** The replicas without a link that may still be promoted. A cut alone reproduces their lost link. */
   readonly brieflyUnlinked: readonly string[];
 }
 
@@ -40,14 +45,18 @@ function unlinkedFor(server: Server, known: Known): PlacedServer['unlinked'] {
   const isOrphan = deployment === 'sentinel' && health.dead.includes(master ?? '');
   if (!isBarred && isOrphan && health.neverSynced.includes(name)) return 'never';
   if (!isBarred && !(isBehind && limit < Infinity)) return undefined;
-  // Sentinels would promote such a replica, so one that they have passed over needs an age.
+  // Sentinels would promote a replica that has never synced, so one that they have skipped needs an age
+  // instead.
   if (health.neverSynced.includes(name) && !(isBarred && deployment === 'sentinel')) return 'never';
   const printed = Math.floor(linkDownSeconds ?? -1);
   const invented = Math.max(LONG_AGO_SECONDS, limit < Infinity ? 2 * limit : 0);
   return Math.min(MOST_SECONDS, printed > limit ? printed : invented);
 }
 
-/** A replica whose link has been down for longer is not promoted. With a validity factor of 0 there is no such limit. */
+/**
+ * Returns for how many seconds a replica's link may be down before it can no longer be promoted. With a
+ * validity factor of 0, that is Infinity.
+ */
 function oldestSeconds(name: string, { deployment, settings: { own, fields } }: Known): number {
   const of = (setting: string, usual = 0): number =>
     Number(own.get(name)?.[setting] ?? fields[setting] ?? usual);

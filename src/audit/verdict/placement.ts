@@ -1,5 +1,6 @@
-// Where each process runs: its address, its host and its zone. A person's answer counts first, then the texts, then the pattern.
-// Boundary: topology/zones.ts reads patterns.
+// Decides where each process runs: its address, its host and its zone. The user's answer comes first, then
+// the pasted output, then the pattern for zones.
+// Boundary: zones.ts applies the pattern.
 import type { PlacedServer } from '../../engine/servers';
 import type { Topology } from '../read';
 import { suggestPattern, zoneOf, zonesByPattern } from '../read/hosts/zones';
@@ -14,7 +15,10 @@ const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 const BUS_OFFSET = 10_000;
 
-/** By name. A process without an address of its own gets one that no real server is likely to have. */
+/**
+ * Returns each process's address, host and zone, by name. A process without its own address gets one that no
+ * real server is likely to have.
+ */
 export function placesOf(
   topology: Topology,
   { servers, sentinels }: Members,
@@ -39,7 +43,7 @@ export function placesOf(
     processes.filter((one) => one.hostname === hostname).length;
   const taken = new Set<string>();
   const places = new Map<string, ServerLocation>();
-  // Of two with the same address, the one that runs has it.
+  // If two processes have the same address, the running one keeps it.
   for (const one of processes.toSorted((a, b) => Number(b.state === 'ok') - Number(a.state === 'ok'))) {
     const { name, port, hostname } = one;
     const bus = one.busPort ?? port + BUS_OFFSET;
@@ -74,7 +78,7 @@ export function placesOf(
 const label = (text: string | null, longest: number): string | null =>
   text?.replace(/[^\w.-]/g, '-').slice(0, longest) || null;
 
-/** What runs on one host is in one zone. */
+/** Fills in unknown zones from other processes on the same host, since a host is in one zone. */
 function withZonesOfHosts(
   places: ReadonlyMap<string, ServerLocation>,
   answers: Answers,

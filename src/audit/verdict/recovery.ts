@@ -1,5 +1,7 @@
-// A master that starts again before it is replaced stays the master, and its replicas drop whatever it lacks.
-// Source: replication.c 7.0.15: a replica copies its master whatever that has. Boundary: audit/advice says what to do.
+// Works out what is at stake when a lost master restarts, and how a replica can replace it. A master that
+// restarts before it is replaced stays the master, and its replicas drop whatever it lacks.
+// Source: replication.c 7.0.15: a replica copies its master, whatever data that has.
+// Boundary: audit/advice chooses the advice.
 import type { PlacedServer } from '../../engine/servers';
 import { votesNeeded } from './judge';
 import { canForceLate, canTakeOver, directiveOf } from './layout';
@@ -32,7 +34,10 @@ function promotionOf(layout: Layout, lost: ReadonlySet<string>, shards: readonly
   return haveHeirs || overdue ? 'sentinel' : 'priority';
 }
 
-/** After the loss of `names`, beside those that are dead; for one master, or for all. Null if a start can wipe no replica. */
+/**
+ * Returns how to recover the lost masters after the loss of `names`, in addition to those already dead.
+ * `only` limits that to one master. Returns null if a restart cannot wipe any replica's data.
+ */
 export function recoveryOf(layout: Layout, names: readonly string[] = [], only?: string): Recovery | null {
   const { serving, replicas, neverSynced, mayBeEmpty, stuck, unsynced } = layout;
   const lost = new Set([...layout.dead, ...names]);
@@ -52,7 +57,10 @@ export function recoveryOf(layout: Layout, names: readonly string[] = [], only?:
   return { persistence, promotion: promotionOf(layout, lost, shards), isBehind };
 }
 
-/** For the shards that are lost whole. A replica that starts after its master drops whatever the master lacks. */
+/**
+ * Returns the shards that are lost entirely and whose replicas' files may have more data than the master's. A
+ * replica that starts after its master drops whatever the master lacks.
+ */
 export function replicaFilesOf(layout: Layout, names: readonly string[] = []): readonly ReplicaFiles[] {
   const lost = new Set([...layout.dead, ...names]);
   return [...lost].flatMap((name) => {
@@ -69,7 +77,10 @@ export function replicaFilesOf(layout: Layout, names: readonly string[] = []): r
   });
 }
 
-/** A row stands for several cases, and its advice must be safe in each. */
+/**
+ * Returns the recovery of the case whose master keeps the least data, or null. A row of losses covers several
+ * cases, and its advice must be safe in each.
+ */
 export function recoveryOfCases(
   layout: Layout,
   cases: readonly { readonly names: readonly string[] }[],

@@ -1,33 +1,39 @@
-// What a lost master would start with, and how a replica can replace it. Boundary: data only; recovery.ts has the rules.
+// The types for recovering a lost master: what data it would restart with, and how a replica can replace it.
+// Boundary: data only. recovery.ts has the rules.
 
-/** What a server starts with, the least first. */
+/** The kinds of persistence that a server can restart from, ordered from least data to most. */
 export const persistences = ['none', 'snapshot', 'unknown', 'aof'] as const;
 export type Persistence = (typeof persistences)[number];
 
 /**
- * How a replica becomes the master. automatic: by a vote · takeover, force: CLUSTER FAILOVER · sentinel: SENTINEL FAILOVER ·
- * priority: the same, once a replica is allowed to · manual: REPLICAOF NO ONE · monitor: the same, and sentinels must be told.
+ * How a replica can become the master.
+ * `automatic`: by a vote.
+ * `takeover`, `force`: by CLUSTER FAILOVER with that option.
+ * `sentinel`: by SENTINEL FAILOVER.
+ * `priority`: by SENTINEL FAILOVER, once a replica's priority allows it.
+ * `manual`: by REPLICAOF NO ONE.
+ * `monitor`: by REPLICAOF NO ONE, after which the sentinels must be pointed at it.
  */
 export type Promotion = 'automatic' | 'takeover' | 'force' | 'sentinel' | 'priority' | 'manual' | 'monitor';
 
-/** How many of the running sentinels have their version in the texts. */
+/** How many of the running sentinels have their version in the pasted output. */
 export type SentinelsTold = 'none' | 'some' | 'all';
 
 /** A lost master whose replicas are all lost too, and may have files with more data than it has. */
 export interface ReplicaFiles {
   readonly master: string;
   readonly replicas: readonly string[];
-  /** The settings show that their files are better. */
+  /** Whether the settings show that the replicas' files are better than the master's. */
   readonly areBetter: boolean;
 }
 
-/** Of lost masters that have a running replica with data. */
+/** The facts that decide how to recover lost masters which have a running replica with data. */
 export interface Recovery {
-  /** Of the one that keeps least. */
+  /** The persistence of the master that keeps the least data. */
   readonly persistence: Persistence;
   readonly promotion: Promotion;
-  /** No replica of one of them is in sync, so its disk may have writes that they lack. */
+  /** Whether one of the masters has no replica in sync, so that its disk may have writes that they lack. */
   readonly isBehind: boolean;
-  /** An earlier finding has said what a restart would cost. */
+  /** Set if an earlier finding has already said what a restart would cost. */
   readonly isExplained?: true;
 }

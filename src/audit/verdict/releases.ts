@@ -1,8 +1,12 @@
-// A server's version as a text reports it. Boundary: versions.ts picks its rules.
+// Parses a server's version as the pasted output reports it. Boundary: versions.ts picks the simulated
+// version for it.
 import { parseRelease } from '../../engine/versions';
 import type { Release } from '../../engine/versions';
 
-/** Without whatever a provider has appended. '' if it is no release. */
+/**
+ * Returns the product and number of a release, such as "Redis 7.2.4", without a provider's suffix. Returns ''
+ * if the text is not a release.
+ */
 export const plainRelease = (text: string | null): string =>
   /^(?:Redis|Valkey)(?: \d+(?:\.\d+){0,2})?/.exec(text ?? '')?.[0] ?? '';
 

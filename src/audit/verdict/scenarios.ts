@@ -1,5 +1,6 @@
-// A model and a loss as the lines of a transcript. The page and the command line run the same ones.
-// Boundary: text only; runs/transcript prints the world above the lines, and runs them.
+// Generates the transcripts of the audit's trials: a model's current state, a crash, a partition and a
+// rolling restart. The page and the command line run the same ones.
+// Boundary: produces only text. runs/transcript prints the world above the lines, and runs them.
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
@@ -16,38 +17,53 @@ import type { Names } from '../read/topology';
 export interface Scenario {
   readonly config: Config;
   readonly lines: Names;
-  /** If not, it has no workload, and its count of lost writes says nothing. */
+  /**
+   * Whether the trial can lose writes. If not, it has no workload, and its count of lost writes means
+   * nothing.
+   */
   readonly canLoseWrites: boolean;
 }
 
 /**
- * crash: the processes end, and their machines deliver what was sent. power: the machines fall silent, and replicas miss the last
- * writes. partition: they run on behind a cut until it heals.
+ * The ways in which a trial can lose servers.
+ * `crash`: the processes end, and their machines still deliver what was sent.
+ * `power`: the machines fall silent, and replicas miss the last writes.
+ * `partition`: they keep running behind a cut until it heals.
  */
 export const faults = ['crash', 'power', 'partition'] as const;
 export type Fault = (typeof faults)[number];
 
-/** ms after which a trial gives up. It leaves time for a few failed elections. */
+/** Returns the ms after which a trial gives up. That leaves time for a few failed elections. */
 export const patienceOf = (config: Config): number =>
   60_000 + 6 * (timeoutOf(config) + (config.deployment === 'sentinel' ? config['failover-timeout'] : 0));
 
-/** ms for which a partition lasts: long enough for a failover, also with a second election in a cluster. */
+/**
+ * Returns how many ms a trial's partition lasts: long enough for a failover, even with a second election in a
+ * cluster.
+ */
 export const partitionOf = (config: Config): number =>
   Math.max(20_000, (config.deployment === 'cluster' ? 6 : 2) * timeoutOf(config));
 
 const shown = ({ deployment }: Config): string =>
   deployment === 'cluster' ? 'show=killed,fail,promoted' : 'show=killed,becameMaster,+switch-master';
 
-/** The seed chooses the instant within a round of heartbeats, since the time to notice a loss depends on it. */
+/**
+ * Returns the transcript line that runs until the loss. The seed chooses the instant within a round of
+ * heartbeats, since the time to notice a loss depends on it.
+ */
 const untilLoss = (config: Config): string =>
   `run for=3s..${3 + Math.min(10, Math.max(3, Math.ceil(timeoutOf(config) / 2000)))}s`;
 
-/** Above this, it takes many seconds to compute until all nodes have noticed. */
+/**
+ * The most servers for which the picture of the current state runs until all nodes have noticed an outage.
+ * With more, that takes many seconds to compute.
+ */
 const MOST_TO_SETTLE = 200;
 
 /**
- * The pasted state, for the picture. If a cluster stays down, its nodes get the time to notice, since they then refuse other slots,
- * too. Clients are there, so that one can play on from it.
+ * Returns the transcript that reproduces the pasted state, for the picture. If a cluster stays down, its
+ * nodes get time to notice, since they then refuse other slots too. It has a workload, so that the user can
+ * play on from there.
  */
 export function presentOf(model: Model): Scenario {
   const { config, dead, rate } = model;
@@ -62,13 +78,19 @@ export function presentOf(model: Model): Scenario {
   return { config: { ...config, rate }, lines: [...lines, wait(1)], canLoseWrites: true };
 }
 
-/** Masters whose failover is still to come. They go with the loss, so that it meets them as they are now. */
+/**
+ * Returns the dead masters whose failover is still to come. A trial kills them together with the loss, so
+ * that it finds them as they are now.
+ */
 function pendingIn(model: Model): Names {
   const now = judge(layoutOf(model));
   return now.rule === 'open' ? now.masters : [];
 }
 
-/** A replica with all its writes is left, and none without them can take its place. */
+/**
+ * Whether a master's writes survive this loss: a replica that is in sync remains, and none that is out of
+ * sync can be promoted.
+ */
 function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, lost: Names): boolean {
   const left = (replicas.get(master) ?? []).filter(
     ({ name }) => !lost.includes(name) && !dead.includes(name),
@@ -77,7 +99,10 @@ function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, 
   return left.length > behind.length && !behind.some((replica) => canTakeOver(replica, config));
 }
 
-/** S25. The loss meets a master whose replicas are dead as it is now. While the run waits, a spare replica could move to it. */
+/**
+ * Returns the transcript lines that turn replica migration off, if the loss includes a master whose replicas
+ * are all dead. Otherwise a spare replica could move to it (S25) while the run waits for the loss.
+ */
 function holdSpares(layout: Layout, lost: Names): Names {
   const { replicas, serving } = layout;
   const dead = new Set(layout.dead);
@@ -93,6 +118,7 @@ function holdSpares(layout: Layout, lost: Names): Names {
   );
 }
 
+/** Returns the trial in which the processes `names` crash or lose power. */
 export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = 'crash'): Scenario {
   const { config, rate, lagMs } = model;
   const pending = pendingIn(model);
@@ -118,7 +144,10 @@ export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = '
   return { config: { ...config, rate: canLoseWrites ? rate : 0 }, lines, canLoseWrites };
 }
 
-/** Clients are on both sides of a partition. Each side has a run of its own, under the same seed. */
+/**
+ * Returns the two trials of a partition that cuts off `names`: one with the clients inside that side, and one
+ * with them outside. Both use the same seed.
+ */
 export function partitionsOf(model: Model, names: Names): Readonly<Record<'inside' | 'outside', Scenario>> {
   const { config, rate } = model;
   const pending = pendingIn(model);
@@ -143,26 +172,34 @@ export function partitionsOf(model: Model, names: Names): Readonly<Record<'insid
 }
 
 export interface RollingRestart extends Scenario {
-  /** How many shards it restarts, of how many. */
+  /** How many shards the trial restarts, and how many there are. */
   readonly shards: number;
   readonly allShards: number;
-  /** A master without persistence is back before a replica has replaced it, and its replicas copy its empty data. */
+  /**
+   * Whether a master without persistence is back before a replica has replaced it, so that its replicas copy
+   * its empty data.
+   */
   readonly emptiesMaster: boolean;
   /** Servers that come back as replicas of a master whose full copy they cannot read. */
   readonly stranded: Names;
-  /** The stranded servers need that copy for sure. */
+  /** Whether the stranded servers are certain to need that full copy. */
   readonly needCopies: boolean;
 }
 
-/** By then a restarted server has joined the others, and has its full copy. */
+/** The time within which a restarted server has rejoined the others and finished its full sync. */
 const REJOIN_MS = 15_000;
-/** Others count a server's silence from its last answer, and may need a second to connect to it again. */
+/**
+ * The margin on top of a restart's duration. Other nodes count a server's silence from its last reply, and
+ * may need a second to reconnect.
+ */
 const RECONNECT_MS = 3000;
 
 const forgets = (server: PlacedServer, config: Config): boolean =>
   directiveOf(server, config, 'save') === '' && directiveOf(server, config, 'appendonly') !== 'yes';
 
-/** E15. A master that is stopped by SIGTERM, as in a rolling restart, orders a replica to take over. */
+/**
+ * Whether a master that is stopped by SIGTERM, as in a rolling restart, orders a replica to take over (E15).
+ */
 function handsOverOnExit(master: PlacedServer, { config, replicas, dead, unsynced }: Layout): boolean {
   const linked = (replicas.get(master.name) ?? []).filter(
     ({ name }) => !dead.includes(name) && !unsynced.includes(name),
@@ -175,7 +212,10 @@ function handsOverOnExit(master: PlacedServer, { config, replicas, dead, unsynce
   );
 }
 
-/** The masters without persistence that are back from a restart before a replica has replaced them. */
+/**
+ * Returns the masters that would lose their data in a restart: those without persistence that are back before
+ * a replica has replaced them.
+ */
 export function emptiedByRestart(model: Model, layout: Layout): Names {
   const { config, restartMs, dead } = model;
   const isSlow = restartMs >= timeoutOf(config) + RECONNECT_MS;
@@ -205,11 +245,14 @@ const restartOf = (
   wait(times.rejoinMs),
 ];
 
-/** Only a snapshot lets a restarted server go on with its master's stream. An append-only file is loaded in its place. */
+/**
+ * Whether a restarted server needs a full sync. Only a snapshot lets it resume its master's stream, and an
+ * append-only file is loaded instead of the snapshot.
+ */
 const needsCopy = (server: PlacedServer, config: Config): boolean =>
   directiveOf(server, config, 'save') === '' || directiveOf(server, config, 'appendonly') === 'yes';
 
-/** `heads` are the servers of which one is the master of the shard in the end. */
+/** A shard in a rolling restart. `heads` are the servers that may be its master at the end. */
 interface Shard {
   readonly master: PlacedServer;
   readonly replicas: readonly PlacedServer[];
@@ -240,8 +283,9 @@ function strandedIn(model: Model, shards: readonly Shard[]): Pick<RollingRestart
 }
 
 /**
- * Every running server is shut down and started again, one after the other, replicas first. With `failoverFirst` each master hands
- * over before; null if no failover is possible. `mostShards` limits the run's length.
+ * Returns the trial of a rolling restart: every running server is shut down and restarted in turn, replicas
+ * first. With `failoverFirst`, each master hands over beforehand, and the result is null if no failover is
+ * possible. `maxShards` limits the run's length.
  */
 export function rollingRestartOf(
   model: Model,

@@ -1,14 +1,21 @@
-// Whose rules make the verdicts, and for which deployments they hold.
-// Boundary: the texts of the page import this, so it takes only types from the audit, and the first visit loads no model.
+// Says which Redis versions' rules a verdict uses, and whether a ruling applies to a managed service.
+// Boundary: the page's texts import this file. It imports only types from the audit, so that a first visit
+// does not load the model.
 import { versionedIn } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { versionNames } from '../../engine/versions';
 import type { Topology } from '../read';
 
-/** The versions whose rules make the verdict: Valkey 9.1, or Redis 7.0 + Valkey 9.1. */
+/**
+ * Returns the names of the versions whose rules make the verdict, such as "Valkey 9.1" or "Redis 7.0 + Valkey
+ * 9.1".
+ */
 export const rulesOf = ({ config }: { readonly config: Config }): string => versionNames(versionedIn(config));
 
-/** A provider's own failover takes the place of these rules, so the result says nothing about its servers. */
+/**
+ * Whether a ruling applies to this deployment. For a managed service most do not, since the provider's own
+ * failover replaces Redis's rules.
+ */
 export const applies = (
   { topology }: { readonly topology: Topology },
   { rule }: { readonly rule: string },

@@ -1,5 +1,6 @@
-// What keeps running sentinels from a failover: they do not vote, do not reach the master, or have let too much time pass.
-// Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts says what follows from it.
+// Works out what keeps running sentinels from a failover: they do not vote, cannot reach the master, or have
+// let too much time pass.
+// Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts decides what follows from it.
 import type { Names, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
@@ -11,19 +12,24 @@ export interface SentinelHealth {
   readonly abstaining: Names;
   /** Running sentinels that do not know those that are flagged as down, and so need fewer votes. */
   readonly notCounting: Names;
-  /** The sentinels that these do not know. */
+  /** The dead sentinels that those in `notCounting` do not know. */
   readonly forgotten: Names;
-  /** By name, if the sentinels differ in it. One that has not printed its own has the highest. */
+  /** Each sentinel's quorum by name, if they differ. One that has not printed its own gets the highest. */
   readonly quorums: ReadonlyMap<string, number>;
-  /** down-after-milliseconds by name, if they differ in it. The others have the longest. */
+  /**
+   * The sentinels' own down-after-milliseconds by name, if they differ. Those not listed have the longest.
+   */
   readonly downAfters: ReadonlyMap<string, number>;
-  /** The master runs, and the sentinels flag it as down. */
+  /** Whether the master runs, although the sentinels flag it as down. */
   readonly isUnreached: boolean;
-  /** The master has been down for `ms`, and still none of these replicas, which could, has replaced it. */
+  /** Set if the master has been down for `ms`, and none of these eligible replicas has replaced it yet. */
   readonly overdue: { readonly ms: number; readonly replicas: Names } | null;
 }
 
-/** A failover takes seconds. After a failed one, sentinels wait for twice the failover-timeout, by default six minutes. */
+/**
+ * A failover counts as overdue after this long. One takes seconds, but after a failed one, sentinels wait for
+ * twice the failover-timeout, which is six minutes by default.
+ */
 const OVERDUE_MS = 30_000;
 
 export function abstainingIn({ sentinels }: Members, gaps: Assumptions): Names {
@@ -36,12 +42,15 @@ export function abstainingIn({ sentinels }: Members, gaps: Assumptions): Names {
   ];
 }
 
-/** Q6. A sentinel needs the majority of those that it knows itself, and it never learns of one that died before it came. */
+/**
+ * Returns the running sentinels that do not count the dead ones, if that changes the majority. A sentinel
+ * needs a majority of those that it knows (Q6), and never learns of one that died before it came.
+ */
 export function notCountingIn({ sentinels }: Members, dead: ReadonlySet<string>, gaps: Assumptions): Names {
   const up = sentinels.flatMap((one, index) => (one.isDown ? [] : { ...one, name: sentinelName(index) }));
   if (Math.floor(up.length / 2) === Math.floor(sentinels.length / 2)) return [];
   const voting = up.filter(({ name }) => !dead.has(name));
-  // One without an address is the one that has listed the dead.
+  // A sentinel without an address is the one whose output has listed the dead.
   const unsure = voting
     .filter(({ ip, known = 0 }) => ip !== '' && known !== up.length && known < sentinels.length)
     .map(({ name }) => name);
@@ -71,7 +80,7 @@ export function sentinelHealthOf(
     .map(({ name }) => name)
     .filter((name) => !dead.has(name) && !stuck.includes(name));
   const ms = watched?.downForMs ?? 0;
-  // A pause holds back their hello messages, and the pings behind them.
+  // A paused master holds back the sentinels' hello messages, and the pings queued after them.
   const isPaused = servers[0]?.refusal === 'paused' || servers[0]?.refusal === 'handover';
   return {
     forgotten: sentinels.flatMap(({ isDown }, i) => (isDown ? sentinelName(i) : [])),

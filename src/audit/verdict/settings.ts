@@ -1,4 +1,5 @@
-// The settings of a model: what each server printed, what the others printed, or Redis's default.
+// Decides the settings of each server in a model: what it printed, or else what the others printed, or else
+// Redis's default.
 // Source: redis.conf and sentinel.conf 7.0. Boundary: the engine says which values it can simulate.
 import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
 import type { Version } from '../../engine/versions';
@@ -14,7 +15,7 @@ export interface ModelSettings {
   /** Fields of the world, such as the node timeout. */
   readonly fields: Readonly<Record<string, number | boolean>>;
   readonly shared: Settings;
-  /** By the name of a server: where it differs from `shared`. */
+  /** The settings in which a server differs from `shared`, by its name. */
   readonly own: ReadonlyMap<string, Settings>;
   readonly ignored: readonly IgnoredFact[];
 }
@@ -29,10 +30,13 @@ const yesNo = { type: 'yesNo' } as const;
 const number = (min: number, max: number): AnswerInput => ({ type: 'number', min, max });
 
 const ofAll = { 'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] } };
-/** INFO shows that it is set, and not to what. */
+/** The default to assume if INFO shows that min-replicas-to-write is set. It does not show the value. */
 const atLeastOne = { 'min-replicas-to-write': { value: '1', input: number(1, 999), alternatives: ['2'] } };
 
-/** Each alternative costs a model of its own, so it is listed only where it can change a verdict. */
+/**
+ * Returns the defaults to assume for a cluster's settings. Each alternative costs another model, so one is
+ * listed only if it can change a verdict.
+ */
 function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Health) {
   const [migrates, other] = hasUnusedSpare(members, shared) ? ['no', 'yes'] : ['yes', 'no'];
   const needsReplicas = (shared['min-replicas-to-write'] ?? '0') !== '0';
@@ -56,9 +60,11 @@ function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Heal
   } satisfies Partial<Record<SettingKey, Default>>;
 }
 
-/** People set these for single servers, so one server's value says nothing about the others. */
+/**
+ * The settings that people set on single servers, so that one server's value says nothing about the others.
+ */
 const individual = new Set(['cluster-replica-no-failover', 'replica-priority']);
-/** These say where a server is or who may use it, and not what it does. */
+/** Matches the settings that say where a server is or who may use it, and not how it behaves. */
 const local =
   /^(?:port|bind.*|dir|.*file.*|.*dirname|replicaof|cluster-(?:enabled|port|announce-.*|preferred-endpoint-type)|replica-announce-.*|requirepass|(?:master|primary)(?:auth|user)|user|io-threads.*|unixsocket.*|tls-.*|daemonize|protected-mode)$/;
 
@@ -109,7 +115,10 @@ export function settingsOf(
   };
 }
 
-/** For each name, the value that most servers printed. A tie does not depend on the order of the texts. */
+/**
+ * Returns the value that most servers printed for each setting. A tie does not depend on the order of the
+ * outputs.
+ */
 function mostCommon(printed: readonly Settings[]): Settings {
   const counts = new Map<string, Map<string, number>>();
   for (const [name, value] of printed.flatMap((settings) => Object.entries(settings))) {
@@ -147,7 +156,10 @@ function assumeDefaults(
     shared['save'] = '';
 }
 
-/** S24. A master's replicas have all failed, and still no spare one has moved to it. So migration is probably off. */
+/**
+ * Whether a master's replicas have all failed, and a spare one has still not moved to it (S24). Replica
+ * migration is then probably off.
+ */
 function hasUnusedSpare({ servers, deployment }: Members, shared: Settings): boolean {
   if (deployment !== 'cluster') return false;
   const shards = new Map<string, Server[]>(
@@ -167,8 +179,10 @@ const cannotTakeOver = (deployment: string): Settings =>
   deployment === 'cluster' ? { 'cluster-replica-no-failover': 'yes' } : { 'replica-priority': '0' };
 
 /**
- * CLUSTER NODES has a flag for it. The other formats of a cluster do not, nodes.conf is not saved when it changes, and only some
- * formats of a group have the priority. A setting whose server is unknown may be that of any replica.
+ * Returns the replicas that are assumed to be barred from a failover, where the pasted output does not say.
+ * CLUSTER NODES has a flag for that, but the other cluster formats do not, nodes.conf is not saved when it
+ * changes, and only some Sentinel formats have the priority. A setting whose server is unknown may be any
+ * replica's.
  */
 function noFailover({ read, settings }: Topology, { servers, deployment }: Members, gaps: Assumptions) {
   const [[setting, barring] = ['', '']] = Object.entries(cannotTakeOver(deployment));
@@ -187,7 +201,9 @@ function noFailover({ read, settings }: Topology, { servers, deployment }: Membe
   });
 }
 
-/** A few parameters of redis.conf are fields of a world. */
+/**
+ * Splits settings into those that are fields of a world, such as the node timeout, and the other parameters.
+ */
 function splitFields(settings: Settings) {
   const entries = Object.entries(settings);
   const isField = ([name]: readonly [string, string]): boolean => name in configFields;

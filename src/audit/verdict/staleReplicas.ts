@@ -1,5 +1,6 @@
-// Replicas whose data is too old for a failover, by the time for which their link has been down, or by a failover that is overdue.
-// Source: rule E2, and the like rule of sentinels. Boundary: health.ts says who is dead.
+// Finds the replicas whose data is too old for a failover, from how long their link has been down or from a
+// failover that is overdue.
+// Source: rule E2, and the similar rule of sentinels. Boundary: health.ts says which processes are dead.
 import type { Server, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
@@ -7,7 +8,7 @@ import type { Members } from './members';
 import { hasNoGoodReplica } from './symptoms';
 
 const PING_PERIOD_MS = 10_000;
-/** From the node timeout to the end of an election, with time to spare. */
+/** The time from the node timeout to the end of an election, with a margin. */
 const ELECTION_MS = 5000;
 const TIMEOUT = 'cluster-node-timeout';
 const FACTOR = 'cluster-replica-validity-factor';
@@ -17,11 +18,14 @@ const settingOf = ({ settings }: Server, topology: Topology, name: string): stri
 const timeoutMsOf = (server: Server, topology: Topology): number =>
   Number(settingOf(server, topology, TIMEOUT) ?? 15_000);
 
-/** The replica's INFO replication would tell no more. */
+/** Whether the state of a replica's link is fully known, so that its INFO replication would add nothing. */
 export const isLinkKnown = ({ link, linkDownSeconds }: Server): boolean =>
   link === 'up' || linkDownSeconds !== null;
 
-/** A link that has been down for less time may be back before it matters. */
+/**
+ * Whether a replica's link has been down for too long for it to be promoted. A link that broke more recently
+ * may be back before it matters.
+ */
 export function isTooOld(server: Server, topology: Topology): boolean {
   const { link, linkDownSeconds } = server;
   if (link !== 'down' || linkDownSeconds === null) return false;
@@ -33,13 +37,14 @@ export function isTooOld(server: Server, topology: Topology): boolean {
 }
 
 /**
- * A replica without a link has no keys, and its master has some. A failover does not ask for data. Where the
- * master's keys are not counted, the offset 1 shows that the replica has dropped its data for a full copy. CLUSTER SHARDS calls that 0.
+ * Whether a replica without a link has no keys while its master has some. A failover does not check for data.
+ * If the master's keys are not counted, the offset 1 (0 in CLUSTER SHARDS) shows that the replica has dropped
+ * its data for a full sync.
  */
 export function isEmptied(replica: Server, topology: Topology): boolean {
   const { master, usage, link, linkDownSeconds, offset } = replica;
   if (topology.deployment === 'replication' || usage?.keys !== 0 || link === 'up') return false;
-  // Under sentinels, one that has never synced has rules of its own.
+  // With sentinels, a replica that has never synced has its own rules.
   if (topology.deployment === 'sentinel' && (linkDownSeconds ?? -1) < 0) return false;
   if (linkDownSeconds === -1 && settingOf(replica, topology, FACTOR) !== '0') return false;
   const keys = topology.servers.find(({ name }) => name === master)?.usage?.keys;
@@ -47,15 +52,19 @@ export function isEmptied(replica: Server, topology: Topology): boolean {
   return keys === undefined ? hasDropped : keys > 0;
 }
 
-/** Sentinels pass over a replica whose link broke more than ten times down-after-milliseconds before they flagged the master. */
+/**
+ * Whether sentinels skip this replica, because its link broke more than ten times down-after-milliseconds
+ * before they flagged the master.
+ */
 function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boolean {
   if (!watched?.downForMs || watched.downAfterMs === null) return false;
   return 1000 * (linkDownSeconds ?? 0) > 10 * watched.downAfterMs + watched.downForMs;
 }
 
 /**
- * Replicas without a link that sentinels would promote if the master failed now. They flag it after one down-after-milliseconds,
- * which leaves nine of the ten. That lasts only as long as the link has not been down for longer, so it is a guess.
+ * Returns the replicas without a link that sentinels would still promote if the master failed now. They allow
+ * ten times down-after-milliseconds, and flagging the master takes one of those. It is recorded as a guess,
+ * since it holds only until the link has been down for longer.
  */
 export function brieflyUnlinkedIn(
   topology: Topology,
@@ -75,13 +84,16 @@ export function brieflyUnlinkedIn(
   return names.filter((name) => !tooOld.includes(name));
 }
 
-/** In a cluster, its own INFO shows why it does not stand. With a factor of 0, any data will do. */
+/**
+ * Whether a cluster replica's own INFO shows why it starts no election: it has never synced, or its data is
+ * too old. With a validity factor of 0, any data will do.
+ */
 const isExplained = (heir: Server, topology: Topology): boolean =>
   topology.deployment === 'cluster' &&
   settingOf(heir, topology, FACTOR) !== '0' &&
   (heir.linkDownSeconds === -1 || isTooOld(heir, topology));
 
-/** The replica's link broke so shortly before that the election may still be on its way. */
+/** Whether the replica's link broke so recently that its election may still be under way. */
 function isStanding(heir: Server, topology: Topology): boolean {
   const seconds = heir.linkDownSeconds ?? -1;
   const isTimed = settingOf(heir, topology, TIMEOUT) !== undefined;
@@ -89,8 +101,9 @@ function isStanding(heir: Server, topology: Topology): boolean {
 }
 
 /**
- * In a cluster, an election follows a FAIL within a second or two. A text is hardly taken just then, so it is likelier that none
- * can succeed. Before the FAIL, the text says nothing about the age of the data.
+ * Returns the replicas of dead masters that are assumed never to take over. In a cluster, an election follows
+ * a FAIL within a second or two. Output is rarely captured just then, so it is likelier that none can
+ * succeed. Before the FAIL, the output says nothing about the age of the data.
  */
 export function stuckIn(
   { servers, deployment }: Members,

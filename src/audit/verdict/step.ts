@@ -1,14 +1,19 @@
-// A command that a person is told to run. Boundary: types only.
+// The type of a command that the audit tells the user to run. Boundary: types only.
 
 export type Cli = 'redis-cli' | 'valkey-cli';
 
-/** A command that fixes something. Steps are in order. */
+/**
+ * A command for the user to run, and where to run it. A list of them is in the order in which to run them.
+ */
 export interface CommandStep {
-  /** A server's name, or an address that no name is known for. null: the command itself tells the place, as `promptOf` reads it. */
+  /**
+   * The server's name, or its address if it has no known name. If null, the command itself shows where it
+   * runs: see `promptOf`.
+   */
   readonly on: string | null;
-  /** If a text has it, and it is not the name. */
+  /** The server's address, if the pasted output has it and it differs from the name. */
   readonly address?: string;
-  /** The server is asked in order to learn whether it runs. */
+  /** Set if the command is sent in order to learn whether the server runs. */
   readonly mayBeDead?: true;
   readonly argv: readonly string[];
 }

@@ -1,10 +1,15 @@
-// A replaced master is listed without slots, and no text says who replaced it. That matters where the new master needs a replica:
-// a spare one moves to a promoted master (S24), but not to one that never had a replica.
+// Guesses which master has replaced a dead one. A replaced master is listed without slots, and no output says
+// who replaced it.
+// That matters if the new master needs a replica: a spare one moves to a promoted master (S24), but not to
+// one that never had a replica.
 import type { Health } from './health';
 import type { Members } from './members';
 import type { ModelSettings } from './settings';
 
-/** By the name of a dead master without slots: the lone master with the latest epoch, if min-replicas-to-write stops that one. */
+/**
+ * Maps each dead master without slots to its likely successor: a master without replicas that
+ * min-replicas-to-write stops, the highest epoch first.
+ */
 export function successorsIn(
   { deployment, servers }: Members,
   { dead }: Health,

@@ -1,12 +1,17 @@
-// What a sign of trouble does that the model does not explain: it is the verdict, or it makes the verdict a guess.
-// Boundary: by the kind of a symptom. topology/read/symptoms.ts finds them.
+// Decides how symptoms affect the verdict. A symptom is a sign of trouble that the model does not explain.
+// Depending on its kind, it becomes the verdict or makes the verdict a guess.
+// Boundary: audit/read finds the symptoms.
 import type { Symptom, Topology } from '../read';
 import { command } from './assumptions';
 import type { Assumptions } from './assumptions';
 
 /**
- * down: a server says that it does not serve · doubt: something is wrong, but maybe not with these keys · gap: text is missing ·
- * assumed: it may do harm, and is assumed not to · remark: it changes no verdict.
+ * How a kind of symptom affects the verdict.
+ * `down`: a server reports that it does not serve.
+ * `doubt`: something is wrong, but maybe not with these keys.
+ * `gap`: some output is missing.
+ * `assumed`: it may do harm, and is assumed not to.
+ * `remark`: it changes no verdict.
  */
 type Weight = 'down' | 'doubt' | 'gap' | 'assumed' | 'remark';
 
@@ -59,19 +64,31 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
 export const symptomIn = ({ symptoms }: Topology, weight: Weight): Symptom | undefined =>
   symptoms.find(({ kind }) => weights[kind] === weight);
 
-/** The master of the sentinels is dead, and another server has become a master without them. */
+/**
+ * Returns the symptom, if any, that the sentinels' master is dead and another server has become a master
+ * without them.
+ */
 export const promotionIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'promoted');
 
-/** The sentinels are replacing the master, so any command could undo their work. */
+/**
+ * Returns the symptom, if any, that the sentinels are replacing the master. Any command could then undo their
+ * work.
+ */
 export const failoverUnderWay = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'failoverInProgress');
 
-/** A master has lost its data, and replicas that still have it would delete it when they reconnect. */
+/**
+ * Returns the symptom, if any, that a master has lost its data, and the replicas that still have it would
+ * delete it when they reconnect.
+ */
 export const lastCopyIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'lastCopy');
 
-/** How many sentinels can vote, by a NOQUORUM reply. That is fewer than a failover needs. */
+/**
+ * Returns how many sentinels can vote according to a NOQUORUM reply, or null without one. That is fewer than
+ * a failover needs.
+ */
 export function usableSentinels({ symptoms }: Topology): number | null {
   const symptom = symptoms.find(({ kind }) => kind === 'noQuorum');
   return symptom ? Number(/\d+/.exec(symptom.sign)?.[0] ?? 1) : null;
@@ -80,7 +97,7 @@ export function usableSentinels({ symptoms }: Topology): number | null {
 export const hasNoGoodReplica = ({ symptoms, deployment }: Topology): boolean =>
   deployment === 'sentinel' && symptoms.some(({ kind }) => kind === 'noGoodReplica');
 
-/** The signs of one kind of symptom, with commas between them. */
+/** Returns the `sign` of each symptom of one kind, joined with commas. */
 export const signsOf = ({ symptoms }: Topology, wanted: Symptom['kind']): string =>
   symptoms.flatMap(({ kind, sign }) => (kind === wanted ? sign : [])).join(', ');
 
@@ -89,7 +106,10 @@ export function assumeHarmless(topology: Topology, gaps: Assumptions): void {
   if (value !== '') gaps.assume({ key: 'harmless', value });
 }
 
-/** A line that is missing or damaged may be a whole server. The value says what shows the gap. */
+/**
+ * Records the guess that the pasted output is complete, if lines seem missing or damaged. Such a line may be
+ * a whole server. The value says what shows the gap.
+ */
 export function assumeComplete(topology: Topology, gaps: Assumptions): void {
   const gap = symptomIn(topology, 'gap');
   const isDamaged = topology.unread.some(({ why }) => !['unknown', 'twice', 'log', 'error'].includes(why));
@@ -103,7 +123,10 @@ export function assumeComplete(topology: Topology, gaps: Assumptions): void {
   gaps.assume({ key: 'complete', value: gap?.kind ?? 'damaged', isGuess: true, ask });
 }
 
-/** About as many slots have no owner as a master has, and only a list says so, whose last lines may not have been copied. */
+/**
+ * Whether the last lines of a node list may not have been copied: about a master's worth of slots has no
+ * owner, and no other output confirms that.
+ */
 function mayBeCut({ servers, read, clusterState }: Topology): boolean {
   const isList = read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS');
   if (!isList || clusterState === 'fail' || read.includes('cluster check')) return false;
@@ -114,7 +137,10 @@ function mayBeCut({ servers, read, clusterState }: Topology): boolean {
   return unowned >= Math.min(...counts) / 2;
 }
 
-/** A replica whose master's line is missing, with the slots on it. They would seem to have no owner. */
+/**
+ * Returns a replica whose master's line is missing from the output, if that leaves slots uncovered. They
+ * would wrongly seem to have no owner.
+ */
 export function orphanIn({ symptoms, servers }: Topology): string | undefined {
   const ranges = servers.flatMap(({ slots }) => slots);
   const isCovered = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0) >= 16_384;

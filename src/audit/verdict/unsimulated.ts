@@ -1,21 +1,27 @@
-// What the texts show and the engine cannot imitate. Boundary: data; damage.ts has what it can, and audit/texts the words.
+// Lists what the pasted output shows but the engine cannot reproduce.
+// Boundary: data only. damage.ts has what it can reproduce, and audit/texts has the texts.
 import type { ManagedService, Names, Refusal } from '../read';
 import type { Audit } from './audit';
 import { agedIn, barredIn, cutOffIn, isolatedIn } from './damage';
 import { failsOldIds } from './keyHolders';
 import { sentinelName } from './members';
 
-/** A fact of the texts that a simulated run does not have. */
+/** A fact in the pasted output that the simulated run does not reproduce. */
 export type Unsimulated =
   | { readonly what: 'refusal'; readonly cause: Refusal; readonly names: Names }
-  /** abstention: why these sentinels do not vote; in the run they do not vote for another reason. */
+  /** The reason why these sentinels do not vote. In the run, they abstain for another reason. */
   | { readonly what: 'abstention'; readonly names: Names }
-  /** Why these replicas do not sync, or have not taken over. The run has a cut, or a link that broke long ago. */
+  /**
+   * The reason why these replicas do not sync, or have not taken over. The run uses a cut, or a link that
+   * broke long ago.
+   */
   | { readonly what: 'unsynced' | 'barred'; readonly names: Names }
-  /** The texts show these masters without an address and not as failed. In the run they are FAIL at once. */
+  /**
+   * The output shows these masters without an address but not as failed. In the run they are FAIL at once.
+   */
   | { readonly what: 'unfailed'; readonly names: Names }
   | { readonly what: 'managed'; readonly service: ManagedService }
-  /** symptom: trouble that the texts report and do not explain. `sign` may be ''. */
+  /** Trouble that the output reports but does not explain. `sign` may be ''. */
   | { readonly what: 'symptom'; readonly sign: string }
   | { readonly what: 'addresses' | 'partition' | 'secondMaster' | 'unreached' };
 

@@ -1,5 +1,6 @@
-// Whose rules each server of a model gets: those of its own version, the nearest ones, or assumed ones.
-// Boundary: engine/versions says which are the nearest; topology/read finds the versions in the texts.
+// Decides which simulated version each server of a model gets: its own, the nearest one, or an assumed one.
+// Boundary: engine/versions says which is the nearest, and audit/read finds the versions in the pasted
+// output.
 import {
   DEFAULT_VERSION,
   canShareCluster,
@@ -19,12 +20,15 @@ import type { SentinelsTold } from './recoveryData';
 import { plainRelease, releaseIn } from './releases';
 
 export interface ModelVersions {
-  /** Of each server that is not in `own`, and of sentinels that have not told theirs. */
+  /** The version of each server that is not in `own`, and of sentinels that have not reported theirs. */
   readonly usual: Version;
   readonly own: ReadonlyMap<string, Version>;
 }
 
-/** A product's name alone, or an image's major version, leaves the release open. */
+/**
+ * Whether a version string names a release with its minor number. A product's name alone, or an image's major
+ * version, does not.
+ */
 const isNumbered = (text: string | null): boolean =>
   releaseIn(text) !== null && /\d\.\d/.test(plainRelease(text));
 
@@ -41,7 +45,10 @@ function mostCommon<Value>(values: readonly Value[]): Value | undefined {
   )[0]?.[0];
 }
 
-/** What the servers without a known release run: what most others do, or what a sign says, or else 7.0. */
+/**
+ * Returns the likely release of the servers that report none, with the evidence. It is what most others run,
+ * or else what a hint in the output says, or else '' for the default, 7.0.
+ */
 function likelyIn(
   { versionSign }: Topology,
   told: readonly string[],
@@ -52,7 +59,10 @@ function likelyIn(
   return versionSign ? { release: versionSign.release || 'Redis', by: versionSign.by } : { release: '' };
 }
 
-/** The master of a replica without a link comes first: a newer version would explain that. */
+/**
+ * Returns the running servers among `names` that replicate or have replicas, so that their version is worth
+ * asking for. The master of a replica without a link comes first, since a newer version would explain that.
+ */
 function unaskedIn(servers: Members['servers'], names: readonly string[]): readonly string[] {
   const copied = new Set(servers.map(({ master }) => master));
   const unread = new Set(servers.flatMap(({ master, link }) => (link === 'down' ? master : [])));
@@ -122,7 +132,10 @@ export function versionsOf(
   };
 }
 
-/** If the sentinels differ, all get the version that may refuse a forced failover (Q7). */
+/**
+ * Returns the version to simulate for the sentinels, or undefined if none has reported one. If they differ,
+ * all get the one that may refuse a forced failover (Q7).
+ */
 export function sentinelVersionOf({ sentinelReleases = [] }: Topology): Version | undefined {
   const told = sentinelReleases
     .flatMap((text) => parseRelease(text) ?? [])
@@ -135,10 +148,13 @@ export function sentinelsToldIn({ sentinelReleases = [], sentinels }: Topology):
   return sentinelReleases.length < sentinels.filter(({ isDown }) => !isDown).length ? 'some' : 'all';
 }
 
-/** Each alternative costs a model of its own. The rules of the versions differ only about slots that are being moved. */
+/**
+ * Whether the assumed version could change the verdict. The versions' rules differ only while slots are being
+ * moved, and each alternative costs another model.
+ */
 const mayDecide = (servers: Members['servers']): boolean =>
   servers.some(({ migrating, importing }) => migrating.length + importing.length > 0);
 
-/** U3. */
+/** Whether a cluster mixes versions that cannot be simulated together, such as Redis 8 and Valkey (U3). */
 export const isLeftOut = ({ usual, own }: ModelVersions, { deployment }: Members): boolean =>
   deployment === 'cluster' && !canShareCluster([usual, ...own.values()]);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en';
 import { presets } from '../../runs/share/presets';
-import { CALM_PACE } from '../../worker/director/director';
+import { CALM_PACE } from '../../worker/director/directorState';
 import { isSentinel, isServer } from '../state/servers';
 import { justFrom, recentFrom } from '../state/facts';
 import { headlineOf } from './headline';

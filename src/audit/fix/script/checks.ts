@@ -1,5 +1,7 @@
-// The shell functions with which the script of a fix asks the live servers whether its steps can work, before it sends any.
-// Source: POSIX sh; the obstacles of audit/verdict/copying.ts. Boundary: they only read, and print no password.
+// The shell functions for the preflight checks of a fix's script. They ask the live servers whether the steps
+// can work, before any is sent.
+// Source: POSIX sh, and the obstacles of audit/verdict/copying.ts.
+// Boundary: the checks only read, and print no password.
 
 export const ACCESS = `
 # log_in HOST:PORT: after a wrong password, the client goes on as the default user, so its warning is read too

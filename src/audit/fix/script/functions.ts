@@ -1,5 +1,5 @@
-// The fixed parts of the script of a fix: its head, and the shell functions that ask, check, send and wait.
-// Source: POSIX sh, and the replies of Redis 7.0.15. Boundary: nothing here comes from a pasted text.
+// The fixed text of a fix's shell script: its header, and the functions that query, check, send and wait.
+// Source: POSIX sh, and the replies of Redis 7.0.15. Boundary: nothing here comes from pasted output.
 import type { Cli } from '../../verdict/step';
 
 export const HEAD = `#!/bin/sh
@@ -17,7 +17,10 @@ export const HEAD = `#!/bin/sh
 set -eu
 set -f # options and addresses are split into words, but never match files`;
 
-/** The deployment's own client, unless only the other one is installed. */
+/**
+ * Returns the shell code that sets $CLI to the deployment's own client program, unless only the other one is
+ * installed.
+ */
 export function chooseCli(own: Cli): string {
   const other: Cli = own === 'redis-cli' ? 'valkey-cli' : 'redis-cli';
   return `if [ -z "\${CLI:-}" ]; then

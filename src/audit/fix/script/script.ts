@@ -1,5 +1,7 @@
-// A fix as a script for a POSIX shell. It checks that the deployment is still as pasted, sends the steps, and waits for each.
-// Boundary: names and addresses are untrusted text, so they appear only in single quotes. functions.ts has the fixed parts.
+// Generates a POSIX shell script for a fix. The script checks that the deployment is still as pasted, sends
+// the steps, and waits for each.
+// Boundary: names and addresses are untrusted text, so they appear only in single quotes. functions.ts has
+// the fixed text.
 import type { Model } from '../../verdict';
 import { cliOf } from '../../verdict/cli';
 import { copiesOf } from '..';
@@ -10,7 +12,10 @@ import type { PlacedServer } from '../../../engine/servers';
 import { ACCESS, CHECKS } from './checks';
 import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL, chooseCli } from './functions';
 
-/** Control characters could drive the terminal that shows the script. */
+/**
+ * Quotes text for the shell. It replaces control characters, which could drive the terminal that shows the
+ * script.
+ */
 const quote = (text: string): string => `'${text.replace(/\p{C}/gu, '?').replaceAll("'", String.raw`'\''`)}'`;
 
 interface Script {
@@ -62,7 +67,10 @@ export function fixScript(model: Model, fix: Fix): string {
   return `${blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
 }
 
-/** Sentinels only where a step needs them, and a server without a known address only if it takes part. */
+/**
+ * Returns the running processes that the script talks to. A sentinel is included only if a step needs it.
+ * Outside a cluster, so is a server without a known address.
+ */
 function processesOf(model: Model, { steps }: Fix): readonly PlacedServer[] {
   const named = new Set(
     steps.flatMap((step) => [step.on, 'master' in step && step.master, 'to' in step && step.to]),
@@ -75,7 +83,10 @@ function processesOf(model: Model, { steps }: Fix): readonly PlacedServer[] {
   });
 }
 
-/** From the texts: the model makes up the addresses that they do not have. */
+/**
+ * Returns a process's HOST:PORT from the pasted output, or null if it has no valid one. The model's addresses
+ * are not used, since it makes up missing ones.
+ */
 function addressOf({ topology }: Model, name: string): string | null {
   const server = topology.servers.find((one) => one.name === name);
   const sentinel = isSentinelName(name) ? topology.sentinels[Number(name.slice(1)) - 1] : undefined;
@@ -103,7 +114,10 @@ const masterName = ({ topology: { watched } }: Model): string =>
 
 const INVALID = 'only-a-permission-check';
 
-/** Each process that the script needs, with each command that it will get. */
+/**
+ * Returns the script lines that check the login on each process, and the permission for each command that it
+ * will get.
+ */
 function access(script: Script, { steps, pausesMigration }: Fix): readonly string[] {
   const { model, running } = script;
   const isCluster = model.config.deployment === 'cluster';
@@ -130,7 +144,10 @@ function access(script: Script, { steps, pausesMigration }: Fix): readonly strin
   });
 }
 
-/** The command of a step, with a value that every server rejects. */
+/**
+ * Returns a step's command with a value that every server rejects, for testing permissions without changing
+ * anything.
+ */
 function invalidFormOf({ type, argv }: FixStep): string {
   if (type === 'quorum') return `SENTINEL SET "$MASTER_NAME" quorum ${INVALID}`;
   return [...argv.slice(0, argv[0] === 'CONFIG' ? 3 : 2), INVALID].join(' ');
@@ -148,7 +165,10 @@ function identify(script: Script): readonly string[] {
   ];
 }
 
-/** Roles, masters and links. Replicas that were not in sync, or whose master is dead, are not relied on. */
+/**
+ * Returns the script lines that check that roles, masters and links match a model. Replicas that were out of
+ * sync, or whose master is dead, are not checked.
+ */
 function check(script: Script, { config, unsynced, topology }: Model): readonly string[] {
   const { numbers } = script;
   const isCluster = config.deployment === 'cluster';
@@ -183,7 +203,10 @@ function preflight(script: Script, { steps }: Fix): readonly string[] {
   ];
 }
 
-/** One word for the shell. `before` is the master that a moved replica has left. */
+/**
+ * Returns the instruction for undoing a step, as one quoted shell word. `before` is the master that a moved
+ * replica has left.
+ */
 function undoOf(script: Script, step: FixStep, before: string | null): string {
   const { config, topology } = script.model;
   const on = (name: string, text: string): string => `${at(script, name)}${quote(`: ${text}`)}`;
@@ -259,7 +282,10 @@ function waitForCopy(script: Script, replica: string, master: string): string {
   return `wait_for ${quote(`${replica} to copy ${master}`)} is_replica_of ${at(script, replica)} ${of}`;
 }
 
-/** The replicas of a server after these steps, the last of which promotes it. No shard has two failovers. */
+/**
+ * Returns the replicas of `promoted` after these steps, the last of which promotes it. It relies on no shard
+ * having two failovers.
+ */
 function followers(
   { model, running }: Script,
   steps: readonly FixStep[],

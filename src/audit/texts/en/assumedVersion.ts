@@ -1,4 +1,4 @@
-// What is assumed about the version of a pasted deployment, in English.
+// English: what is assumed about the version of a pasted deployment.
 import type { Assumption } from '../../verdict';
 import { DEFAULT_VERSION, versionFor, versionName } from '../../../engine/versions';
 import { list } from '../../../i18n/en/format';

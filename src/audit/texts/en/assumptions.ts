@@ -14,7 +14,10 @@ import { clusterCounts } from './unmodelled';
 
 type Verbs = readonly [one: string, many: string];
 
-/** Says of the listed servers one thing, and of the others its opposite. */
+/**
+ * Describes an assumption about servers, with the `listed` verb for those in its value and the `others` verb
+ * for the rest.
+ */
 function split(one: Assumption, listed: Verbs, others: Verbs): string {
   const open = openNamesOf(one);
   if (open.length === 0) return `${they(one.names, ...listed)}, as the text shows.`;
@@ -57,14 +60,17 @@ const states: Partial<Record<Assumption['key'], readonly [listed: Verbs, others:
   ],
 };
 
-/** Shorter than a list of servers. */
+/** The general sentences for common assumptions, which are shorter than a list of servers. */
 const usual: Partial<Record<Assumption['key'], string>> = {
   down: 'No server is down unless the text says so.',
   unsynced: 'Running replicas are in sync.',
   'no-failover': 'Replicas may be promoted unless the text says otherwise.',
 };
 
-/** What a text that has been pasted leaves open. */
+/**
+ * Returns the sentence for an assumption that the pasted output leaves open, or null if the ordinary sentence
+ * applies.
+ */
 function leftOpen(one: Assumption): string | null {
   const { key, value } = one;
   if (key === 'down' && one.isGuess && value === '')

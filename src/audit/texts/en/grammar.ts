@@ -9,12 +9,15 @@ export const few = (all: Names, most = 3): string =>
     ? `${all.slice(0, most - 1).join(', ')} and ${number(all.length - most + 1)} more`
     : list(all);
 export const names = (all: Names): string => few(all, 4);
-/** The names, and the verb that agrees with them. */
+/** Returns a list of names, followed by the singular or plural verb that agrees with it. */
 export const they = (all: Names, one: string, many: string): string =>
   `${few(all)} ${all.length === 1 ? one : many}`;
 export const has = (all: Names): string => (all.length === 1 ? 'has' : 'have');
 export const them = (all: Names): string => (all.length === 1 ? 'it' : 'them');
 export const at = { host: 'on', zone: 'in' };
-/** A text shows that a process does not answer, but not whether it runs. */
+/**
+ * Returns the advice to restart these processes if they have stopped. Output shows that a process does not
+ * answer, but not whether it runs.
+ */
 export const startIfStopped = (all: Names): string =>
   `Start ${names(all)} again if ${all.length === 1 ? 'it has' : 'they have'} stopped.`;

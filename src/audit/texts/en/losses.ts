@@ -1,4 +1,4 @@
-// English: the rows about a pasted deployment, one for each loss and each rolling restart.
+// English: the rows of the audit's table, one for each loss and each rolling restart.
 import { applies, partitionOf, rulesOf, stops } from '../../verdict';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../verdict';
 import { extentOf, lastsUntilHealed, losesData } from '../../trials/result';
@@ -46,7 +46,10 @@ const stayedDown = ({ stuck, runs }: Summary): string =>
     ? 'Stayed down in the one run.'
     : `Stayed down in ${stuck === runs ? 'all' : `${number(stuck)} of`} ${number(runs)} runs.`;
 
-/** Runs that never recovered count as the longest, so a percentile may have no value. */
+/**
+ * Formats the median outage of the trials, with its range. Runs that never recovered count as the longest, so
+ * the range may end in "never".
+ */
 function timeOf({ outage: { low, median, high } }: Summary): string {
   const from = seconds(low ?? 0);
   const usual = seconds(median ?? 0);

@@ -2,9 +2,9 @@
 import type { Refusal } from '../../read';
 
 interface RefusalTexts {
-  /** Follows the names of one server, or of several. */
+  /** The phrase that follows the servers' names, in singular and plural. */
   readonly state: readonly [one: string, many: string];
-  /** Null if writes get no answer. */
+  /** The error that writes get, or null if they get no reply. */
   readonly error: string | null;
   readonly rule: string;
   readonly todo: string;

@@ -28,7 +28,7 @@ const noFailover = {
   cost: 'If the master is lost, it stays down until a person acts.',
 };
 
-/** For the symptoms whose effect is known. */
+/** The title, cost and rule of the finding for each kind of symptom whose effect is known. */
 export const effects: Partial<
   Record<Symptom['kind'], { readonly title: string; readonly cost: string; readonly rule: string }>
 > = {
@@ -79,7 +79,7 @@ export const effects: Partial<
   },
 };
 
-/** The sign is an error, or the field that shows a pause. */
+/** Says how a server refuses writes. `sign` is its error, or the INFO field that shows a pause. */
 const refusedWith = (sign: string): string =>
   sign.includes('_') ? `holds back writes (${sign})` : `answers ${sign}`;
 export const slots = (sign: string): string => `${/[,–]/.test(sign) ? 'slots' : 'slot'} ${sign}`;
@@ -241,5 +241,5 @@ const rows: SymptomRows = {
   ],
 };
 
-/** What the text shows, without a full stop, and how to learn more. */
+/** Returns what the pasted output shows for a symptom, without a full stop, and how to learn more. */
 export const symptomText = (symptom: Symptom, cli: Cli = usualCli) => rows[caseOf(symptom)](symptom, cli);

@@ -1,4 +1,4 @@
-// English: what a text shows although it gets no verdict.
+// English: what pasted output shows when it is not enough for a verdict.
 import { bareMasters, failsNow } from '../../read';
 import type { ClusterCounts, OtherFormat } from '../../read';
 import { sentences } from '../../../i18n/sentences';

@@ -36,7 +36,7 @@ function allData(audit: Audit, ruling: Ruling): string {
   return audit.model.config.deployment === 'cluster' ? 'all data of a shard' : 'all data';
 }
 
-/** What stops, and whether it is a plural. */
+/** Returns the words for what a ruling stops: the subject, whether it is plural, and "down" or "refused". */
 function stopped(audit: Audit, ruling: Ruling): readonly [what: string, isMany: boolean, state: string] {
   const extent = extentOf(audit.layout, ruling);
   if (extent === 'all') return [subjectOf(audit), false, 'down'];

@@ -1,4 +1,4 @@
-// English: the panel about a person's own cluster.
+// English: the audit's panel, in which users paste their own cluster.
 import { rulesOf } from '../../verdict';
 import type { Loss } from '../../verdict';
 import type { YoursTexts } from '../yours';
@@ -13,7 +13,9 @@ import { otherFormat } from './unmodelled';
 import { verdict } from './verdict';
 
 const isOne = ({ of, roles }: Loss): boolean => of === 'zone' || of === 'host' || roles.length === 1;
-/** A list of names does not fit into the ring. */
+/**
+ * Names a loss briefly. Several servers are only counted, since a list of names does not fit into the ring.
+ */
 const shortly = (loss: Loss): string =>
   isOne(loss) ? verdict.lost(loss) : counted(loss.roles.length, 'server');
 

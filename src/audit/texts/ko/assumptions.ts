@@ -17,7 +17,10 @@ import { clusterCounts } from './unmodelled';
 const about = (names: readonly string[], state: string): string | false =>
   names.length > 0 && `${josa(few(names), '은/는')} ${state}.`;
 
-/** Says of the listed servers one thing, and of the others its opposite. */
+/**
+ * Describes an assumption about servers, with the `listed` phrase for those in its value and the `others`
+ * phrase for the rest.
+ */
 function split(one: Assumption, listed: string, others: string): string {
   const names = openNamesOf(one);
   if (names.length === 0) return `텍스트에 나온 대로 ${about(one.names, listed)}`;
@@ -44,14 +47,17 @@ const states: Partial<Record<Assumption['key'], readonly [listed: string, others
   'no-failover': ['승격 대상이 아닙니다', '승격 대상입니다'],
 };
 
-/** Shorter than a list of servers. */
+/** The general sentences for common assumptions, which are shorter than a list of servers. */
 const usual: Partial<Record<Assumption['key'], string>> = {
   down: '장애 표시가 없는 서버는 실행 중입니다.',
   unsynced: '실행 중인 레플리카는 동기화돼 있습니다.',
   'no-failover': '따로 표시가 없는 레플리카는 승격 대상입니다.',
 };
 
-/** What a text that has been pasted leaves open. */
+/**
+ * Returns the sentence for an assumption that the pasted output leaves open, or null if the ordinary sentence
+ * applies.
+ */
 function leftOpen(one: Assumption): string | null {
   const { key, value } = one;
   if (key === 'down' && one.isGuess && value === '')

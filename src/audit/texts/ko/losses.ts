@@ -1,4 +1,4 @@
-// Korean: the rows about a pasted deployment, one for each loss and each rolling restart.
+// Korean: the rows of the audit's table, one for each loss and each rolling restart.
 import { applies, partitionOf, rulesOf, stops } from '../../verdict';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../verdict';
 import { extentOf, lastsUntilHealed, losesData } from '../../trials/result';

@@ -2,11 +2,11 @@
 import type { Refusal } from '../../read';
 
 interface RefusalTexts {
-  /** Follows the names as the subject. */
+  /** The phrase that follows the servers' names as the subject of a sentence. */
   readonly state: string;
-  /** Follows the names in a title. */
+  /** The phrase that follows the servers' names in a title. */
   readonly title: string;
-  /** Null if writes get no answer. */
+  /** The error that writes get, or null if they get no reply. */
   readonly error: string | null;
   readonly rule: string;
   readonly todo: string;

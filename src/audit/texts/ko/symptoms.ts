@@ -29,7 +29,7 @@ const noFailover = {
   cost: '마스터에 장애가 나면 운영자가 조치할 때까지 서비스가 중단됩니다.',
 };
 
-/** For the symptoms whose effect is known. */
+/** The title, cost and rule of the finding for each kind of symptom whose effect is known. */
 export const effects: Partial<
   Record<Symptom['kind'], { readonly title: string; readonly cost: string; readonly rule: string }>
 > = {
@@ -235,5 +235,5 @@ const rows: SymptomRows = {
   ],
 };
 
-/** What the text shows, as a noun phrase, and how to learn more. */
+/** Returns what the pasted output shows for a symptom, as a noun phrase, and how to learn more. */
 export const symptomText = (symptom: Symptom, cli: Cli = usualCli) => rows[caseOf(symptom)](symptom, cli);

@@ -1,4 +1,4 @@
-// Korean: why a text with two deployments gets no verdict.
+// Korean: why pasted output from two deployments gets no verdict.
 import type { NoTopology } from '../../read';
 
 export function twoDeployments({ pair, line }: Extract<NoTopology, { why: 'twoDeployments' }>): string {

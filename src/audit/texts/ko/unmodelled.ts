@@ -1,4 +1,4 @@
-// Korean: what a text shows although it gets no verdict.
+// Korean: what pasted output shows when it is not enough for a verdict.
 import { bareMasters, failsNow } from '../../read';
 import type { ClusterCounts, OtherFormat } from '../../read';
 import { number } from '../../../i18n/ko/format';

@@ -31,7 +31,7 @@ import { unsimulated } from './unsimulated';
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? '클러스터' : 'Redis';
 
-/** What stops, with its particle and the stem of the verb. */
+/** Returns the phrase for what a ruling stops, with its particle and the stem of the verb. */
 export function stopped(audit: Audit, ruling: Ruling, isCounted = true): string {
   const extent = extentOf(audit.layout, ruling);
   if (extent === 'all') return `${subjectOf(audit)}가 중단`;

@@ -1,4 +1,4 @@
-// Korean: the panel about a person's own cluster.
+// Korean: the audit's panel, in which users paste their own cluster.
 import { rulesOf } from '../../verdict';
 import type { Loss } from '../../verdict';
 import type { YoursTexts } from '../yours';
@@ -12,7 +12,9 @@ import { twoDeployments } from './twoDeployments';
 import { otherFormat } from './unmodelled';
 import { verdict } from './verdict';
 
-/** A list of names does not fit into the ring. */
+/**
+ * Names a loss briefly. Several servers are only counted, since a list of names does not fit into the ring.
+ */
 const shortly = (loss: Loss): string =>
   loss.of === 'zone' || loss.of === 'host' || loss.roles.length === 1
     ? verdict.lost(loss)
