@@ -1,20 +1,25 @@
-// The script in the head of both pages. It runs before their own scripts have arrived: it starts the worker, chooses theme and
-// language, and shows the first screen. Boundary: the build inlines their source, so these functions use only their arguments and globals.
+// The inline script in the <head> of both pages, which runs before their bundles have arrived. It starts the
+// worker, chooses theme and language, and shows the prerendered first screen.
+// Boundary: the build inlines the source of these functions, so they use only their arguments and globals.
 
-/** The addresses that have a first screen. */
+/** The rule for which URLs get a prerendered screen. */
 export interface Address {
-  /** The parameters of a scene that may be given, with their only value. */
+  /**
+   * The parameters that the URL may have, among those that choose a run, each with its only allowed value.
+   */
   readonly allows: Readonly<Record<string, string>>;
+  /** The parameters of which the URL must have at least one. */
   readonly needsOneOf?: readonly string[];
 }
 
 export interface BootOptions {
-  /** The parameters that choose a scene. */
+  /** The URL parameters that choose a run or change its first picture. */
   readonly parameters: readonly string[];
   readonly screens: readonly (Address & { readonly name: string })[];
   readonly languages: readonly string[];
 }
 
+/** Starts the page. It gets the two functions below as arguments, since each is inlined separately. */
 export function boot(
   { parameters, screens, languages }: BootOptions,
   showing: typeof show,
@@ -40,7 +45,8 @@ export function boot(
     for (const type of ['message', 'error']) early.worker.addEventListener(type, keep, early.listening);
     Object.assign(window, { earlyWorker: early });
   }
-  // The page's script gets the line first. A slow device then runs it while the worker's script arrives.
+  // The worker starts only when the page's script has downloaded, so that they do not compete. A slow device
+  // then runs that script while the worker's arrives.
   if (query.get('worker') !== 'off')
     new PerformanceObserver((list, observer) => {
       if (!list.getEntries().some(({ name }) => name.endsWith(script))) return;
@@ -66,7 +72,10 @@ export function boot(
   document.addEventListener('readystatechange', () => showing(names, panelWidth, fitting), { once: true });
 }
 
-/** Shows the first of these screens that the page has. A press of its button is answered at once, and kept for the live page. */
+/**
+ * Shows the first of the named screens for which the page has a template. A press of its button gets an
+ * immediate response, and is remembered for the live page.
+ */
 export function show(names: readonly (string | undefined)[], panelWidth: number, fitting: typeof fit): void {
   const templates = (name: string) => [
     ...document.querySelectorAll<HTMLTemplateElement>(
@@ -104,7 +113,7 @@ export function show(names: readonly (string | undefined)[], panelWidth: number,
   }).observe(box);
 }
 
-/** Shows the picture that fits the stage best, and puts the button in its place. */
+/** Shows the prerendered picture whose size fits the stage best, and positions the Kill button on it. */
 export function fit(stage: HTMLElement, pictures: readonly HTMLTemplateElement[]): void {
   const sizes = pictures.map((template) => {
     const [width = 1, height = 1, left = 0, top = 0] = template.dataset['box']?.split(' ').map(Number) ?? [];

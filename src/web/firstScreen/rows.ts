@@ -1,4 +1,5 @@
-// The table of first screens: for each, its address, its run, the instant that is drawn, and its view.
+// The table of prerendered first screens, each with its URL rule, its run, the instant that is drawn, and its
+// view.
 // Boundary: runs in the build. write.ts draws them, and boot.ts chooses one.
 import { create } from '../../engine';
 import type { TimedAction } from '../../engine';
@@ -20,18 +21,21 @@ export interface Size {
 }
 
 export interface Row {
-  /** Null for a screen that a press leads to. */
+  /** The URLs that show this screen, or null for a screen that only a press leads to. */
   readonly address: Address | null;
-  /** Its end is the instant that is drawn. */
+  /** Returns the run, whose end is the instant that is drawn. */
   readonly run: () => FigureRun;
   readonly view: StageView;
-  /** Other stages scale the nearest picture. */
+  /** The stage sizes that are prerendered. A stage of another size scales the nearest picture. */
   readonly sizes: readonly Size[];
 }
 
 export const TARGET = 'n1';
 
-/** The stage in a narrow frame, on a phone, in an article, on a small laptop, a tablet and a large laptop. */
+/**
+ * The size of the stage in a narrow iframe, on a phone, in an article, on a small laptop, on a tablet and on
+ * a large laptop.
+ */
 const stages = [
   { width: 320, height: 300 },
   { width: 390, height: 340 },
@@ -41,7 +45,7 @@ const stages = [
   { width: 1060, height: 670 },
 ];
 
-/** These change how a scene is played or shown, but not its first picture. */
+/** The URL parameters that change how a run is played or shown, but not its first picture. */
 const harmless = ['theme', 'lang', 'speed', 'autoplay', 'until', 'loop', 'problems'];
 export const sceneParameters = [...Object.keys(parseQuery('')), 'class', 'live', TOUR].filter(
   (name) => !harmless.includes(name),

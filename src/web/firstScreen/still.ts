@@ -1,4 +1,5 @@
-// A row of the first screens as SVG, drawn by the scene's own code. Boundary: the page's style sheets colour it.
+// Prerenders the stage of a first screen as SVG, with the same code as the live scene.
+// Boundary: the page's style sheets give it its colours.
 import { watch } from '../../export/figure/watch';
 import type { Moment } from '../../export/figure/watch';
 import { carryOut } from '../../export/figure/work';
@@ -16,7 +17,10 @@ export function momentOf(row: Row): Moment {
   return carryOut(watch(run, null).momentAt(run.at));
 }
 
-/** A still has no roles and no names, so that tests and screen readers wait for the live nodes. The keys come with those. */
+/**
+ * Serializes an SVG element without roles and ARIA names, so that tests and screen readers wait for the live
+ * nodes. The layers with the keys and the client button are left out too.
+ */
 function markup({ name, attributes, children, textContent }: SheetElement): string {
   if (/^hs-layer-(?:keys|client-button)$/.test(attributes.get('class') ?? '')) return '';
   const inside = escapeHtml(textContent) + children.map(markup).join('');

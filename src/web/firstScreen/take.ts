@@ -1,4 +1,5 @@
-// What the page takes over from its first screen. This module runs before React empties the root.
+// Captures the elements of the prerendered first screen, so that the live page can take over from them. This
+// module runs before React empties the root.
 
 const find = (selector: string) => document.querySelector<HTMLElement>(selector);
 const stage = find('.first-stage');
@@ -6,17 +7,26 @@ const step = find('.course.first > .lesson');
 const button = document.querySelector<HTMLButtonElement>('.first button');
 const sentence = { headline: find('.first .headline'), line: find('.first .quiet') };
 
-/** Null unless the HTML shows the default scene, and once the live scene has taken its button away. */
+/**
+ * Returns the stage and the button of the prerendered default cluster. Returns null if the HTML shows
+ * something else, or once the live scene has removed the button.
+ */
 export const firstScreen = () => (stage && button?.parentNode ? { stage, button } : null);
 
-/** The sentence above that scene. boot.ts changes it after a press. */
+/**
+ * Returns the headline and the second line above the prerendered cluster, or null. boot.ts changes them after
+ * a press.
+ */
 export const firstSentence = () =>
   firstScreen() && { headline: sentence.headline?.textContent ?? '', line: sentence.line?.textContent ?? '' };
 
-/** Null unless the HTML shows the tour's first step, and once the live step has taken its button away. */
+/**
+ * Returns the prerendered first step of the tour and its button. Returns null if the HTML shows something
+ * else, or once the live step has removed the button.
+ */
 export const firstStep = () => (step && button?.parentNode ? { step, button } : null);
 
-/** The picture of that step. */
+/** The prerendered picture of the tour's first step, if the HTML has it. */
 export const firstStill = find('.first-still');
 
 /** Whether the button of the first screen was pressed before the page was live. */
@@ -27,12 +37,15 @@ export function onEarlyPress(listener: () => void): () => void {
   return () => button?.removeEventListener('click', listener);
 }
 
-/** The address of the tour, if the HTML links to it. */
+/** The URL of the tour, if the prerendered screen links to it. */
 export const tourDoor = document.querySelector('.first .tour-door')?.getAttribute('href') ?? null;
 
 const prompt = stage?.querySelector<HTMLElement>('.prompt');
 
-/** Where that button stood on a stage of this size, so that the live one does not move away under a finger. */
+/**
+ * Returns the position of the prerendered Kill button, or null if the stage had another size. The live button
+ * takes that position, so that it does not move away under a finger.
+ */
 export function firstSpot({ width, height }: { readonly width: number; readonly height: number }) {
   const [across, down, left = 0, top = 0] = prompt?.dataset['spot']?.split(' ').map(Number) ?? [];
   return across === width && down === height ? { left, top } : null;

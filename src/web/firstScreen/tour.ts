@@ -1,4 +1,5 @@
-// The tour's first step as HTML, with the boxes of panels/learn/Lesson.tsx. Boundary: runs in the build.
+// Prerenders the tour's first step as HTML, with the layout of panels/learn/Lesson.tsx.
+// Boundary: runs in the build.
 import { inputFrom } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
 import { plainText } from '../../lessons/format/markdown';

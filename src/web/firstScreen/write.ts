@@ -1,4 +1,4 @@
-// The first screens of both pages as HTML templates, in every language. rows.ts says which there are.
+// Prerenders the first screens of both pages as HTML templates, in every language. rows.ts lists the screens.
 // Boundary: runs in the build. boot.ts chooses among these templates.
 import { transpose } from 'd3';
 import { inputFrom, saidAt } from '../../export/figure/moment';
@@ -30,7 +30,10 @@ export const bootOptions: BootOptions = {
 
 const killLabel = ({ offers }: Catalogue): string => offers.names.kill({ who: TARGET, whom: '', amount: 0 });
 
-/** With the place of the button, which says after a press that the page is loading. */
+/**
+ * Returns the <template> with the stage's SVG in one size. `data-box` has that size and the position of the
+ * Kill button, which after a press says that the page is loading.
+ */
 function picture(name: keyof Moments, moment: Moment, size: Size, words: Catalogue): string {
   const { svg, scene } = stillOf(rows[name], inputFrom(moment, words), size);
   const shown = shownIn(scene, { type: typeScale(size.width, 'auto'), measure: roughly });
@@ -41,7 +44,9 @@ function picture(name: keyof Moments, moment: Moment, size: Size, words: Catalog
   return `<template class="picture-${name}" lang="${words.language}" data-box="${box}">${svg}</template>`;
 }
 
-/** The boxes of the live page, without what is in them. */
+/**
+ * Returns a skeleton of the live page: its layout with the headline and the stage, and all other areas empty.
+ */
 function screen(page: Page, { headline, line }: Said, stage: string, door = ''): string {
   const sentence = `<div class="sentence"><p class="headline">${escapeHtml(headline)}</p><p class="quiet">${escapeHtml(line)}</p></div>`;
   const field = page === 'index' ? `<div class="key-field"></div>${door}` : '';
@@ -77,10 +82,11 @@ function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {
   ];
 }
 
+/** Returns the HTML of all first-screen templates of a page, in all languages. */
 export async function firstScreen(page: Page): Promise<string> {
   const catalogues = await Promise.all(languageCodes.map(loadCatalogue));
   const moments = { cluster: momentOf(rows.cluster), killed: momentOf(rows.killed) };
-  // Pictures of one size are neighbours, so that gzip finds what they share.
+  // Pictures of the same size are placed next to each other, so that gzip finds what they share.
   return transpose<string>(catalogues.map((words) => templatesIn(words, page, moments)))
     .flat()
     .join('');

@@ -1,4 +1,4 @@
-// What the figure shows and how it looks: view, servers and keys, words, width and theme.
+// The toolbar for a figure's options: view, servers and keys, headline, language, width and theme.
 import { useId } from 'react';
 import { figureThemes, viewNames } from '../../../export/figure';
 import { languageCodes, languages } from '../../../runs/share/languages';

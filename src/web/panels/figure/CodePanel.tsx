@@ -1,4 +1,5 @@
-// The code of a live figure, with the choices that only a live figure has. It follows every change of the figure.
+// Shows the embed code of a live figure, with the options that only a live figure has. The code follows every
+// change of the figure.
 import { useEffect, useState } from 'react';
 import { parseQuery } from '../../../runs/share/query';
 import { isLocal } from '../../../runs/share/snippet';
@@ -14,7 +15,9 @@ import { useFigureTexts } from './texts';
 import { abortable } from './useEngine';
 import type { Drawn } from './useStill';
 
-/** A page that is one file has no hashslot.js beside it. */
+/**
+ * Whether this is the single-file build, which has no hashslot.js beside it for the element's code to load.
+ */
 const isSingleFile = document.querySelector('script[src]') === null;
 
 interface ButtonsProps {
@@ -79,7 +82,7 @@ function LiveChoices({ form, design, onChange }: ChoiceProps & { readonly form: 
 interface Props extends ChoiceProps {
   readonly form: CodeForm;
   readonly drawn: Drawn;
-  /** The address of the playground. */
+  /** The URL of the playground. */
   readonly site: string;
   readonly copying: Copying;
 }

@@ -1,10 +1,10 @@
-// The figure of a run without its text, for Share.
+// The figure maker in the Share dialog. It works on a run, without the editor's text field.
 import { useState } from 'react';
 import { FigureMaker } from './FigureMaker';
 import { withChange } from './options';
 import type { Change, Options, Source } from './options';
 
-/** The part has grown since it was unfolded. */
+/** Scrolls the figure maker into view when it mounts, since it makes its section grow. */
 const reveal = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 export function FigureInShare({ source, first }: { readonly source: Source; readonly first: Options }) {

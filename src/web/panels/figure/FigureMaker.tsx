@@ -1,5 +1,6 @@
-// A figure with its choices and all ways to export it. The editor shows it beside the text, and Share where there is no editor.
-// Boundary: its owner keeps the options and the instant.
+// A figure's preview, with its options and all its exports. The editor shows it beside the text, and Share
+// shows it where there is no editor.
+// Boundary: a controlled component. Its parent holds the options and the instant.
 import { useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { movingLimits } from '../../../export/figure';
@@ -26,13 +27,13 @@ import type { Drawn } from './useStill';
 interface Props {
   readonly source: Source;
   readonly options: Options;
-  /** The instant of the still, µs. Null: the end of the span. */
+  /** The instant of the still, in µs, or null for the end of the figure. */
   readonly at: number | null;
-  /** Another source is being computed. */
+  /** Whether a newer source is being computed. */
   readonly isPending?: boolean;
-  /** Why the source is not what its owner shows. */
+  /** A message that says why the preview is out of date, such as a mistake in the text. */
   readonly outdated?: string | null;
-  /** The address of the playground. */
+  /** The URL of the playground. */
   readonly site: string;
   readonly onChange: (change: Change) => void;
   readonly onSeek: (at: number, mark?: Mark) => void;

@@ -1,4 +1,5 @@
-// The figure as a picture: the still that the preview shows, or the film that it plays.
+// The buttons that export a figure as a picture: the still as PNG, SVG or Mermaid, and the animation as GIF
+// or SVG.
 import { useEffect, useState } from 'react';
 import { later } from '../../store';
 import type { Copying } from '../../ui/copying';
@@ -13,14 +14,17 @@ import type { Design } from './options';
 
 interface Props {
   readonly design: Design;
-  /** Pauses the film, and resolves with the still that the preview then shows. */
+  /** Pauses the animation, and resolves with the still that the preview then shows. */
   readonly still: () => Promise<Drawn>;
   readonly settled: () => Promise<Drawn>;
   readonly film: Film;
   readonly copying: Copying;
 }
 
-/** One button starts and cancels, so that it keeps the focus. A change of the figure cancels too. */
+/**
+ * The button that exports a GIF, with its progress. The same button cancels, so that it keeps the focus. A
+ * change of the figure cancels too.
+ */
 function Gif({ settled, film, design, copying: { attempt, say } }: Props) {
   const texts = useFigureTexts().exports;
   const [control, setControl] = useState<AbortController | null>(null);

@@ -1,4 +1,4 @@
-// Which instant the preview shows, and the span that a moving figure plays.
+// The figure maker's time controls: the instant that the preview shows, and the span that an animation plays.
 import { clock } from '../../../i18n';
 import { printTime } from '../../../runs/transcript';
 import type { Mark } from '../../../runs/transcript';
@@ -8,7 +8,7 @@ import { Field } from './fields';
 import { instantOf, startOption } from './options';
 import { useFigureTexts } from './texts';
 
-/** The slider has so many steps, so that an arrow key gets somewhere. */
+/** The number of steps of the slider. It is small enough for an arrow key to make a visible move. */
 const STEPS = 200;
 
 function Span({ design: { run, options, choices }, onChange }: ChoiceProps) {
@@ -37,7 +37,7 @@ function Span({ design: { run, options, choices }, onChange }: ChoiceProps) {
 }
 
 interface Props extends ChoiceProps {
-  /** µs. */
+  /** The instant that the preview shows, in µs. */
   readonly at: number;
   readonly isPlaying: boolean;
   readonly onPlay: () => void;

@@ -1,4 +1,5 @@
-// A figure as text for another page: a code block, the element, a frame or a link. Boundary: makes text; the panel copies it.
+// Generates a figure's embed code: a Markdown code block, a <hashslot-player>, an iframe or a link.
+// Boundary: only makes the text. The panel copies it.
 import { isOn } from '../../../export/codeBlock/info';
 import { withRulesLine, withRulesLineIfNeeded } from '../../../runs/share/blockRules';
 import { printLink } from '../../../runs/share/codec';
@@ -13,12 +14,18 @@ import type { Drawn } from './useStill';
 export const codeForms = ['block', 'element', 'frame', 'link'] as const;
 export type CodeForm = (typeof codeForms)[number];
 
-/** The options under which a live figure looks like the preview. Those that the preview has no use for stay as they are. */
+/**
+ * Returns the options with which a live figure looks like the preview. Options that the preview does not use
+ * are passed through.
+ */
 export function liveOptions({ design: { options, choices, run, transcript }, at }: Drawn): Options {
   const { view, only, headline, bare, width, theme, language, from, until } = choices;
   const hasActions = run.timeline.length > 0;
   const marks = run.marks ?? [];
-  /** By the name of a mark if it has one, so that it stays right when the text is edited. */
+  /**
+   * Formats an instant, as the name of its mark if it has one, so that it stays right when the text is
+   * edited.
+   */
   const written = (instant: number, given?: string): string =>
     markNamed(marks, given ?? '')?.at === instant && given
       ? given
@@ -43,7 +50,8 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
       ...span,
       width: String(width),
       theme: theme === 'auto' || !('theme' in options) ? null : theme,
-      // The preview has no Kill, and a figure that plays needs a pause button.
+      // The preview has no Kill button, so the live figure gets none. A figure that plays needs a pause
+      // button.
       actions: options['actions'] ?? (hasActions || bare || transcript === null ? null : ''),
       controls: options['controls'] ?? (hasActions && bare ? 'play' : null),
       lang: language,
@@ -52,14 +60,20 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
   );
 }
 
-/** Whether a code block plays a moving picture, which it does unless the author says no. Null if it cannot. */
+/**
+ * Whether a code block's picture is animated, which it is unless the author has turned that off. Returns null
+ * if it cannot be animated.
+ */
 export function isAnimated({ options, choices, run }: Design): boolean | null {
   const { autoplay } = parseQuery(new URLSearchParams(options).toString());
   const canMove = choices.view !== 'sequence' && run.timeline.length > 0 && autoplay !== false;
   return canMove ? isOn(options['animate'] ?? 'yes') : null;
 }
 
-/** An info string has no escapes, so a value with both kinds of quotes gets typographic apostrophes. */
+/**
+ * Quotes an option's value for a code block's info string, if needed. That has no escapes, so a value with
+ * both kinds of quotes gets typographic apostrophes.
+ */
 function quoted(value: string): string {
   if (/^[^\s"'“”„‘]+$/.test(value)) return value;
   if (!value.includes('"')) return `"${value}"`;
@@ -74,11 +88,16 @@ export function codeBlock(transcript: string, options: Options): string {
   return `${fence}${['hashslot', ...info].join(' ')}\n${transcript.trimEnd()}\n${fence}\n`;
 }
 
-/** The file of Save draft: a code block that names its rules. */
+/**
+ * Returns the content of the file that Save draft writes: a code block that names the version of the rules.
+ */
 export const draftFile = (transcript: string, options: Options): string =>
   codeBlock(withRulesLine(transcript), options);
 
-/** Without comments, results and empty lines: an empty line would end the HTML in Markdown. */
+/**
+ * Returns a transcript's statements without comments, results and empty lines. An empty line would end the
+ * HTML block in Markdown.
+ */
 function statementsOf(transcript: string): readonly string[] {
   const script = parseTranscript(transcript);
   return isMistake(script)
@@ -86,7 +105,10 @@ function statementsOf(transcript: string): readonly string[] {
     : script.lines.map(({ text }) => text.trim()).filter((text) => /^[^#]/.test(text));
 }
 
-/** `site` is the address of the playground. Null if the run is too large for this form. */
+/**
+ * Returns a figure's embed code in one form, or null if the run is too large for that form. `site` is the URL
+ * of the playground.
+ */
 export async function codeOf(form: CodeForm, drawn: Drawn, site: string): Promise<string | null> {
   const { run, transcript } = drawn.design;
   const options = liveOptions(drawn);

@@ -1,4 +1,4 @@
-// Draws the chosen figure, still or moving, with the code that the command line uses.
+// Draws a figure as a still or as an animation, with the same code as the command line.
 import { carryOutOn, movingView, views } from '../../../export/figure';
 import type { Figure, FigureOptions, MovingFigure, TooMuch } from '../../../export/figure';
 import { loadCatalogue } from '../../../i18n';

@@ -1,19 +1,22 @@
-// One engine for job after job, so that a small job does not wait for a worker to start.
-// Boundary: a job that is no longer wanted and does not end soon loses its worker.
+// A job queue that reuses one engine worker, so that a small job does not wait for a worker to start.
+// Boundary: if an aborted job does not end soon, its worker is terminated.
 import type { FromWorker } from '../../../worker/protocol';
 import type { Remote } from '../../../worker/page/remote';
 
 export interface EngineQueue {
-  /** Rejects with the signal's reason when that is aborted. */
+  /** Runs a job after all earlier ones. Rejects with the signal's reason if it is aborted. */
   run<T>(job: (engine: Remote) => Promise<T>, signal: AbortSignal): Promise<T>;
-  /** The next job starts another engine. */
+  /** Terminates the engine. The next job starts a new one. */
   close(): void;
 }
 
-/** About as long as a new worker needs to start. */
+/**
+ * How long an aborted job may go on before its worker is terminated: about as long as a new worker needs to
+ * start.
+ */
 const PATIENCE_MS = 300;
 
-/** Only the latest listener hears the engine. */
+/** Wraps an engine so that each call of `listen` replaces the previous listener. */
 function withOneListener(engine: Remote): Remote {
   let hear = (_: FromWorker): void => undefined;
   engine.listen((message) => hear(message));

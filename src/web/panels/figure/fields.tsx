@@ -1,4 +1,4 @@
-// The small controls that the choices are made of.
+// The form controls for a figure's options: a checkbox, a text field and a select.
 import { useId } from 'react';
 
 interface CheckProps {
@@ -27,7 +27,7 @@ interface FieldProps {
   readonly value: string;
   readonly placeholder?: string;
   readonly hint?: string;
-  /** What is wrong with the value. It takes the place of the hint. */
+  /** What is wrong with the value. It is shown instead of the hint. */
   readonly mistake?: string | null;
   readonly onChange: (value: string) => void;
 }
@@ -57,7 +57,7 @@ export function Field({ label, value, placeholder, hint, mistake = null, onChang
 }
 
 interface SelectProps {
-  /** For screen readers, where it has no label. */
+  /** The accessible name, for a select without a visible label. */
   readonly name?: string;
   readonly options: readonly (readonly [value: string, label: string])[];
   readonly value: string;

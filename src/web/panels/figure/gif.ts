@@ -1,21 +1,24 @@
-// A moving figure as a GIF. All frames share one palette, and each holds only the pixels that have changed.
-// Boundary: loaded when a GIF is asked for; the page can draw between two frames.
+// Encodes an animated figure as a GIF. All its images share one palette, and each holds only the pixels that
+// have changed.
+// Boundary: lazy loaded on the first export. It yields between two images, so that the page can repaint.
 import { GIFEncoder, nearestColorIndex, quantize } from 'gifenc';
 import type { Color } from 'gifenc';
 import type { FigureFrame, MovingFigure } from '../../../export/figure';
 import { paint, penFor } from './raster';
 
 const UNCHANGED = 255;
-/** The frame before stays under the next one. */
+/** The GIF disposal method that leaves an image in place under the next one. */
 const KEEP = 1;
-/** So many frames lend their colours to the palette. */
+/** About how many images are sampled for the palette. */
 const SAMPLES = 8;
 
 type Pixels = (frame: FigureFrame) => Promise<Uint32Array>;
 
 const colorOf = (pixel = 0): Color => [pixel & 0xff, (pixel >> 8) & 0xff, (pixel >> 16) & 0xff];
 
-/** The paper comes first, and is exact. */
+/**
+ * Computes the shared palette from a sample of the images. The background colour comes first, and is exact.
+ */
 async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Promise<readonly Color[]> {
   const every = Math.ceil(frames.length / SAMPLES);
   const marks: number[] = [];
@@ -33,14 +36,14 @@ async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Prom
 }
 
 interface GifOptions {
-  /** The colour behind a transparent picture. */
+  /** The background colour for a transparent picture. */
   readonly paper: string;
   readonly signal: AbortSignal;
-  /** From 0 to 1. */
+  /** Called after each image with the progress, from 0 to 1. */
   readonly onProgress: (share: number) => void;
 }
 
-/** Null if it was cancelled. */
+/** Encodes an animated figure as a GIF. Resolves with null if the signal aborts it. */
 export async function gifOf(
   { frames, width, height }: MovingFigure,
   { paper, signal, onProgress }: GifOptions,

@@ -1,11 +1,11 @@
-// The part of gifenc that is used. It comes without types.
+// Type declarations for the functions of gifenc that are used. The package has none.
 declare module 'gifenc' {
   export type Color = readonly number[];
 
   interface FrameOptions {
-    /** Of the first frame, it is the palette of all. */
+    /** The colour palette. The first image's is the global one. */
     readonly palette?: readonly Color[];
-    /** ms */
+    /** How long the image is shown, in ms. */
     readonly delay: number;
     readonly transparent: boolean;
     readonly transparentIndex: number;

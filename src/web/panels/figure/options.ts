@@ -1,4 +1,5 @@
-// The choices for a figure. They are the options of a code block, as text, so every export can write them as they are. Pure.
+// Parses a figure's options into its design. The options are those of a code block, and stay text so that
+// every export can write them unchanged. Pure.
 import type { Config } from '../../../engine/config';
 import { isSentinelName } from '../../../engine/names';
 import { figureThemes, startOf, viewNames } from '../../../export/figure';
@@ -13,33 +14,34 @@ import { defaultView } from '../../../runs/share/defaultView';
 
 export type { Options };
 
-/** `null` removes an option. */
+/** New values for some of a figure's options. `null` removes an option. */
 export type Change = Readonly<Record<string, string | null>>;
 
+/** Returns a copy of the options with a change applied. */
 export const withChange = (options: Options, change: Change): Options =>
   Object.fromEntries(
     Object.entries({ ...options, ...change }).filter((pair): pair is [string, string] => pair[1] !== null),
   );
 
-/** What a figure is made from. */
+/** The run and the transcript that a figure is made from. */
 export interface Source {
-  /** It ends at `at`. */
+  /** The run, which ends at its `at`. */
   readonly run: SharedRun;
-  /** Null if the run exceeds the limits of a figure's transcript. */
+  /** The run's transcript, or null if it exceeds the limits of a figure's transcript. */
   readonly transcript: string | null;
 }
 
-/** What counts where an option is not given. */
+/** The values to use where an option is not set. */
 export interface Defaults {
   readonly language: Language;
   readonly theme: FigureTheme;
 }
 
-/** The options, read against a run. */
+/** A figure's options, parsed and resolved against its run. */
 export interface Choices {
   readonly view: ViewName;
   readonly only: readonly string[] | null;
-  /** As bytes. */
+  /** The keys to follow, as a byte string. */
   readonly follow: string | null;
   readonly headline: string | null;
   readonly bare: boolean;
@@ -47,7 +49,7 @@ export interface Choices {
   readonly width: number;
   readonly theme: FigureTheme;
   readonly language: Language;
-  /** The span, µs. */
+  /** The start of the span that the figure plays. Both it and `until` are in µs. */
   readonly from: number;
   readonly until: number;
 }
@@ -55,10 +57,16 @@ export interface Choices {
 export const widths = [360, 560, 760, 960, 1280] as const;
 const USUAL_WIDTH = 760;
 
-/** A sequence diagram begins at `from`. In the other views, `t` is where playing starts. */
+/**
+ * Returns the name of the option that sets where a view starts: `from` for a sequence diagram, and `t` for
+ * the others.
+ */
 export const startOption = (view: ViewName): string => (view === 'sequence' ? 'from' : 't');
 
-/** The instant of a mark or a time, µs. Null if it is neither, or later than a figure may last. */
+/**
+ * Converts a mark's name or a time to an instant in µs. Returns null if it is neither, or later than a figure
+ * may last.
+ */
 export function instantOf(value: string | undefined, { marks = [], at }: SharedRun): number | null {
   const instant = markNamed(marks, value ?? '')?.at ?? parseTime(value ?? '');
   return instant !== null && instant <= Math.max(at, MAX_START_US) ? instant : null;
@@ -67,7 +75,10 @@ export function instantOf(value: string | undefined, { marks = [], at }: SharedR
 const numbered = (letter: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 
-/** Servers and sentinels. In the lab they are not known before the run. */
+/**
+ * Returns the names of all servers and sentinels that a run will have. In the lab they are not known in
+ * advance, so the list is empty.
+ */
 export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'timeline'>): readonly string[] {
   const { servers, lab }: Config = config;
   if (lab) return [];
@@ -80,10 +91,13 @@ export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'time
   ];
 }
 
-/** Commands that only set a figure up take no longer, µs. */
+/** The longest time that commands may take and still count as a figure's setup. */
 const SET_UP_US = 100_000;
 
-/** With the author's first words, if only such commands come before them. */
+/**
+ * Returns the instant at which a figure starts by default. That is its first mark, if only setup commands
+ * come before it.
+ */
 function usualStart(run: SharedRun, until: number): number {
   const start = startOf(run, until);
   const first = run.marks?.[0]?.at ?? Infinity;
@@ -114,13 +128,16 @@ function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choice
   };
 }
 
-/** All that decides a figure, apart from the instant of its still. */
+/** Everything that determines a figure, apart from the instant of its still. */
 export interface Design extends Source {
   readonly options: Options;
   readonly choices: Choices;
 }
 
-/** A chosen headline is the only one in every form. A live figure would prefer those of marks, so the marks lose theirs. */
+/**
+ * Resolves a figure's options against its source. A `headline` option must be the only headline in every
+ * export. A live figure would prefer those of the marks, so they are removed.
+ */
 export function designOf({ run, transcript }: Source, options: Options, defaults: Defaults): Design {
   const choices = choicesOf(options, run, defaults);
   if (choices.headline === null || choices.headline === NO_HEADLINE)

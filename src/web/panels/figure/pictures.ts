@@ -1,14 +1,18 @@
-// A drawn figure as a file, or on the clipboard.
+// Helpers for exporting a drawn figure: its background colour, its file name, and copying it to the
+// clipboard.
 import type { Figure } from '../../../export/figure';
 import type { Choices } from './options';
 
-/** A bare SVG is transparent. It is shown on this paper, and its PNG and GIF have it. */
+/**
+ * Returns the background colour of a figure's theme. A bare SVG is transparent, so its preview, PNG and GIF
+ * get this colour.
+ */
 export const paperOf = ({ theme }: Choices): string => (isDark(theme) ? '#0f1318' : '#ffffff');
 
 const isDark = (theme: Choices['theme']): boolean =>
   theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
 
-/** A file is named after its headline. */
+/** Returns a file name made of the first words of a figure's title. */
 export function fileNameOf({ title }: Pick<Figure, 'title'>, ending: string): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   return `${words.slice(0, 6).join('-').slice(0, 60) || 'figure'}${ending}`;
@@ -16,7 +20,10 @@ export function fileNameOf({ title }: Pick<Figure, 'title'>, ending: string): st
 
 export const svgFile = ({ svg }: Figure): Blob => new Blob([svg], { type: 'image/svg+xml' });
 
-/** False if the browser refuses. Safari allows it only during the click, so this takes a promise. */
+/**
+ * Copies a PNG to the clipboard, and returns false if the browser refuses. It takes a promise because Safari
+ * allows the call only during the click.
+ */
 export async function copyPng(png: Promise<Blob>): Promise<boolean> {
   try {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })]);

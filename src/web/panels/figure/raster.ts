@@ -1,4 +1,5 @@
-// An SVG as an image, and as pixels. Boundary: the browser draws it.
+// Rasterizes an SVG on a canvas, for PNG and GIF exports.
+// Boundary: the browser does the drawing.
 import type { Figure } from '../../../export/figure';
 
 type Size = Pick<Figure, 'width' | 'height'>;
@@ -13,7 +14,7 @@ export function penFor({ width, height }: Size): CanvasRenderingContext2D {
   return pen;
 }
 
-/** `paper` is the colour behind a transparent picture. */
+/** Draws an SVG over the whole canvas, on the background colour `paper`. */
 export async function paint(pen: CanvasRenderingContext2D, svg: string, paper: string): Promise<void> {
   const image = new Image();
   await new Promise((resolve, reject) => {
@@ -26,7 +27,7 @@ export async function paint(pen: CanvasRenderingContext2D, svg: string, paper: s
   pen.drawImage(image, 0, 0, pen.canvas.width, pen.canvas.height);
 }
 
-/** So that the picture is sharp on paper and on dense screens. */
+/** The scale of a PNG, so that it is sharp in print and on high-density screens. */
 const PNG_SCALE = 2;
 
 export async function pngOf({ svg, width, height }: Figure, paper: string): Promise<Blob> {

@@ -1,4 +1,4 @@
-// The texts of the figure's choices and exports. They load with the component, in both languages.
+// The texts of the figure maker. Both languages are lazy loaded with the component.
 import { figure as en } from '../../../i18n/en/figure';
 import type { FigureTexts } from '../../../i18n/figure';
 import { figure as ko } from '../../../i18n/ko/figure';

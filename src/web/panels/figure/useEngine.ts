@@ -1,4 +1,5 @@
-// An engine for the jobs of one component. It starts with the first job, and ends with the component.
+// A hook for a component's own engine worker. It starts with the first job, and is closed on
+// unmount.
 import { useEffect, useState } from 'react';
 import { startEngine } from '../../../worker/page/start';
 import { createEngineQueue } from './engineQueue';
@@ -10,7 +11,10 @@ export function useEngine(): EngineQueue {
   return queue;
 }
 
-/** For an effect: starts the work, and returns how to abort it. Only a failure of work that is still wanted is thrown. */
+/**
+ * Starts asynchronous work in an effect, and returns the cleanup function that aborts it. A failure reaches
+ * `attempt` only if the work was not aborted.
+ */
 export function abortable(
   attempt: (work: () => unknown) => void,
   work: (signal: AbortSignal) => Promise<unknown>,

@@ -1,4 +1,5 @@
-// The moving figure of a design. It is drawn when it is first wanted, and played frame by frame, as its GIF will be.
+// A hook for a figure's animated preview. The animation is drawn on first use, and played image by image, as
+// its GIF will be.
 import { useEffect, useRef, useState } from 'react';
 import { isTooMuch } from '../../../export/figure';
 import type { FigureFrame, MovingFigure, TooMuch } from '../../../export/figure';
@@ -7,12 +8,15 @@ import { useEngine } from './useEngine';
 import type { Design } from './options';
 
 export interface Film {
-  /** It plays, or is drawn in order to. */
+  /** Whether the animation is playing, or being drawn in order to play. */
   readonly isOn: boolean;
-  /** Null unless it plays. */
+  /** The image that is shown now, or null unless the animation is playing. */
   readonly frame: FigureFrame | null;
   readonly tooMuch: TooMuch | null;
-  /** Resolves with null if the design changes first, or is too much. */
+  /**
+   * Draws the animation if needed, and plays it. Resolves with it, or with null if the design changes first
+   * or exceeds the limits.
+   */
   play(design: Design): Promise<MovingFigure | null>;
   stop(): void;
 }
@@ -25,13 +29,13 @@ interface Making {
 
 interface Playing {
   readonly design: Design;
-  /** Another instant ends it. */
+  /** The still's instant when playback began. A change of that instant stops playback. */
   readonly at: number;
   readonly figure: MovingFigure | TooMuch | null;
   readonly index: number;
 }
 
-/** `at` is the instant of the still, µs. */
+/** Returns the state and the controls of a design's animation. `at` is the instant of the still, in µs. */
 export function useFilm(design: Design, at: number): Film {
   const engine = useEngine();
   const making = useRef<Making | null>(null);

@@ -1,4 +1,4 @@
-// The still of a design at an instant. The last one stays until the next is drawn.
+// A hook that draws a figure's still picture at an instant. The previous one stays until the next is ready.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Figure } from '../../../export/figure';
 import type { Attempts } from '../../ui/Failed';
@@ -8,7 +8,7 @@ import type { Design } from './options';
 
 export interface Drawn {
   readonly design: Design;
-  /** µs. */
+  /** The instant that the still shows, in µs. */
   readonly at: number;
   readonly figure: Figure;
 }
@@ -16,11 +16,16 @@ export interface Drawn {
 interface Still {
   readonly drawn: Drawn | null;
   readonly isCurrent: boolean;
-  /** For buttons: resolves when the preview has caught up with all changes. */
+  /**
+   * Resolves with the still once the preview has caught up with all changes. The export buttons wait for it.
+   */
   readonly settled: () => Promise<Drawn>;
 }
 
-/** `isPending`: another design is on its way. */
+/**
+ * Draws the still whenever the design or the instant changes. `isPending` means that a newer design is being
+ * computed, so that no still counts as current.
+ */
 export function useStill(
   design: Design,
   at: number,

@@ -1,4 +1,4 @@
-// What to do about a finding: a paragraph, or a list if it is long.
+// Shows the advice for an audit finding: as a paragraph, or as a list if it has several steps.
 import { stepsOf } from '../../../i18n/sentences';
 
 export function Advice({ text, className = '' }: { readonly text: string; readonly className?: string }) {

@@ -1,4 +1,4 @@
-// One assumption, with the field in which a person gives their own value.
+// Shows one of the audit's assumptions, with an input in which the user gives the real value.
 import { useId } from 'react';
 import { namesIn } from '../../../audit/verdict';
 import type { Assumption } from '../../../audit/verdict';
@@ -14,7 +14,8 @@ export function Answer({ assumption }: { readonly assumption: Assumption }) {
   const texts = useAuditWords().yours;
   const id = useId();
   const { key, value, input, names } = assumption;
-  // The field has the value: a setting needs only its name, and yes or no answers a sentence that stays the same.
+  // The input shows the value, so the label does not: a setting needs only its name, and a yes/no question is
+  // always worded as "yes".
   const said = texts.assumption(input.type === 'yesNo' ? { ...assumption, value: 'yes' } : assumption);
   const label = key.endsWith('timeout') ? texts.timeout(key) : key;
   return (

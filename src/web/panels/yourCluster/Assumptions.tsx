@@ -1,4 +1,5 @@
-// What the text leaves open. The gaps that decide the verdict stand in sight; all of them, and what was not used, are in a fold.
+// Shows what the audit had to assume because the pasted text leaves it open. The assumptions that decide the
+// verdict are always visible. The full list and the unused input are in a collapsible section.
 import type { Audit } from '../../../audit/verdict';
 import { paste } from './controls';
 import { Fold } from '../../ui/Fold';
@@ -22,10 +23,11 @@ function PasteMore() {
   );
 }
 
+/** Shows the assumptions that decide the verdict, and the commands whose output would confirm them. */
 export function Deciding({ audit }: Props) {
   const { yours: texts, findings } = useAuditWords();
   const shown = audit.deciding.slice(0, MOST_DECIDING);
-  // One server, host or zone that stops it is bad enough, wherever the others run.
+  // Unknown placement is not mentioned if one server, host or zone already stops the deployment.
   const isOpen =
     audit.losses.length > 0 && !(audit.verdict.type === 'fatal' && audit.verdict.loss.of !== 'pair');
   const unplaced = isOpen ? texts.unplaced(audit) : '';

@@ -1,4 +1,5 @@
-// Servers to lose together, chosen by hand. Their row stands first among the losses.
+// Checkboxes with which the user picks servers that fail together. That loss becomes the first row of the
+// list.
 import type { Audit } from '../../../audit/verdict';
 import { ask } from './controls';
 import { useYours } from './state';

@@ -1,4 +1,5 @@
-// Commands, each with the place where it is typed; and a button that copies a text.
+// A list of commands, each with the server on which to run it, and a button that copies a text to the
+// clipboard.
 import { useState } from 'react';
 import type { CommandStep } from '../../../audit/findings/findings';
 import { copy } from '../../ui/clipboard';
@@ -6,7 +7,7 @@ import { useAuditWords } from './words';
 
 interface Props {
   readonly steps: readonly CommandStep[];
-  /** What each of them does. */
+  /** An explanation for each step, in the same order. */
   readonly notes?: readonly string[];
 }
 

@@ -1,4 +1,5 @@
-// What is wrong with the cluster, the gravest first: what it costs, the rule, and the commands that fix it.
+// The tab with the audit's findings, most severe first. Each has its cost, its rule, and the commands that
+// fix it.
 import { useMemo } from 'react';
 import type { Audit } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';

@@ -1,4 +1,5 @@
-// The fix in the red row: one button, and then the commands, the loss before and after them, and what is still missing.
+// The fix for a loss that stops the deployment, shown in its row. A button expands the commands, the result
+// before and after them, and what is still missing.
 import { useMemo, useState } from 'react';
 import { auditOf, judge } from '../../../audit/verdict';
 import type { Audit, Loss } from '../../../audit/verdict';
@@ -10,7 +11,7 @@ import { save } from './taking';
 
 interface Props {
   readonly audit: Audit;
-  /** That of the row. The headline may name a smaller one, which is shown too. */
+  /** The loss of this row. If the verdict names another, smaller one, both are compared. */
   readonly loss: Loss;
 }
 

@@ -1,4 +1,5 @@
-// What stays in sight below the rows: the way from the verdict to its run and back, and the report.
+// The audit panel's footer, which stays visible: it switches between the verdict and its run, and saves the
+// report.
 import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
 import { scenarioOf, showVerdict, shownRunOf, watch } from './stage';

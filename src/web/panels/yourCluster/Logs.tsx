@@ -1,5 +1,6 @@
-// The story of a person's own logs: how it ended, then a lane for each process and a row for each event.
-// Boundary: it covers the stage, since no simulation belongs to it.
+// The tab for pasted server logs: how the incident ended, and a timeline with a lane for each process and a
+// row for each event.
+// Boundary: it covers the stage, since logs have no simulation.
 import { useEffect, useMemo, useState } from 'react';
 import {
   dayOf,

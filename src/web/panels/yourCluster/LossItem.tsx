@@ -1,4 +1,5 @@
-// The row of a loss: its result, the rule behind it, its runs, and in the first red row the fix.
+// The row for one loss of servers: its result, the reason, and its runs. The first row that stops the
+// deployment also offers the fix.
 import { applies, stops } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';
 import { endOf } from '../../../audit/trials/result';

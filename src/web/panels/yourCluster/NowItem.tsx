@@ -1,4 +1,5 @@
-// The top of the panel for a deployment that is in trouble now: what is wrong, and the commands that end it.
+// The notice at the top of the audit panel for a deployment that has an incident now: what is wrong, and the
+// commands that fix it.
 import { useMemo } from 'react';
 import type { Audit, AuditVerdict } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';

@@ -1,4 +1,4 @@
-// A row's second result: with the timeout or version that is tried.
+// Shows a row's second result, with the other timeout or version that the user is trying.
 import type { ReactNode } from 'react';
 import { rulesOf } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';

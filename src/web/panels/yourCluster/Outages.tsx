@@ -1,4 +1,5 @@
-// How long the service was missing in each run, as dots. A click on one opens its run; the buttons beside it serve the keyboard.
+// A dot plot of the outage's length in each run. Clicking a dot opens its run. Keyboard users have the
+// buttons next to the plot.
 import { useEffect, useRef } from 'react';
 import type { YoursTexts } from '../../../audit/texts/yours';
 import type { Outcome } from '../../../runs/study/outcome';

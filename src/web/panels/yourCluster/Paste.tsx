@@ -1,4 +1,5 @@
-// The field for the text that one's own servers print, or for more of it. What cannot be read stays there, with the reason.
+// The form in which users paste the output of their servers, or add more. Text that cannot be parsed stays in
+// the field, with the reason.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import type { NoModel } from '../../../audit/verdict';
@@ -10,13 +11,16 @@ import { useYours } from './state';
 import { Commands } from './Commands';
 import { example } from './example';
 
-/** A browser needs many seconds to lay out a field with more. Then only the beginning is shown, and all of it is read. */
+/**
+ * The longest text that the field shows in full, since a browser needs many seconds to lay out more. Of a
+ * longer one it shows only the beginning, but all of it is parsed.
+ */
 const MOST_SHOWN = 300_000;
 const BEGINNING = 2000;
 
 interface Field {
   readonly text: string;
-  /** What the field shows. */
+  /** The text that the field shows, which may be truncated. */
   readonly shown: string;
 }
 
@@ -27,7 +31,7 @@ const fieldOf = (text: string): Field => ({
 
 interface Props {
   readonly texts: YoursTexts;
-  /** The text is added to the one before. */
+  /** Whether the text is added to the earlier one instead of replacing it. */
   readonly isMore: boolean;
 }
 
@@ -119,7 +123,10 @@ export function Paste({ texts, isMore }: Props) {
 const isNoModel = (refusal: NoModel | NoTopology): refusal is NoModel =>
   ['incomplete', 'noStart', 'missingMaster', 'mixedProducts', 'impossible'].includes(refusal.why);
 
-/** The commands that would tell what is assumed, the deciding ones first. */
+/**
+ * Lists the commands whose output would replace the assumptions with facts. Those that decide the verdict
+ * come first.
+ */
 function Asks() {
   const audit = useYours((state) => state.audit);
   const open =

@@ -1,4 +1,5 @@
-// One line that says what the latest text did to the one before, with the other way and the way back.
+// A notice that says whether the latest paste was added to the earlier text or replaced it, with buttons to
+// do the opposite and to undo.
 import { pasteOtherWay, undoPaste } from './controls';
 import { useYours } from './state';
 import { useAuditWords } from './words';

@@ -1,4 +1,5 @@
-// Where each server runs: zones by a pattern that one sees and edits, and hosts and zones by hand.
+// The form for where each server runs: a pattern that derives the zones from names, and a table to set each
+// host and zone.
 import type { Model } from '../../../audit/verdict';
 import { zonesByPattern } from '../../../audit/read/hosts/zones';
 import { answer } from './controls';

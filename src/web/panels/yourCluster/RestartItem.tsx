@@ -1,4 +1,4 @@
-// The row of a rolling restart.
+// The audit's row for a rolling restart: its result, an explanation, and its runs.
 import type { Audit } from '../../../audit/verdict';
 import { endOfRestart, losesData } from '../../../audit/trials/result';
 import { restartResultOf } from '../../../audit/trials/rows';

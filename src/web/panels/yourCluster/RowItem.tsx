@@ -1,4 +1,5 @@
-// One row: a dot, a name and a result. Pressed, it shows its details, and the stage marks its servers.
+// An expandable row of the audit, with a status dot, a name and a result. While it is open, it shows its
+// details and the stage highlights its servers.
 import type { ReactNode } from 'react';
 import type { LossEnd } from '../../../audit/trials/result';
 import { openRow } from './controls';
@@ -7,12 +8,12 @@ import { useAuditWords } from './words';
 
 interface Props {
   readonly id: string;
-  /** Null until it is measured. */
+  /** How the loss ends, which colours the dot. It is null until that has been measured. */
   readonly end: LossEnd | null;
   readonly name: string;
   readonly result: ReactNode;
   readonly details: ReactNode;
-  /** Shown also while the row is closed. */
+  /** Content that is shown even while the row is collapsed. */
   readonly children?: ReactNode;
 }
 

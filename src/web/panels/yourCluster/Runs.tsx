@@ -1,4 +1,5 @@
-// The runs behind a figure: a dot for each, and buttons to watch them.
+// The runs on which a row's result is based: a plot of their outages, and buttons to watch the typical and
+// the worst one.
 import type { ReactNode } from 'react';
 import type { Summary } from '../../../runs/study/summary';
 import type { Scenario } from '../../../audit/verdict';
@@ -9,7 +10,7 @@ import { Outages } from './Outages';
 
 interface Props {
   readonly scenario: Scenario;
-  /** Of a row that is measured. */
+  /** The transcript of the row's trial, or undefined if the row is not measured. */
   readonly transcript: string | undefined;
   readonly summary: Summary | null;
   /** More buttons. */

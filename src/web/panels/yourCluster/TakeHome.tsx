@@ -1,4 +1,4 @@
-// What one takes along: the cluster as a compose.yaml with real servers, as a transcript, and a report about it.
+// The audit's export tab: saves a report, a compose.yaml with real servers, or a transcript of the cluster.
 import { useYours } from './state';
 import { useAttempts } from '../../ui/Failed';
 import { useAuditWords } from './words';

@@ -1,4 +1,5 @@
-// Another node timeout or version, to try beside today's.
+// The form for trying another timeout or Redis version. Each row then shows that result beside the current
+// one.
 import { rulesOf, timeoutOf } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';
 import { isVersion, versionName, versions } from '../../../engine/versions';

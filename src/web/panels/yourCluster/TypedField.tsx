@@ -1,10 +1,14 @@
-// A field whose text counts after Enter, or when it is left: each value makes a new model, and starts new runs.
+// A text input that commits on Enter or blur rather than on each key, since each value builds a new model and
+// starts new runs.
 import { useId, useState } from 'react';
 import type { InputHTMLAttributes } from 'react';
 
 interface Props extends InputHTMLAttributes<HTMLInputElement> {
   readonly value: string;
-  /** False if the text is refused. It then stays in the field, with `wrong` beside it. */
+  /**
+   * Applies the typed text, or returns false to refuse it. A refused text stays in the field, with
+   * `errorText` beside it.
+   */
   readonly take: (typed: string) => boolean;
   readonly wrong?: string;
 }

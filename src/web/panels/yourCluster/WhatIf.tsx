@@ -1,4 +1,5 @@
-// Trouble of the present first; then what the verdict assumes, a row for each loss, and the rolling restarts.
+// The audit's main tab: any current incident, the verdict's assumptions, and a row for each possible loss and
+// rolling restart.
 import { faults, stops } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';
 import { ask, paste, resume, stop } from './controls';
@@ -61,7 +62,10 @@ function Fault() {
   );
 }
 
-/** The model of a cluster may have a stand-in for the lost target of a slot. */
+/**
+ * Returns how many servers the pasted text names. A cluster's model may have one more: a placeholder for the
+ * lost target of a slot migration.
+ */
 const countRead = ({ config, topology }: Audit['model']): number =>
   Math.min(config.servers.length, config.deployment === 'cluster' ? topology.servers.length : Infinity);
 

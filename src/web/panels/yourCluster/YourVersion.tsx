@@ -1,4 +1,5 @@
-// The version of a pasted deployment: a choice where no text gives it, and a notice where it only gets the nearest rules.
+// Asks for the Redis version if the pasted text does not give it, and says so if only the rules of the
+// nearest version are simulated.
 import type { ComponentProps } from 'react';
 import type { Audit } from '../../../audit/verdict';
 import { versionFor, versionName, versions } from '../../../engine/versions';

@@ -1,5 +1,6 @@
-// A person's own cluster beside the scene: paste it, see what each loss would do, what is wrong with it, and take that along.
-// Boundary: store/yours.ts reads and computes, and the verdict itself stands on the stage.
+// The root of the audit panel. Users paste the output of their own servers, see what each loss would do and
+// what is wrong, and export that.
+// Boundary: controls.ts parses and computes. The verdict itself is shown on the stage.
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { flawSentences } from '../../../audit/logs/forms/flaws';
@@ -25,7 +26,7 @@ const parts: Readonly<Record<Exclude<Tab, 'logs'>, (props: { readonly audit: Aud
   home: TakeHome,
 };
 
-/** In the head of the panel, in place of its name. */
+/** The audit's tab buttons, which take the place of the name in the panel's header. */
 export function YoursTabs() {
   const texts = useAuditWords().yours;
   const shown = useYours(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
@@ -61,7 +62,7 @@ function Read({ audit }: { readonly audit: Audit }) {
   );
 }
 
-/** The headline of the stage is no live region. */
+/** Announces the verdict to screen readers, since the stage's headline is not a live region. */
 function Announced() {
   const words = useAuditWords();
   const said = useStore(({ verdict }) => verdict)?.(words);
@@ -98,7 +99,7 @@ export function YoursTool() {
   useEffect(() => {
     const panel = column.current?.closest<HTMLElement>('.panel');
     panel?.scrollTo(0, 0);
-    // What had the focus is gone.
+    // The focused element has just been removed, so the focus moves here.
     if (before.current !== pasting) (panel?.querySelector('textarea') ?? panel)?.focus();
     before.current = pasting;
   }, [pasting, tab, text]);

@@ -1,5 +1,7 @@
-// A person's own cluster: reads the text, takes answers and questions, and has the losses measured.
-// Boundary: audit/verdict judges, and workers run the trials. The panel loads this file.
+// The actions of the audit panel: they parse pasted text, apply the user's answers and choices, and start the
+// trials that measure each loss.
+// Boundary: audit/verdict makes the verdict, and workers run the trials. This file is lazy loaded with the
+// panel.
 import { auditOf, modelOf } from '../../../audit/verdict';
 import type { Model } from '../../../audit/verdict';
 import type { Outcome } from '../../../runs/study/outcome';
@@ -17,7 +19,7 @@ import type { LastPaste } from './state';
 import { choiceForEdit, choiceForPaste, readingOf } from './pasting';
 import type { Choice, Reading } from './pasting';
 
-/** `outcomes`: the finished trials of this text, by transcript. */
+/** The running study, and a cache of the finished runs for the current text, by transcript. */
 const held: { study: Study | null; readonly outcomes: Map<string, readonly Outcome[]> } = {
   study: null,
   outcomes: new Map(),
@@ -35,10 +37,14 @@ function show({ text, model }: Reading, key: string, lastPaste: LastPaste | null
   held.outcomes.clear();
   useYours.setState({ key, text, lastPaste, pasting: null, tab: 'losses', open: null });
   useYours.setState({ question: key === before ? { ...question, chosen: [] } : usualQuestion });
+  /** Stores a model, audits it, starts its trials, and shows its verdict. */
   judge(model);
 }
 
-/** If the text says nothing, the one before stays. */
+/**
+ * Shows the result of a paste. If the text was refused, this shows the reason and keeps the earlier
+ * deployment.
+ */
 function take({ effect, taken, other }: Choice): void {
   const { key, pasting } = useYours.getState();
   useYours.setState({ unread: [] });
@@ -47,17 +53,20 @@ function take({ effect, taken, other }: Choice): void {
   show(taken, effect === 'replaced' ? newKey() : key, before && { effect, before, key, other });
 }
 
-/** Reads the whole text, and shows its verdict. */
+/** Parses the whole text of the paste field, and shows its verdict. */
 export function read(text: string): void {
   const before = present();
   take(before ? choiceForEdit(before, text) : { effect: 'replaced', taken: readingOf(text), other: null });
 }
 
-/** A text about the deployment that is judged is added to it. One about another deployment replaces it. */
+/**
+ * Handles a further paste. A text about the current deployment is added to it, and one about another
+ * deployment replaces it.
+ */
 export const readMore = (text: string): void =>
   take(choiceForPaste(present() ?? useYours.getState().refusal, text));
 
-/** For "Add it", which replaces nothing. */
+/** Adds a text to the current deployment, and never replaces it. The "Add it" button calls this. */
 export const add = (text: string): void => take(choiceForPaste(present(), text, true));
 
 export function undoPaste(): void {
@@ -65,7 +74,10 @@ export function undoPaste(): void {
   if (lastPaste) show(lastPaste.before, lastPaste.key, null);
 }
 
-/** Adds the text that has replaced the one before, or shows alone the one that was added. */
+/**
+ * Switches the latest paste to its alternative: adds a text that replaced the earlier one, or shows an added
+ * text alone.
+ */
 export function pasteOtherWay(): void {
   const { lastPaste } = useYours.getState();
   const now = present();
@@ -79,7 +91,10 @@ export function pasteOtherWay(): void {
   });
 }
 
-/** Judges the text that this tab had before a reload, unless there is a later one. The stage stays as it is. */
+/**
+ * Restores the audit that this tab had before a reload, unless it already has a newer one. The stage does not
+ * change. Returns whether it restored one.
+ */
 export function recall(): boolean {
   const { audit, refusal } = useYours.getState();
   const [kept] = audit || refusal ? [] : keptYours();
@@ -90,7 +105,10 @@ export function recall(): boolean {
   return true;
 }
 
-/** Shows the verdict on a deployment that this tab has had. False if it is not known any more. */
+/**
+ * Shows the verdict of a deployment that this tab has audited, by its key. Returns false if it is no longer
+ * stored.
+ */
 export function returnTo(key: string): boolean {
   if (key === useYours.getState().key) {
     paste(null);
@@ -107,10 +125,11 @@ export function returnTo(key: string): boolean {
 export { showVerdict };
 export { takeLogs } from './logControls';
 
+/** Shows the paste form to replace the text (`new`) or add to it (`more`), or hides it (null). */
 export const paste = (pasting: 'new' | 'more' | null): void =>
   useYours.setState({ pasting, refusal: null, unread: [] });
 
-/** False if the value is not one that this assumption can have. */
+/** Sets the user's value for an assumption, and audits again. Returns false if the value is invalid. */
 export function answer(key: string, value: string): boolean {
   const before = useYours.getState().audit?.model;
   if (!before) return false;
@@ -121,6 +140,7 @@ export function answer(key: string, value: string): boolean {
   return true;
 }
 
+/** Changes what the rows ask about, such as the kind of fault or another timeout, and measures them again. */
 export function ask(change: Partial<LossQuestion>): void {
   const { question, open } = useYours.getState();
   useYours.setState({ question: { ...question, ...change }, open: change.chosen ? 'chosen' : open });
@@ -149,7 +169,7 @@ function withSummaries(before: Summaries, transcripts: readonly string[]): Summa
   return summaries;
 }
 
-/** Plans the rows, and starts the trials that are still missing. */
+/** Computes the rows of the audit, and starts the trials that are still missing. */
 function measure(audit = useYours.getState().audit, question = useYours.getState().question): void {
   stop();
   if (!audit) return;
@@ -177,7 +197,7 @@ function measure(audit = useYours.getState().audit, question = useYours.getState
   void study.done.catch(fail).then(() => held.study === study && stop());
 }
 
-/** Goes on after a stop, or after the time was up. */
+/** Continues the trials after the user or the time limit has stopped them. */
 export const resume = (): void => measure();
 
 function onOutcomes(transcript: string, outcomes: readonly Outcome[]): void {

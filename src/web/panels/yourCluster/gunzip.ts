@@ -1,13 +1,19 @@
-// Unpacks a gzip file, also one of several members, as `cat a.gz b.gz` makes it.
-// A browser checks the CRC, but reads only one member. fflate checks nothing, so it only finds where the members begin.
+// Decompresses a gzip file, including one with several members, as `cat a.gz b.gz` makes. The browser's
+// DecompressionStream checks the CRC but reads only one member. fflate checks nothing, so it only finds where
+// the members begin.
 import { Gunzip } from 'fflate';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-/** Each piece is unpacked at once, and it may grow a thousandfold. */
+/**
+ * The size of an input chunk. It is small because a chunk is decompressed at once, and may grow a
+ * thousandfold.
+ */
 const PIECE = 16_384;
 
-/** Null if it has more than `room` bytes. It throws if the file is damaged. */
+/**
+ * Returns the decompressed bytes, or null if there are more than `maxBytes`. Throws if the file is damaged.
+ */
 export async function gunzip(bytes: Bytes, room: number): Promise<Uint8Array | null> {
   try {
     return await unpack([bytes], room);

@@ -1,4 +1,5 @@
-// A person's own clusters, kept for this tab: the texts without their passwords, and the answers.
+// Stores the deployments that this tab has audited, so that a reload finds them: the pasted texts without
+// passwords, and the user's answers.
 import type { Answers } from '../../../audit/verdict';
 import { read, write } from '../../store/yoursEntry';
 
@@ -11,10 +12,13 @@ interface Kept {
   readonly answers: Answers;
 }
 
-/** The latest first. They are here too, since storage may refuse them. */
+/** The saved deployments, newest first. They are cached in memory, since storage may refuse them. */
 const held: { all?: readonly Kept[] } = {};
 
-/** False if a reload will not find it. Earlier deployments give way to it. */
+/**
+ * Saves a deployment, and drops the earlier ones from storage if there is no room. Returns false if it could
+ * not be stored.
+ */
 export function keepYours(kept: Kept): boolean {
   held.all = [kept, ...keptYours().filter(({ key }) => key !== kept.key)].slice(0, MOST_KEPT);
   return write(TEXT, JSON.stringify(held.all)) || write(TEXT, JSON.stringify([kept]));

@@ -1,5 +1,6 @@
-// Reads pasted and dropped logs in slices of time, and passes the output of servers among them on.
-// Boundary: logs stay in memory. They are in no storage, link or report.
+// Parses pasted or dropped logs in time slices, so that the page stays responsive. Command output among them
+// is passed on to the audit.
+// Boundary: logs stay in memory. They never go into storage, links or reports.
 import type { Scanned } from '../../../audit/logs';
 import { MOST_LOG_BYTES } from '../../../audit/read';
 import { later, whenMissing } from '../../store';
@@ -20,7 +21,10 @@ async function inSlices(steps: Generator<number, Scanned[]>): Promise<Scanned[]>
   }
 }
 
-/** The logs are added to those before. `readState` gets all other text. */
+/**
+ * Parses files or pasted texts, and adds their logs to the earlier ones. `readState` is called with all text
+ * that is not a log.
+ */
 export async function takeLogs(sources: readonly (File | string)[], readState: (text: string) => void) {
   const reader = await later(() => import('../../../audit/logs'), whenMissing('yours'));
   useYours.setState({ unread: [] });
@@ -44,7 +48,7 @@ export async function takeLogs(sources: readonly (File | string)[], readState: (
     pasting: null,
     refusal: null,
   });
-  // A bare prompt ends a reply, so that the next file is not taken for its rest.
+  // A bare prompt between the files ends a reply, so that the next file is not taken for its continuation.
   if (state.length > 0) readState(state.map(({ text }) => text).join('\nredis>\n'));
   useYours.setState({ tab: 'logs' });
 }

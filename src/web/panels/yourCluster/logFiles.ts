@@ -1,4 +1,5 @@
-// The texts of dropped or chosen files, unpacked. Boundary: it stops at the limit for logs, which is for all of them together.
+// Reads dropped or chosen files as text, and decompresses gzip.
+// Boundary: the size limit for logs applies to all files together.
 import type { Scanned } from '../../../audit/logs';
 import { isGzip, MOST_LOG_BYTES, readLogOrText } from '../../../audit/read';
 import { isNotText } from '../../../runs/transcript';
@@ -8,7 +9,7 @@ type Text = Scanned['rest'];
 
 const sizeOf = (source: File | string): number => (typeof source === 'string' ? source.length : source.size);
 
-/** Null if they are too large. */
+/** Returns the name and text of each file or pasted string, or null if together they are too large. */
 export async function textsOf(sources: readonly (File | string)[]): Promise<Text[] | null> {
   let room = MOST_LOG_BYTES - sources.reduce((sum, source) => sum + sizeOf(source), 0);
   if (room < 0) return null;

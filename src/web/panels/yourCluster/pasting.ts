@@ -1,11 +1,13 @@
-// What a further text does to the deployment on the page: it is added, supersedes older output, or replaces everything.
-// Boundary: pure. yours.ts shows the result, and keeps the way back.
+// Decides what a further paste does to the audited deployment: it is added, supersedes older output, or
+// replaces everything.
+// Boundary: pure. controls.ts shows the result, and keeps the state for undo.
 import { modelOf, namesIn } from '../../../audit/verdict';
 import type { Answers, Model, NoModel } from '../../../audit/verdict';
 import { isSameDeployment, laterNames, readTopology, withLaterText } from '../../../audit/read';
 import type { NoTopology, Topology } from '../../../audit/read';
 import type { PasteEffect } from '../../../audit/texts/yours';
 
+/** A pasted text with the model of the deployment that it describes. */
 export interface Reading {
   readonly text: string;
   readonly model: Model;
@@ -19,10 +21,11 @@ export interface Refused {
 export interface Choice {
   readonly effect: PasteEffect;
   readonly taken: Reading | Refused;
-  /** The text alone if it was added, and the other way round. */
+  /** The alternative: the new text alone if it was added, or both texts if it replaced the earlier one. */
   readonly other: Reading | null;
 }
 
+/** Parses a pasted text into a model, or returns why it cannot. `answersFor` supplies the user's answers. */
 export function readingOf(
   text: string,
   answersFor: (topology: Topology) => Answers = () => ({}),
@@ -32,7 +35,9 @@ export function readingOf(
   return 'why' in model ? { text, why: model } : { text, model };
 }
 
-/** The answers that a later text leaves open, with the names that it gives the servers. */
+/**
+ * Returns the user's earlier answers that are still valid for a new topology, with its names for the servers.
+ */
 function carriedOver({ topology: earlier, answers, assumptions }: Model, topology: Topology): Answers {
   const names = laterNames(earlier, topology);
   const renamed = (name: string): string => names.get(name) ?? name;
@@ -48,7 +53,7 @@ function carriedOver({ topology: earlier, answers, assumptions }: Model, topolog
   return Object.fromEntries(all.filter(([key]) => model.wrongAnswers.every((wrong) => wrong.key !== key)));
 }
 
-/** For a text that arrives beside the one that is judged. */
+/** Decides what a paste does when a deployment has already been parsed. */
 function choiceForMore(before: Reading, text: string, mustAdd: boolean): Choice {
   const alone = readingOf(text);
   const join = (both: string) => readingOf(both, (topology) => carriedOver(before.model, topology));
@@ -62,7 +67,11 @@ function choiceForMore(before: Reading, text: string, mustAdd: boolean): Choice 
   return { effect: hasSuperseded ? 'updated' : 'added', taken: join(both), other };
 }
 
-/** `before` may be a text that waits for more, such as a table of pods. With `mustAdd`, another deployment replaces nothing. */
+/**
+ * Decides whether a pasted text is added to the earlier one or replaces it. `before` may be an incomplete
+ * text that waits for more, such as a table of pods. With `mustAdd`, a text about another deployment is added
+ * too.
+ */
 export function choiceForPaste(before: Reading | Refused | null, text: string, mustAdd = false): Choice {
   if (before && 'model' in before) return choiceForMore(before, text, mustAdd);
   const isWaiting = before?.why.why === 'incomplete' && !before.why.isAlone;
@@ -71,7 +80,10 @@ export function choiceForPaste(before: Reading | Refused | null, text: string, m
   return { effect: 'replaced', taken: fits ? both : readingOf(text), other: null };
 }
 
-/** For the text of the field that holds all of it. */
+/**
+ * Parses the edited text of the paste field. The user's answers carry over if it is still the same
+ * deployment.
+ */
 export function choiceForEdit(before: Reading, text: string): Choice {
   const isSame = (topology: Topology): boolean => isSameDeployment(before.model.topology, topology);
   const taken = readingOf(text, (topology) => (isSame(topology) ? carriedOver(before.model, topology) : {}));

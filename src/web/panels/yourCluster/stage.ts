@@ -1,4 +1,4 @@
-// A person's own cluster on the stage: standing still under its verdict, or playing one of its runs.
+// Shows the audited deployment on the stage: paused with its verdict, or playing one of its runs.
 import { auditTexts } from '../../../audit/texts';
 import { applies, crashOf, partitionsOf, presentOf, unsimulatedIn } from '../../../audit/verdict';
 import type { Model, Scenario } from '../../../audit/verdict';
@@ -18,7 +18,10 @@ import { keepAddress, yoursEntries } from '../../store/yoursEntry';
 import { fail, useYours } from './state';
 import type { Yours } from './state';
 
-/** The stage asks with every frame, so the answer is kept. */
+/**
+ * Returns the function that gives the stage the verdict's headline and highlights. It caches its result for
+ * each language, since the stage calls it on every frame.
+ */
 function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict | null {
   if (!audit) return null;
   const { verdict, summary } = verdictNow(audit, rows, summaries);
@@ -30,9 +33,10 @@ function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict |
     const known = said.get(language);
     if (known) return known;
     const { title: headline, line } = texts.verdict(audit, verdict, summary);
-    // Without a loss, the centre would show the last command that brought the world into the pasted state.
+    // Without a loss, the centre needs its own text. It would otherwise show the last command that set up the
+    // pasted state.
     const centre = loss ? texts.centre(loss, row?.fault ?? 'crash') : texts.present;
-    // The engine cannot imitate every refusal, so these masters would look healthy.
+    // These masters are highlighted: the engine cannot imitate every refusal, so they would look healthy.
     const { now } = audit;
     const troubled =
       now.rule === 'refusing' || now.rule === 'unreached' || now.rule === 'cutOff' ? now.masters : [];
@@ -49,7 +53,7 @@ useYours.subscribe((now, before) => {
     useStore.setState({ verdict: stageVerdictOf(now) });
 });
 
-// The verdict is about the pasted state. It gives way when time moves, or when somebody acts.
+// The verdict describes the pasted state, so it is removed when time moves or the user acts.
 frames.subscribe(({ run, playing, at }) => {
   const { verdict, strip } = useStore.getState();
   if (!verdict || run !== session.front?.run) return;
@@ -59,7 +63,10 @@ frames.subscribe(({ run, playing, at }) => {
 
 type Prepared = Opening & { readonly config: Config };
 
-/** Commands wait for their replies, and a seed chooses waits, so a scenario is carried out once to know when each action comes. */
+/**
+ * Returns how to open a scenario with a seed, just before its loss. The scenario is run once to learn when
+ * each action happens, since commands wait for their replies and the seed chooses the waits.
+ */
 async function openingOf(scenario: Scenario, seed: number): Promise<Prepared> {
   const script = parseTranscript(printScenario(scenario, seed));
   if (isMistake(script)) throw new Error(describeMistake(script));
@@ -80,13 +87,14 @@ async function openingOf(scenario: Scenario, seed: number): Promise<Prepared> {
 
 const BEFORE_US = 500_000;
 
-/** Counts what was asked for, so that an answer that comes late opens nothing. */
+/** The id of the latest request to open a run. A result that arrives for an earlier one is ignored. */
 let asked = 0;
 
 const markAsOurs = ({ timeline }: Opening, isRun: boolean): void =>
   void yoursEntries.set(timeline, { yours: useYours.getState().key, isRun });
 
-// Without the verdict above it, a run that lacks some of the damage would pass for the real servers.
+// Without the verdict, the stage lists the damage that is not simulated. The run could otherwise be taken for
+// the real servers.
 useStore.subscribe(({ verdict, opened }, before) => {
   if (verdict === before.verdict && opened === before.opened) return;
   const { audit } = useYours.getState();
@@ -101,7 +109,7 @@ function onLeave(): void {
   const world = useStore.getState().opened?.world;
   keepAddress(world !== undefined && yoursEntries.has(world.timeline));
 }
-// A browser may discard a hidden tab without a further event.
+// A browser may discard a hidden tab without another event, so the URL is saved when the tab is hidden.
 addEventListener('visibilitychange', onLeave);
 addEventListener('pagehide', onLeave);
 
@@ -111,10 +119,13 @@ function standStill(opening: Opening): void {
   if (!controls.open(opening)) useStore.setState({ verdict: stageVerdictOf(useYours.getState()) });
 }
 
-/** The run that is being prepared for watching. It never fails. */
+/** Resolves when the run that the user asked to watch has been prepared. It never rejects. */
 let watching = Promise.resolve();
 
-/** The dead are shown at once. Other damage follows when it has been carried out, and until then the world does not move. */
+/**
+ * Opens the pasted state on the stage, paused and with its verdict. Dead servers show at once. Other damage
+ * has to be simulated first, and the user's actions are postponed until then.
+ */
 export function showVerdict(): void {
   const model = useYours.getState().audit?.model;
   if (!model) return;
@@ -135,6 +146,7 @@ export function showVerdict(): void {
   if (postponed) completeDamage(present, postponed).catch(fail);
 }
 
+/** Simulates the damage of the pasted state, opens the result, and sends the messages that were postponed. */
 async function completeDamage(present: Scenario, postponed: readonly Message[]): Promise<void> {
   const opening = await openingOf(present, 1);
   await watching;
@@ -143,13 +155,13 @@ async function completeDamage(present: Scenario, postponed: readonly Message[]):
   for (const message of postponed) send(message);
 }
 
-/** What is left to wait for after the last action changes nothing in the timeline. */
+/** Returns a scenario without the waits after its last action, which add nothing to the timeline. */
 function untilLastAction(scenario: Scenario): Scenario {
   const last = scenario.lines.findLastIndex((line) => !line.startsWith('run ') || isWaitForLoss(line));
   return { ...scenario, lines: scenario.lines.slice(0, last + 1) };
 }
 
-/** Plays a run from just before its loss, alone or beside another. */
+/** Plays a scenario from just before its loss, alone or side by side with another. */
 export function watch(scenario: Scenario, seed: number, beside?: Scenario): void {
   const mine = ++asked;
   const { runs } = session;
@@ -165,7 +177,10 @@ export function watch(scenario: Scenario, seed: number, beside?: Scenario): void
   watching = play().catch(fail);
 }
 
-/** The row of the loss that the verdict names, and the run that shows it. */
+/**
+ * Returns the row of the loss that a fatal verdict names, and the seed of its worst run. Returns null for any
+ * other verdict.
+ */
 function fatalRunOf({
   audit,
   rows,
@@ -176,7 +191,10 @@ function fatalRunOf({
   return row ? { row, seed: resultOf(row, summaries).summary?.outage.seed ?? 1 } : null;
 }
 
-/** The loss that the picture shows: that of the open row, else that of the verdict. */
+/**
+ * Returns the row and the seed of the loss that the stage highlights: the expanded row, or else the
+ * verdict's.
+ */
 export function shownRunOf(yours: Yours): ReturnType<typeof fatalRunOf> {
   const { audit, rows, summaries, open } = yours;
   const row = rows.losses.find(({ key }) => key === open);
@@ -186,14 +204,17 @@ export function shownRunOf(yours: Yours): ReturnType<typeof fatalRunOf> {
   return { row, seed: resultOf(row, summaries).summary?.typical ?? 1 };
 }
 
-/** The run of the verdict, from just before its loss. */
+/** Returns how to open the run of a fatal verdict just before its loss, or null for any other verdict. */
 export async function fatalOpening(): Promise<Prepared | null> {
   const yours = useYours.getState();
   const run = fatalRunOf(yours);
   return yours.audit && run && openingOf(untilLastAction(scenarioOf(yours.audit.model, run.row)), run.seed);
 }
 
-/** A measured run is repeated exactly. In the others, clients go on, so that their errors can be seen. */
+/**
+ * Returns the scenario to play for a row. A measured row repeats its trial exactly. In the others the
+ * workload keeps running, so that the clients' errors can be seen.
+ */
 export function scenarioOf(model: Model, { outside, loss, fault }: LossRow): Scenario {
   if (outside) return outside.scenario;
   const { names } = loss.cases[0];

@@ -1,4 +1,5 @@
-// What the page knows of a person's own cluster. Boundary: data; yours.ts changes it, and yoursStage.ts shows it on the stage.
+// The store of the audit panel: the pasted text, its audit, and the progress of the trials.
+// Boundary: only data. controls.ts changes it, and stage.ts shows it on the stage.
 import { create } from 'zustand';
 import type * as Reader from '../../../audit/logs';
 import type { Audit } from '../../../audit/verdict';
@@ -10,27 +11,27 @@ import type { Reading, Refused } from './pasting';
 export const tabs = ['losses', 'findings', 'home', 'logs'] as const;
 export type Tab = (typeof tabs)[number];
 
-/** What the latest text did, and the ways back. */
+/** What the latest paste did, with what is needed to undo it or to choose its alternative. */
 export interface LastPaste {
   readonly effect: PasteEffect;
   readonly before: Reading;
-  /** Of the deployment before. */
+  /** The key of the deployment before the paste. */
   readonly key: string;
   readonly other: Reading | null;
 }
 
 export interface Yours {
-  /** Names the deployment in the browser's history. It stays when a text is added. */
+  /** The deployment's id in the browser's history. It stays the same when text is added. */
   readonly key: string;
   readonly lastPaste: LastPaste | null;
   readonly tab: Tab;
-  /** The text that is judged. */
+  /** The pasted text that the audit is based on. */
   readonly text: string;
-  /** Whether a reload will find it. */
+  /** Whether the text is stored, so that a reload will find it. */
   readonly isKept: boolean;
-  /** A later text that was not taken. */
+  /** The latest text if it could not be parsed, with the reason. */
   readonly refusal: Refused | null;
-  /** The field for the text is shown: to replace it, or to add to it. */
+  /** The mode of the paste form: `new` replaces the text, `more` adds to it, and null hides the form. */
   readonly pasting: 'new' | 'more' | null;
   readonly audit: Audit | null;
   readonly logs: {
@@ -38,9 +39,9 @@ export interface Yours {
     readonly story: Reader.Story;
     readonly reader: typeof Reader;
   } | null;
-  /** The latest files that gave nothing, if there is no story to name them. */
+  /** The latest files that yielded nothing, unless the story of the logs lists them. */
   readonly unread: Reader.Story['flaws'];
-  /** While logs are read: from 0 to 1. */
+  /** The progress of parsing logs, from 0 to 1, or null while none are being parsed. */
   readonly progress: number | null;
   readonly question: LossQuestion;
   readonly rows: LossRows;
@@ -49,11 +50,11 @@ export interface Yours {
   readonly open: string | null;
   /** Whether saved files have the real names and addresses. */
   readonly hasNames: boolean;
-  /** Runs that are done, and all that are wanted. */
+  /** How many runs of the trials have finished, out of `runsWanted`. */
   readonly done: number;
   readonly wanted: number;
   readonly isRunning: boolean;
-  /** A run is being computed, to be watched. */
+  /** Whether a run that the user wants to watch is being computed. */
   readonly isPreparing: boolean;
   /** The error with which a run failed. */
   readonly failure: string | null;

@@ -1,4 +1,6 @@
-// Saves a cluster as a report, a compose.yaml or a transcript, with or without its names. Boundary: export/ writes the texts.
+// Saves the audited deployment as a report, a compose.yaml or a transcript, with its real names or
+// anonymized.
+// Boundary: export/ writes the texts.
 import { crashOf, presentOf } from '../../../audit/verdict';
 import { composeOf } from '../../../export/compose';
 import { deploymentAtStart } from '../../../export/compose/atStart';
@@ -27,7 +29,10 @@ import type { AuditWords } from './words';
 export const save = (name: string, type: string, text: string): void =>
   saveBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
 
-/** Every file is made from this, so none can have a name that is hidden. */
+/**
+ * Returns the audit to export, anonymized unless `hasNames` is set. Every file is made from this, so that no
+ * hidden name can leak.
+ */
 function toTake(hasNames = useYours.getState().hasNames): Judged {
   const { audit, rows, summaries, question } = useYours.getState();
   if (!audit) throw new Error('no text has been read');
@@ -39,13 +44,16 @@ function pastedSource(): ComposeSource {
   return { config, deployment: deploymentAtStart(config), hasNames: useYours.getState().hasNames };
 }
 
-/** Saves a run of this cluster, or by default the cluster as it was pasted. */
+/** Saves a compose.yaml for a run of the deployment, or by default for the deployment as it was pasted. */
 export function saveCompose(words: Catalogue, source = pastedSource()): void {
   const guesses = guessesOf(toTake(true).audit.model, { ...source, words });
   save('compose.yaml', 'application/yaml', composeOf(source.deployment, words.language, guesses).compose);
 }
 
-/** Ready for `hashslot run`: the loss of the verdict or of the first row, else the present state. */
+/**
+ * Saves a transcript for `hashslot run`. It has the loss of the verdict or of the first row, or else only the
+ * current state.
+ */
 export function saveTranscript(): void {
   const { audit, rows, summaries } = toTake();
   const { verdict } = verdictNow(audit, rows, summaries);
@@ -60,7 +68,10 @@ function stillOf(input: StageInput, words: AuditWords): ReportData['picture'] {
   return { svg: draw(paused, words.yours.name).svg, description: input.texts.stage };
 }
 
-/** The stage shows this cluster as it is only under the verdict. It has the real names, so without them it is computed anew. */
+/**
+ * Draws the report's picture of the deployment. Returns null unless the stage shows the verdict, since only
+ * then does it show the pasted state. That run has the real names, so an anonymized one is computed again.
+ */
 async function pictureOf(
   { audit, rows, summaries }: Judged,
   words: AuditWords,

@@ -1,5 +1,6 @@
-// On a phone, what is read or typed, such as the advice in an outage, gets the place of the ring, and a new verdict or a run gets it back. A fix is long, so it
-// moves to the top of the column on every screen.
+// A hook that makes room for the audit panel. On a phone, it opens the drawer over the stage while the user
+// types or reads, such as advice in an outage. A new verdict or a run closes it again. An expanded fix is
+// long, so it scrolls to the top on every screen.
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { useYours } from './state';

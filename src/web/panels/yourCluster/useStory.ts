@@ -1,4 +1,5 @@
-// The story of the pasted logs, with what the pasted output of servers adds to it.
+// A hook for the story of the pasted logs, completed with what the pasted command output says about the
+// servers.
 import { useMemo } from 'react';
 import type { Story } from '../../../audit/logs';
 import { useYours } from './state';

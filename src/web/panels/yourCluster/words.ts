@@ -1,4 +1,4 @@
-// The page's texts together with the audit's.
+// Merges the page's text catalogue with the audit's texts.
 import { useMemo } from 'react';
 import { auditTexts } from '../../../audit/texts';
 import type { AuditTexts } from '../../../audit/texts';
