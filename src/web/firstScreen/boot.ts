@@ -22,15 +22,15 @@ export interface BootOptions {
 /** Starts the page. It gets the two functions below as arguments, since each is inlined separately. */
 export function boot(
   { parameters, screens, languages }: BootOptions,
-  showing: typeof show,
-  fitting: typeof fit,
+  showScreen: typeof show,
+  fitStage: typeof fit,
 ): void {
   const query = new URLSearchParams(location.search);
   const attempt = <T>(work: () => T): T | undefined => {
     try {
       return work();
     } catch {
-      return undefined; // as in a sandbox; the page finds another way
+      return undefined; // fails in a sandbox, where the page has a fallback
     }
   };
   const [address = '', script = ''] = ['worker', 'script'].map(
@@ -69,14 +69,16 @@ export function boot(
   const isLesson = query.has('tour') || query.has('lesson') || location.hash.startsWith('#l1');
   const names = [found?.name, isLesson ? 'lesson' : 'placeholder'];
   const panelWidth = Number(saved['panelWidth']) || 380;
-  document.addEventListener('readystatechange', () => showing(names, panelWidth, fitting), { once: true });
+  document.addEventListener('readystatechange', () => showScreen(names, panelWidth, fitStage), {
+    once: true,
+  });
 }
 
 /**
  * Shows the first of the named screens for which the page has a template. A press of its button gets an
  * immediate response, and is remembered for the live page.
  */
-export function show(names: readonly (string | undefined)[], panelWidth: number, fitting: typeof fit): void {
+export function show(names: readonly (string | undefined)[], panelWidth: number, fitStage: typeof fit): void {
   const templates = (name: string) => [
     ...document.querySelectorAll<HTMLTemplateElement>(
       `template.${name}[lang=${document.documentElement.lang}]`,
@@ -88,22 +90,22 @@ export function show(names: readonly (string | undefined)[], panelWidth: number,
   root.append(screen.content.cloneNode(true));
   const find = (selector: string) => root.querySelector<HTMLElement>(selector);
   find('.page')?.style.setProperty('--chosen', `${panelWidth}px`);
-  const [stage, box, button, door] = ['.first-stage', '.scene', 'button', '.tour-door'].map(find);
+  const [stage, box, button, tourLink] = ['.first-stage', '.scene', 'button', '.tour-door'].map(find);
   const sentence = { headline: find('.headline'), line: find('.quiet') };
-  door?.setAttribute('href', `?tour${location.search.replace('?', '&')}`);
+  tourLink?.setAttribute('href', `?tour${location.search.replace('?', '&')}`);
   const kept = new URLSearchParams(location.search);
   for (const name of ['tour', 'lesson', 'step']) kept.delete(name);
   find('.first-skip')?.setAttribute('href', `?${kept.toString()}`);
   const draw = (): void => {
     const name = button?.hasAttribute('aria-busy') ? 'killed' : 'cluster';
-    if (stage?.isConnected) fitting(stage, templates(`picture-${name}`));
+    if (stage?.isConnected) fitStage(stage, templates(`picture-${name}`));
   };
   button?.addEventListener('click', () => {
     button.setAttribute('aria-busy', 'true');
     button.textContent = button.dataset['loading'] ?? '';
     for (const [name, element] of Object.entries(sentence))
       element?.replaceChildren(button.dataset[name] ?? '');
-    door?.remove();
+    tourLink?.remove();
     draw();
   });
   if (!stage || !box) return;
@@ -117,16 +119,16 @@ export function show(names: readonly (string | undefined)[], panelWidth: number,
 export function fit(stage: HTMLElement, pictures: readonly HTMLTemplateElement[]): void {
   const sizes = pictures.map((template) => {
     const [width = 1, height = 1, left = 0, top = 0] = template.dataset['box']?.split(' ').map(Number) ?? [];
-    const across = stage.clientWidth / width;
-    const down = stage.clientHeight / height;
-    const scale = Math.min(across, down);
-    const x = (across - scale) * width * 0.5 + left * scale;
-    const y = (down - scale) * height * 0.5 + top * scale;
+    const scaleX = stage.clientWidth / width;
+    const scaleY = stage.clientHeight / height;
+    const scale = Math.min(scaleX, scaleY);
+    const x = (scaleX - scale) * width * 0.5 + left * scale;
+    const y = (scaleY - scale) * height * 0.5 + top * scale;
     return {
       template,
       x,
       y,
-      misfit: Math.abs(Math.log(scale)) + Math.abs(Math.log(across / down)) * (across < down ? 2 : 0.2),
+      misfit: Math.abs(Math.log(scale)) + Math.abs(Math.log(scaleX / scaleY)) * (scaleX < scaleY ? 2 : 0.2),
     };
   });
   const [best] = sizes.toSorted((a, b) => a.misfit - b.misfit);

@@ -47,6 +47,6 @@ const prompt = stage?.querySelector<HTMLElement>('.prompt');
  * takes that position, so that it does not move away under a finger.
  */
 export function firstSpot({ width, height }: { readonly width: number; readonly height: number }) {
-  const [across, down, left = 0, top = 0] = prompt?.dataset['spot']?.split(' ').map(Number) ?? [];
-  return across === width && down === height ? { left, top } : null;
+  const [stageWidth, stageHeight, left = 0, top = 0] = prompt?.dataset['spot']?.split(' ').map(Number) ?? [];
+  return stageWidth === width && stageHeight === height ? { left, top } : null;
 }

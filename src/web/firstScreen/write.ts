@@ -47,9 +47,9 @@ function picture(name: keyof Moments, moment: Moment, size: Size, words: Catalog
 /**
  * Returns a skeleton of the live page: its layout with the headline and the stage, and all other areas empty.
  */
-function screen(page: Page, { headline, line }: Said, stage: string, door = ''): string {
+function screen(page: Page, { headline, line }: Said, stage: string, tourLink = ''): string {
   const sentence = `<div class="sentence"><p class="headline">${escapeHtml(headline)}</p><p class="quiet">${escapeHtml(line)}</p></div>`;
-  const field = page === 'index' ? `<div class="key-field"></div>${door}` : '';
+  const field = page === 'index' ? `<div class="key-field"></div>${tourLink}` : '';
   const scene = `<div class="scene">${sentence}<div class="stage-frame">${stage}</div>${field}</div>`;
   if (page === 'embed') return `<main class="embed first">${scene}<div class="transport"></div></main>`;
   const header = '<header class="header"><h1 class="logo">hash<span>slot</span></h1></header>';
@@ -63,8 +63,8 @@ function clusterScreen(page: Page, { cluster, killed }: Moments, words: Catalogu
   );
   const button = `<button type="button" class="primary danger" value="${TARGET}"${data.join('')}>${escapeHtml(killLabel(words))}</button>`;
   const stage = `<div class="first-stage"><div class="hs-stage" data-deployment="cluster"></div><div class="prompt">${button}</div></div>`;
-  const door = `<a class="tour-door" href="?${TOUR}">${escapeHtml(words.tour.door)}</a>`;
-  return screen(page, saidAt(cluster, words), stage, door);
+  const tourLink = `<a class="tour-door" href="?${TOUR}">${escapeHtml(words.tour.door)}</a>`;
+  return screen(page, saidAt(cluster, words), stage, tourLink);
 }
 
 function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {

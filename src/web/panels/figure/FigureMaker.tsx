@@ -41,20 +41,21 @@ interface Props {
 
 function useDesign(source: Source, options: Options): Design {
   const { language } = useWords();
-  const own = useStore(({ settings }) => settings.theme);
-  const isDark = own === 'dark' || (own === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
+  const pageTheme = useStore(({ settings }) => settings.theme);
+  const isDark =
+    pageTheme === 'dark' || (pageTheme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
   const theme = isDark ? 'dark' : 'light';
   return useMemo(() => designOf(source, options, { language, theme }), [source, options, language, theme]);
 }
 
 interface PreviewProps {
   readonly drawn: Drawn | null;
-  readonly film: Film;
+  readonly animation: Film;
   readonly isBusy: boolean;
   readonly outdated: Props['outdated'];
 }
 
-function Preview({ drawn, film: { frame, tooMuch }, isBusy, outdated }: PreviewProps) {
+function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: PreviewProps) {
   const texts = useFigureTexts();
   const source = useMemo(() => drawn && sourceOf(frame?.svg() ?? drawn.figure.svg), [drawn, frame]);
   return (
@@ -84,19 +85,19 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
   const design = useDesign(source, options);
   const at = props.at ?? design.choices.until;
   const { drawn, isCurrent, settled } = useStill(design, at, isPending, copying.attempt);
-  const film = useFilm(design, at);
+  const animation = useFilm(design, at);
   const [form, setForm] = useState<CodeForm | null>(null);
 
   const { say } = copying;
-  useEffect(() => () => say(null), [source, options, say]); // it was about the figure before
+  useEffect(() => () => say(null), [source, options, say]); // clears the message about the previous figure
 
   function seek(instant: number, mark?: Mark): void {
-    film.stop();
+    animation.stop();
     onSeek(instant, mark);
   }
-  const pause = (): void => seek(film.frame?.at ?? at);
+  const pause = (): void => seek(animation.frame?.at ?? at);
   function still(): Promise<Drawn> {
-    if (film.isOn) flushSync(pause); // so that `settled` knows of it
+    if (animation.isOn) flushSync(pause); // so that `settled` waits for the new still
     return settled();
   }
   async function copy(chosen: CodeForm): Promise<void> {
@@ -114,18 +115,24 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
       <Preview
         outdated={props.outdated}
         drawn={drawn}
-        film={film}
-        isBusy={!isCurrent || (film.isOn && !film.frame)}
+        animation={animation}
+        isBusy={!isCurrent || (animation.isOn && !animation.frame)}
       />
       <TimeBar
         {...choice}
-        at={film.frame?.at ?? at}
-        isPlaying={film.isOn}
-        onPlay={() => (film.isOn ? pause() : copying.attempt(() => film.play(design)))}
+        at={animation.frame?.at ?? at}
+        isPlaying={animation.isOn}
+        onPlay={() => (animation.isOn ? pause() : copying.attempt(() => animation.play(design)))}
         onSeek={seek}
       />
       <div className="figure-bar figure-exports">
-        <PictureButtons design={design} still={still} settled={settled} film={film} copying={copying} />
+        <PictureButtons
+          design={design}
+          still={still}
+          settled={settled}
+          animation={animation}
+          copying={copying}
+        />
         <CodeButtons open={form} onPress={(each) => copying.attempt(() => copy(each))} />
       </div>
       {form && drawn && (

@@ -17,7 +17,7 @@ interface Props {
   /** Pauses the animation, and resolves with the still that the preview then shows. */
   readonly still: () => Promise<Drawn>;
   readonly settled: () => Promise<Drawn>;
-  readonly film: Film;
+  readonly animation: Film;
   readonly copying: Copying;
 }
 
@@ -25,26 +25,26 @@ interface Props {
  * The button that exports a GIF, with its progress. The same button cancels, so that it keeps the focus. A
  * change of the figure cancels too.
  */
-function Gif({ settled, film, design, copying: { attempt, say } }: Props) {
+function Gif({ settled, animation, design, copying: { attempt, say } }: Props) {
   const texts = useFigureTexts().exports;
   const [control, setControl] = useState<AbortController | null>(null);
   const [share, onProgress] = useState<number>();
   const [isMissing, setMissing] = useState(false);
-  const [wanted, setWanted] = useState<Design | null>(null);
-  const isOutdated = wanted !== null && wanted !== design;
+  const [exportedDesign, setExportedDesign] = useState<Design | null>(null);
+  const isOutdated = exportedDesign !== null && exportedDesign !== design;
   useEffect(() => () => control?.abort(), [control]);
   useEffect(() => void (isOutdated && control?.abort()), [isOutdated, control]);
 
   async function save(signal: AbortSignal): Promise<void> {
     const drawn = await settled();
-    setWanted(drawn.design);
-    const figure = await film.play(drawn.design);
+    setExportedDesign(drawn.design);
+    const figure = await animation.play(drawn.design);
     if (!figure) return;
-    const missed = (): boolean => {
+    const onLoadFailure = (): boolean => {
       setMissing(true);
       return !signal.aborted;
     };
-    const { gifOf } = await later(() => import('./gif'), missed);
+    const { gifOf } = await later(() => import('./gif'), onLoadFailure);
     setMissing(false);
     const gif = await gifOf(figure, { paper: paperOf(drawn.design.choices), signal, onProgress });
     if (!gif) return;
@@ -53,12 +53,14 @@ function Gif({ settled, film, design, copying: { attempt, say } }: Props) {
   }
 
   function start(): Promise<void> {
-    const own = new AbortController();
+    const controller = new AbortController();
     say(null);
-    setWanted(null);
+    setExportedDesign(null);
     onProgress(undefined);
-    setControl(own);
-    return save(own.signal).finally(() => setControl((present) => (present === own ? null : present)));
+    setControl(controller);
+    return save(controller.signal).finally(() =>
+      setControl((current) => (current === controller ? null : current)),
+    );
   }
 
   return (
@@ -73,7 +75,7 @@ function Gif({ settled, film, design, copying: { attempt, say } }: Props) {
 }
 
 export function PictureButtons(props: Props) {
-  const { design, still, settled, film, copying } = props;
+  const { design, still, settled, animation, copying } = props;
   const { attempt, say } = copying;
   const texts = useFigureTexts().exports;
   const png = ({ figure, design: { choices } }: Drawn): Promise<Blob> => pngOf(figure, paperOf(choices));
@@ -87,7 +89,7 @@ export function PictureButtons(props: Props) {
     save(fileNameOf(drawn.figure, ending), ending === '.png' ? await png(drawn) : svgFile(drawn.figure));
   };
   async function saveMoving(): Promise<void> {
-    const figure = await film.play((await settled()).design);
+    const figure = await animation.play((await settled()).design);
     if (figure) save(fileNameOf(figure, '-animated.svg'), svgFile(figure));
   }
   const copyPicture = async (): Promise<void> =>

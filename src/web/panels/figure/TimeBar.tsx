@@ -49,7 +49,7 @@ export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
   const { run, choices } = props.design;
   const end = Math.max(run.at, choices.until, at);
   const marks = run.marks ?? [];
-  const present = marks.findLast((mark) => mark.at <= at);
+  const currentMark = marks.findLast((mark) => mark.at <= at);
   return (
     <div className="figure-bar figure-time">
       {choices.view !== 'sequence' && (
@@ -66,7 +66,7 @@ export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
             <button
               key={mark.name}
               type="button"
-              aria-pressed={mark === present}
+              aria-pressed={mark === currentMark}
               onClick={() => onSeek(mark.at, mark)}
             >
               {mark.name}

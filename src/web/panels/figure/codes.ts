@@ -26,19 +26,19 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
    * Formats an instant, as the name of its mark if it has one, so that it stays right when the text is
    * edited.
    */
-  const written = (instant: number, given?: string): string =>
+  const formatInstant = (instant: number, given?: string): string =>
     markNamed(marks, given ?? '')?.at === instant && given
       ? given
       : (marks.findLast((mark) => mark.at === instant)?.name ?? printTime(instant));
-  const shown = written(at);
+  const shown = formatInstant(at);
   const hasEnd = instantOf(options['until'], run) !== null || (transcript === null && hasActions);
   const span =
     view === 'sequence'
-      ? { from: from > 0 ? written(Math.min(from, at), options['from']) : null, t: shown, until: shown }
+      ? { from: from > 0 ? formatInstant(Math.min(from, at), options['from']) : null, t: shown, until: shown }
       : {
           from: null,
-          t: written(from, options['t']),
-          until: hasEnd ? written(until, options['until']) : null,
+          t: formatInstant(from, options['t']),
+          until: hasEnd ? formatInstant(until, options['until']) : null,
         };
   return withChange(
     { view, ...options },

@@ -18,9 +18,9 @@ const PATIENCE_MS = 300;
 
 /** Wraps an engine so that each call of `listen` replaces the previous listener. */
 function withOneListener(engine: Remote): Remote {
-  let hear = (_: FromWorker): void => undefined;
-  engine.listen((message) => hear(message));
-  return { ...engine, listen: (listener) => void (hear = listener) };
+  let currentListener = (_: FromWorker): void => undefined;
+  engine.listen((message) => currentListener(message));
+  return { ...engine, listen: (listener) => void (currentListener = listener) };
 }
 
 export function createEngineQueue(start: () => Promise<Remote>): EngineQueue {
@@ -39,16 +39,16 @@ export function createEngineQueue(start: () => Promise<Remote>): EngineQueue {
       throw error;
     });
     signal.throwIfAborted();
-    const over = new AbortController();
-    const givenUp = new Promise<never>((_, reject) => {
-      const giveUp = (): void => {
-        if (over.signal.aborted) return;
+    const finished = new AbortController();
+    const abandoned = new Promise<never>((_, reject) => {
+      const abandon = (): void => {
+        if (finished.signal.aborted) return;
         close();
         reject(signal.reason);
       };
-      signal.addEventListener('abort', () => setTimeout(giveUp, PATIENCE_MS), { signal: over.signal });
+      signal.addEventListener('abort', () => setTimeout(abandon, PATIENCE_MS), { signal: finished.signal });
     });
-    const result = await Promise.race([job(engine), givenUp]).finally(() => over.abort());
+    const result = await Promise.race([job(engine), abandoned]).finally(() => finished.abort());
     signal.throwIfAborted();
     return result;
   }

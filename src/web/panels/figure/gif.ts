@@ -21,16 +21,16 @@ const colorOf = (pixel = 0): Color => [pixel & 0xff, (pixel >> 8) & 0xff, (pixel
  */
 async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Promise<readonly Color[]> {
   const every = Math.ceil(frames.length / SAMPLES);
-  const marks: number[] = [];
+  const foreground: number[] = [];
   let paper = 0;
   for (const frame of frames.filter((_, i) => i % every === 0 || i === frames.length - 1)) {
     const pixels = await pixelsOf(frame);
     paper = pixels[0] ?? 0;
-    for (const pixel of pixels) if (pixel !== paper) marks.push(pixel);
+    for (const pixel of pixels) if (pixel !== paper) foreground.push(pixel);
   }
   const palette = [
     colorOf(paper),
-    ...quantize(new Uint8Array(Uint32Array.from(marks).buffer), UNCHANGED - 1),
+    ...quantize(new Uint8Array(Uint32Array.from(foreground).buffer), UNCHANGED - 1),
   ];
   return palette.slice(0, UNCHANGED);
 }
@@ -48,10 +48,10 @@ export async function gifOf(
   { frames, width, height }: MovingFigure,
   { paper, signal, onProgress }: GifOptions,
 ): Promise<Blob | null> {
-  const pen = penFor({ width, height });
+  const context = penFor({ width, height });
   const pixelsOf: Pixels = async ({ svg }) => {
-    await paint(pen, svg(), paper);
-    return new Uint32Array(pen.getImageData(0, 0, width, height).data.buffer);
+    await paint(context, svg(), paper);
+    return new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
   };
   const palette = await paletteOf(frames, pixelsOf);
   const nearest = new Map<number, number>();

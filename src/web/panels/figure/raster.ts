@@ -9,31 +9,31 @@ export const sourceOf = (svg: string): string =>
 
 export function penFor({ width, height }: Size): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
-  const pen = canvas.getContext('2d', { willReadFrequently: true });
-  if (!pen) throw new Error('this browser has no canvas');
-  return pen;
+  const context = canvas.getContext('2d', { willReadFrequently: true });
+  if (!context) throw new Error('this browser has no canvas');
+  return context;
 }
 
 /** Draws an SVG over the whole canvas, on the background colour `paper`. */
-export async function paint(pen: CanvasRenderingContext2D, svg: string, paper: string): Promise<void> {
+export async function paint(context: CanvasRenderingContext2D, svg: string, paper: string): Promise<void> {
   const image = new Image();
   await new Promise((resolve, reject) => {
     image.addEventListener('load', resolve);
     image.addEventListener('error', () => reject(new Error('this browser cannot draw the picture')));
     image.src = sourceOf(svg);
   });
-  pen.fillStyle = paper;
-  pen.fillRect(0, 0, pen.canvas.width, pen.canvas.height);
-  pen.drawImage(image, 0, 0, pen.canvas.width, pen.canvas.height);
+  context.fillStyle = paper;
+  context.fillRect(0, 0, context.canvas.width, context.canvas.height);
+  context.drawImage(image, 0, 0, context.canvas.width, context.canvas.height);
 }
 
 /** The scale of a PNG, so that it is sharp in print and on high-density screens. */
 const PNG_SCALE = 2;
 
 export async function pngOf({ svg, width, height }: Figure, paper: string): Promise<Blob> {
-  const pen = penFor({ width: width * PNG_SCALE, height: height * PNG_SCALE });
-  await paint(pen, svg, paper);
-  const png = await new Promise<Blob | null>((resolve) => pen.canvas.toBlob(resolve, 'image/png'));
+  const context = penFor({ width: width * PNG_SCALE, height: height * PNG_SCALE });
+  await paint(context, svg, paper);
+  const png = await new Promise<Blob | null>((resolve) => context.canvas.toBlob(resolve, 'image/png'));
   if (!png) throw new Error('this browser cannot write a PNG');
   return png;
 }

@@ -38,15 +38,15 @@ interface Playing {
 /** Returns the state and the controls of a design's animation. `at` is the instant of the still, in µs. */
 export function useFilm(design: Design, at: number): Film {
   const engine = useEngine();
-  const making = useRef<Making | null>(null);
+  const job = useRef<Making | null>(null);
   const instant = useRef(at);
   const [state, setState] = useState<Playing | null>(null);
   if (state && (state.design !== design || state.at !== at)) setState(null);
   useEffect(() => void (instant.current = at), [at]);
   useEffect(
     () => () => {
-      making.current?.control.abort();
-      making.current = null;
+      job.current?.control.abort();
+      job.current = null;
     },
     [design],
   );
@@ -59,22 +59,26 @@ export function useFilm(design: Design, at: number): Film {
     return () => clearTimeout(timer);
   }, [frame, frames]);
 
-  function make(wanted: Design): Making {
-    if (making.current?.design === wanted) return making.current;
+  function make(requested: Design): Making {
+    if (job.current?.design === requested) return job.current;
     const control = new AbortController();
-    return (making.current = { design: wanted, control, figure: drawMoving(wanted, engine, control.signal) });
+    return (job.current = {
+      design: requested,
+      control,
+      figure: drawMoving(requested, engine, control.signal),
+    });
   }
 
-  async function play(wanted: Design): Promise<MovingFigure | null> {
-    setState({ design: wanted, at: instant.current, figure: null, index: 0 });
-    const { control, figure: drawing } = make(wanted);
+  async function play(requested: Design): Promise<MovingFigure | null> {
+    setState({ design: requested, at: instant.current, figure: null, index: 0 });
+    const { control, figure: drawing } = make(requested);
     try {
       const figure = await drawing;
-      setState((old) => (old?.design === wanted ? { ...old, figure } : old));
+      setState((old) => (old?.design === requested ? { ...old, figure } : old));
       return isTooMuch(figure) ? null : figure;
     } catch (error) {
       if (control.signal.aborted) return null;
-      making.current = null;
+      job.current = null;
       setState(null);
       throw error;
     }

@@ -16,25 +16,25 @@ export function Answer({ assumption }: { readonly assumption: Assumption }) {
   const { key, value, input, names } = assumption;
   // The input shows the value, so the label does not: a setting needs only its name, and a yes/no question is
   // always worded as "yes".
-  const said = texts.assumption(input.type === 'yesNo' ? { ...assumption, value: 'yes' } : assumption);
+  const sentence = texts.assumption(input.type === 'yesNo' ? { ...assumption, value: 'yes' } : assumption);
   const label = key.endsWith('timeout') ? texts.timeout(key) : key;
   return (
     <li>
-      <p id={id}>{said.startsWith(`${key} `) ? label : said}</p>
+      <p id={id}>{sentence.startsWith(`${key} `) ? label : sentence}</p>
       {input.type === 'yesNo' && (
         <select aria-labelledby={id} value={value} onChange={({ target }) => answer(key, target.value)}>
           <option value="yes">{texts.yes}</option>
           <option value="no">{texts.no}</option>
         </select>
       )}
-      {input.type === 'version' && <VersionSelect about={key} aria-labelledby={id} value={value} />}
+      {input.type === 'version' && <VersionSelect assumptionKey={key} aria-labelledby={id} value={value} />}
       {input.type === 'number' && (
         <TypedField
           aria-labelledby={id}
           inputMode="numeric"
           value={value}
-          wrong={texts.between(input.min, input.max)}
-          take={(typed) => answer(key, String(typedNumber(typed)))}
+          errorText={texts.between(input.min, input.max)}
+          onCommit={(typed) => answer(key, String(typedNumber(typed)))}
         />
       )}
       {input.type === 'servers' && (

@@ -26,32 +26,32 @@ function PasteMore() {
 /** Shows the assumptions that decide the verdict, and the commands whose output would confirm them. */
 export function Deciding({ audit }: Props) {
   const { yours: texts, findings } = useAuditWords();
-  const shown = audit.deciding.slice(0, MOST_DECIDING);
+  const deciding = audit.deciding.slice(0, MOST_DECIDING);
   // Unknown placement is not mentioned if one server, host or zone already stops the deployment.
-  const isOpen =
+  const placementMatters =
     audit.losses.length > 0 && !(audit.verdict.type === 'fatal' && audit.verdict.loss.of !== 'pair');
-  const unplaced = isOpen ? texts.unplaced(audit) : '';
+  const unplaced = placementMatters ? texts.unplaced(audit) : '';
   const zones = audit.model.assumptions.filter(({ key }) => key === 'zones' && unplaced !== '');
-  const asks = [
+  const suggestedCommands = [
     ...new Map(
-      [...shown, ...zones].flatMap(({ ask }) =>
+      [...deciding, ...zones].flatMap(({ ask }) =>
         ask ? [[ask.argv.join(' '), ask.mayBeDead ? findings.where(ask) : ask.on]] : [],
       ),
     ),
   ];
-  if (shown.length === 0 && unplaced === '') return null;
+  if (deciding.length === 0 && unplaced === '') return null;
   return (
     <p className="yours-deciding muted yours-small">
-      {shown.length > 0 && <strong>{shown[0]?.isGuess ? texts.guessed : texts.assumed} </strong>}
-      {shown.map(texts.assumption).join(' ')} {unplaced}{' '}
-      {asks.length > 0 && (
+      {deciding.length > 0 && <strong>{deciding[0]?.isGuess ? texts.guessed : texts.assumed} </strong>}
+      {deciding.map(texts.assumption).join(' ')} {unplaced}{' '}
+      {suggestedCommands.length > 0 && (
         <>
           {texts.toBeSure}{' '}
-          {asks.map(([line, on], index) => (
+          {suggestedCommands.map(([line, on], index) => (
             <span key={line}>
               <code>{line}</code>
               {on && ` (${on})`}
-              {index < asks.length - 1 ? ', ' : '. '}
+              {index < suggestedCommands.length - 1 ? ', ' : '. '}
             </span>
           ))}
         </>

@@ -12,24 +12,26 @@ export function Foot({ audit, withReport }: { readonly audit: Audit; readonly wi
   const words = useAuditWords();
   const texts = words.yours;
   const { attempt, failure } = useAttempts();
-  const isJudged = useStore(({ verdict }) => verdict !== null);
-  const yours = useYours();
-  const { isPreparing, hasNames } = yours;
-  const { row, seed = 1 } = shownRunOf(yours) ?? {};
+  const showsVerdict = useStore(({ verdict }) => verdict !== null);
+  const state = useYours();
+  const { isPreparing, hasNames } = state;
+  const { row, seed = 1 } = shownRunOf(state) ?? {};
   const play = () => row && watch(scenarioOf(audit.model, row), seed);
   return (
-    <div className="yours-foot yours-buttons" data-judged={isJudged}>
-      {(row || !isJudged) && (
-        <button type="button" className="primary" onClick={isJudged ? play : showVerdict}>
-          {row && isJudged ? texts.watchLoss(row.loss) : texts.back}
+    <div className="yours-foot yours-buttons" data-judged={showsVerdict}>
+      {(row || !showsVerdict) && (
+        <button type="button" className="primary" onClick={showsVerdict ? play : showVerdict}>
+          {row && showsVerdict ? texts.watchLoss(row.loss) : texts.back}
         </button>
       )}
-      {withReport && isJudged && (
+      {withReport && showsVerdict && (
         <button type="button" onClick={() => attempt(() => saveReport('html', words))}>
           {texts.home.html}
         </button>
       )}
-      {withReport && isJudged && hasNames && <span className="muted yours-small">{texts.home.named}</span>}
+      {withReport && showsVerdict && hasNames && (
+        <span className="muted yours-small">{texts.home.named}</span>
+      )}
       <span className="muted yours-small" role="status">
         {isPreparing && texts.preparing}
       </span>

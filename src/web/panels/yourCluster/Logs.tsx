@@ -65,17 +65,17 @@ function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: Row 
 
 function Events({ story, texts }: Props) {
   const { language } = useWords();
-  const [isWhole, setWhole] = useState(false);
+  const [showsAll, setShowsAll] = useState(false);
   const recent = useMemo(() => lastIncidentLength(story), [story]);
-  const most = isWhole ? MOST_ROWS : recent;
-  const { lanes, rows, omitted } = useMemo(() => diagramOf(story, most), [story, most]);
+  const maxRows = showsAll ? MOST_ROWS : recent;
+  const { lanes, rows, omitted } = useMemo(() => diagramOf(story, maxRows), [story, maxRows]);
   return (
     <section aria-label={texts.page.events}>
       <p className="muted yours-small">
         {texts.page.legend} {omitted > 0 && texts.omitted(omitted)}{' '}
         {recent < story.events.length && (
-          <button type="button" className="term" onClick={() => setWhole(!isWhole)}>
-            {isWhole ? texts.page.hideEarlier : texts.page.showEarlier}
+          <button type="button" className="term" onClick={() => setShowsAll(!showsAll)}>
+            {showsAll ? texts.page.hideEarlier : texts.page.showEarlier}
           </button>
         )}
       </p>
@@ -90,11 +90,11 @@ function Events({ story, texts }: Props) {
           </span>
         ))}
       </div>
-      {[...rows.entries()].map(([place, row]) => {
+      {[...rows.entries()].map(([index, row]) => {
         const { at, until, count, lines, scenario } = row.event;
-        const isNewDay = place === 0 || dayOf(at) !== dayOf(rows[place - 1]?.event.at ?? 0);
+        const isNewDay = index === 0 || dayOf(at) !== dayOf(rows[index - 1]?.event.at ?? 0);
         return (
-          <details key={omitted + place} className="logs-event">
+          <details key={omitted + index} className="logs-event">
             <summary>
               <time className="muted yours-small">{`${isNewDay ? dayOf(at) : ''} ${timeOf(at)}`}</time>
               <Lanes row={row} />
@@ -136,7 +136,7 @@ function Buttons({ texts }: Pick<Props, 'texts'>) {
 function Told({ story, texts }: Props) {
   const words = useWords();
   const hasState = useYours(({ audit }) => audit !== null);
-  const said = useStore(({ verdict }) => verdict)?.(words);
+  const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
   const [first, ...others] = story.outcomes;
   const sentinels = story.processes.flatMap(({ name, role }) => (role === 'sentinel' ? name : []));
   return (
@@ -151,7 +151,7 @@ function Told({ story, texts }: Props) {
       <p className="muted">
         {sentinels.length > 0 && `${texts.page.sentinels(sentinels)} `}
         {remarksOn(story, texts).join(' ')}{' '}
-        {hasState ? said && texts.page.state(said.headline) : texts.page.onlyLogs}
+        {hasState ? stageVerdict && texts.page.state(stageVerdict.headline) : texts.page.onlyLogs}
       </p>
       <Buttons texts={texts} />
       {story.events.length > 0 && <Events story={story} texts={texts} />}

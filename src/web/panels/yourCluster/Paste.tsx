@@ -37,13 +37,13 @@ interface Props {
 
 interface ButtonsProps extends Props {
   readonly isEmpty: boolean;
-  readonly show: (text: string) => void;
+  readonly submitText: (text: string) => void;
 }
 
-function Buttons({ texts, isMore, isEmpty, show }: ButtonsProps) {
+function Buttons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
   const isRead = useYours(({ audit, logs }) => audit !== null || logs !== null);
   const open = async (files: readonly File[]) => {
-    if (files.length > 0) await takeLogs(files, show);
+    if (files.length > 0) await takeLogs(files, submitText);
   };
   return (
     <div className="yours-buttons">
@@ -51,7 +51,7 @@ function Buttons({ texts, isMore, isEmpty, show }: ButtonsProps) {
         {isMore ? texts.add : texts.read}
       </button>
       {!isMore && (
-        <button type="button" onClick={() => show(example)}>
+        <button type="button" onClick={() => submitText(example)}>
           {texts.example}
         </button>
       )}
@@ -77,14 +77,15 @@ export function Paste({ texts, isMore }: Props) {
   const before = useYours(({ text }) => text);
   const refused = useYours(({ refusal }) => refusal);
   const [{ text, shown }, setText] = useState(() => fieldOf(isMore ? '' : (refused?.text ?? before)));
-  const showState = (wanted: string) => {
-    setText(fieldOf(wanted));
-    (isMore ? add : read)(wanted);
+  const submitOutput = (input: string) => {
+    setText(fieldOf(input));
+    (isMore ? add : read)(input);
   };
-  const show = (wanted: string) => (isLog(wanted) ? void takeLogs([wanted], showState) : showState(wanted));
+  const submitText = (input: string) =>
+    isLog(input) ? void takeLogs([input], submitOutput) : submitOutput(input);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    show(text);
+    submitText(text);
   };
   return (
     <form className="yours-paste" onSubmit={submit}>
@@ -103,7 +104,7 @@ export function Paste({ texts, isMore }: Props) {
             const pasted = event.clipboardData.getData('text');
             if (pasted.length <= MOST_SHOWN) return;
             event.preventDefault(); // before the browser lays it out
-            show(pasted);
+            submitText(pasted);
           }}
         />
       </label>
@@ -115,7 +116,7 @@ export function Paste({ texts, isMore }: Props) {
           {isNoModel(refused.why) ? texts.noModel(refused.why) : texts.nothing(refused.why)}
         </p>
       )}
-      <Buttons texts={texts} isMore={isMore} isEmpty={text.trim() === ''} show={showState} />
+      <Buttons texts={texts} isMore={isMore} isEmpty={text.trim() === ''} submitText={submitOutput} />
     </form>
   );
 }
@@ -129,10 +130,10 @@ const isNoModel = (refusal: NoModel | NoTopology): refusal is NoModel =>
  */
 function Asks() {
   const audit = useYours((state) => state.audit);
-  const open =
+  const unanswered =
     audit?.model.assumptions.flatMap(({ ask, isAnswered }) => (ask && !isAnswered ? ask : [])) ?? [];
   const asks = new Map(
-    [...(audit?.asks ?? []), ...open].map((step) => [`${step.on} ${step.argv.join(' ')}`, step]),
+    [...(audit?.asks ?? []), ...unanswered].map((step) => [`${step.on} ${step.argv.join(' ')}`, step]),
   );
   return <Commands steps={[...asks.values()]} />;
 }

@@ -17,8 +17,8 @@ export function Places({ model: { config, topology, assumptions } }: { readonly 
         <TypedField
           value={pattern}
           aria-describedby="yours-pattern"
-          wrong={texts.wrongPattern}
-          take={(typed) =>
+          errorText={texts.wrongPattern}
+          onCommit={(typed) =>
             (typed === '' || zonesByPattern(topology, typed) !== null) && answer('zones', typed)
           }
         />
@@ -43,7 +43,7 @@ export function Places({ model: { config, topology, assumptions } }: { readonly 
                   <TypedField
                     value={server[what] ?? ''}
                     aria-label={texts.placeOf(what, server.name)}
-                    take={(typed) => answer(`${what}:${server.name}`, typed)}
+                    onCommit={(typed) => answer(`${what}:${server.name}`, typed)}
                   />
                 </td>
               ))}

@@ -17,8 +17,8 @@ const MOST_MS = 600_000;
 function OtherVersion({ model }: Pick<Audit, 'model'>) {
   const { labels } = useAuditWords();
   const tried = useYours(({ question }) => question.version);
-  const present = rulesOf(model);
-  const others = versions.filter((version) => versionName(version) !== present);
+  const currentRules = rulesOf(model);
+  const others = versions.filter((version) => versionName(version) !== currentRules);
   return (
     <label className="field">
       {labels.page.version}
@@ -26,7 +26,7 @@ function OtherVersion({ model }: Pick<Audit, 'model'>) {
         value={others.find((version) => version === tried) ?? ''}
         onChange={({ target: { value } }) => ask({ version: isVersion(value) ? value : null })}
       >
-        <option value="">{present}</option>
+        <option value="">{currentRules}</option>
         {others.map((version) => (
           <option key={version} value={version}>
             {versionName(version)}
@@ -40,11 +40,11 @@ function OtherVersion({ model }: Pick<Audit, 'model'>) {
 export function TryChange({ audit: { model } }: { readonly audit: Audit }) {
   const texts = useAuditWords().yours;
   const tried = useYours(({ question }) => question.timeoutMs);
-  const usual = timeoutOf(model.config);
-  const take = (typed: string): boolean => {
-    const ms = typed === '' ? usual : typedNumber(typed);
+  const currentMs = timeoutOf(model.config);
+  const applyTimeout = (typed: string): boolean => {
+    const ms = typed === '' ? currentMs : typedNumber(typed);
     const isValid = Number.isInteger(ms) && ms >= LEAST_MS && ms <= MOST_MS;
-    if (isValid) ask({ timeoutMs: ms === usual ? null : ms });
+    if (isValid) ask({ timeoutMs: ms === currentMs ? null : ms });
     return isValid;
   };
   return (
@@ -56,9 +56,9 @@ export function TryChange({ audit: { model } }: { readonly audit: Audit }) {
             {texts.timeout(timeoutSetting(model))}
             <TypedField
               inputMode="numeric"
-              value={String(tried ?? usual)}
-              wrong={texts.between(LEAST_MS, MOST_MS)}
-              take={take}
+              value={String(tried ?? currentMs)}
+              errorText={texts.between(LEAST_MS, MOST_MS)}
+              onCommit={applyTimeout}
             />
           </label>
           <OtherVersion model={model} />

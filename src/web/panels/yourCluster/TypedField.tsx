@@ -9,18 +9,18 @@ interface Props extends InputHTMLAttributes<HTMLInputElement> {
    * Applies the typed text, or returns false to refuse it. A refused text stays in the field, with
    * `errorText` beside it.
    */
-  readonly take: (typed: string) => boolean;
-  readonly wrong?: string;
+  readonly onCommit: (typed: string) => boolean;
+  readonly errorText?: string;
 }
 
-export function TypedField({ value, take, wrong, ...attributes }: Props) {
+export function TypedField({ value, onCommit, errorText, ...attributes }: Props) {
   const [typed, setTyped] = useState<string | null>(null);
   const [isWrong, setWrong] = useState(false);
   const id = useId();
   const commit = () => {
-    const isTaken = typed === null || typed === value || take(typed.trim());
-    setWrong(!isTaken);
-    if (isTaken) setTyped(null);
+    const isAccepted = typed === null || typed === value || onCommit(typed.trim());
+    setWrong(!isAccepted);
+    if (isAccepted) setTyped(null);
   };
   return (
     <>
@@ -36,7 +36,7 @@ export function TypedField({ value, take, wrong, ...attributes }: Props) {
       />
       {isWrong && (
         <span id={id} className="refused yours-small" role="alert">
-          {wrong}
+          {errorText}
         </span>
       )}
     </>

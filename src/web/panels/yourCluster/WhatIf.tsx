@@ -20,7 +20,7 @@ interface Props {
 
 function Progress() {
   const texts = useAuditWords().yours;
-  const { done, wanted, isRunning, failure } = useYours();
+  const { runsDone: done, runsWanted: wanted, isRunning, failure } = useYours();
   if (failure !== null)
     return (
       <p className="refused" role="alert">
@@ -76,7 +76,9 @@ export function WhatIf({ audit }: Props) {
   const isKept = useYours((state) => state.isKept);
   const isDown = stops(audit.now);
   const caveat = texts.lossesCaveat(audit);
-  const fixed = losses.find(({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && stops(loss.ruling));
+  const rowWithFix = losses.find(
+    ({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && stops(loss.ruling),
+  );
   return (
     <>
       <PasteNotice />
@@ -96,7 +98,12 @@ export function WhatIf({ audit }: Props) {
           {!isDown && <Fault />}
           <ul className="yours-losses">
             {losses.map((row) => (
-              <LossItem key={row.key} audit={audit} row={row} hasFix={row === fixed && !topology.managed} />
+              <LossItem
+                key={row.key}
+                audit={audit}
+                row={row}
+                hasFix={row === rowWithFix && !topology.managed}
+              />
             ))}
             {restarts.map((row) => (
               <RestartItem key={row.key} audit={audit} row={row} />

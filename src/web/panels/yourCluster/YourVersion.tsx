@@ -6,9 +6,12 @@ import { versionFor, versionName, versions } from '../../../engine/versions';
 import { answer } from './controls';
 import { useAuditWords } from './words';
 
-export function VersionSelect({ about, ...props }: ComponentProps<'select'> & { readonly about: string }) {
+export function VersionSelect({
+  assumptionKey,
+  ...props
+}: ComponentProps<'select'> & { readonly assumptionKey: string }) {
   return (
-    <select {...props} onChange={({ target }) => answer(about, target.value)}>
+    <select {...props} onChange={({ target }) => answer(assumptionKey, target.value)}>
       {versions.map((version) => (
         <option key={version} value={version}>
           {versionName(version)}
@@ -20,14 +23,15 @@ export function VersionSelect({ about, ...props }: ComponentProps<'select'> & { 
 
 export function YourVersion({ audit: { model } }: { readonly audit: Audit }) {
   const texts = useAuditWords().yours;
-  const open = model.assumptions.find(({ key }) => key === 'version');
-  const near = model.assumptions.find(({ key }) => key === 'release');
+  const versionAssumption = model.assumptions.find(({ key }) => key === 'version');
+  const nearestRelease = model.assumptions.find(({ key }) => key === 'release');
   return (
     <>
-      {near && <p className="muted yours-small">{texts.assumption(near)}</p>}
-      {open?.names.length === 0 && (
+      {nearestRelease && <p className="muted yours-small">{texts.assumption(nearestRelease)}</p>}
+      {versionAssumption?.names.length === 0 && (
         <label className="yours-version muted yours-small">
-          {texts.whichVersion} <VersionSelect about={open.key} value={versionFor(open.value)} />
+          {texts.whichVersion}{' '}
+          <VersionSelect assumptionKey={versionAssumption.key} value={versionFor(versionAssumption.value)} />
         </label>
       )}
     </>

@@ -29,9 +29,9 @@ const parts: Readonly<Record<Exclude<Tab, 'logs'>, (props: { readonly audit: Aud
 /** The audit's tab buttons, which take the place of the name in the panel's header. */
 export function YoursTabs() {
   const texts = useAuditWords().yours;
-  const shown = useYours(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
+  const activeTab = useYours(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
   const hasLogs = useYours(({ logs }) => logs !== null);
-  if (shown === null) return null;
+  if (activeTab === null) return null;
   return (
     <div className="yours-tabs" role="group" aria-label={texts.tabs.name}>
       {tabs
@@ -41,7 +41,7 @@ export function YoursTabs() {
             key={tab}
             type="button"
             className="quiet"
-            aria-pressed={tab === shown}
+            aria-pressed={tab === activeTab}
             onClick={() => useYours.setState({ tab })}
           >
             {texts.tabs[tab]}
@@ -52,12 +52,12 @@ export function YoursTabs() {
 }
 
 function Read({ audit }: { readonly audit: Audit }) {
-  const shown = useYours(({ tab }) => tab);
-  const Part = parts[shown === 'logs' ? 'losses' : shown];
+  const activeTab = useYours(({ tab }) => tab);
+  const TabContent = parts[activeTab === 'logs' ? 'losses' : activeTab];
   return (
     <>
-      <Part audit={audit} />
-      <Foot audit={audit} withReport={shown !== 'home'} />
+      <TabContent audit={audit} />
+      <Foot audit={audit} withReport={activeTab !== 'home'} />
     </>
   );
 }
@@ -65,10 +65,10 @@ function Read({ audit }: { readonly audit: Audit }) {
 /** Announces the verdict to screen readers, since the stage's headline is not a live region. */
 function Announced() {
   const words = useAuditWords();
-  const said = useStore(({ verdict }) => verdict)?.(words);
+  const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
   return (
     <p className="unseen" role="status">
-      {said && `${said.headline}. ${said.line}`}
+      {stageVerdict && `${stageVerdict.headline}. ${stageVerdict.line}`}
     </p>
   );
 }
@@ -89,7 +89,7 @@ export function YoursTool() {
   const audit = useYours((state) => state.audit);
   const pasting = useYours((state) => state.pasting);
   const column = useRef<HTMLDivElement>(null);
-  const before = useRef(pasting);
+  const previousPasting = useRef(pasting);
   const tab = useYours((state) => state.tab);
   const text = useYours((state) => state.text);
   const lastPaste = useYours((state) => state.lastPaste);
@@ -100,8 +100,8 @@ export function YoursTool() {
     const panel = column.current?.closest<HTMLElement>('.panel');
     panel?.scrollTo(0, 0);
     // The focused element has just been removed, so the focus moves here.
-    if (before.current !== pasting) (panel?.querySelector('textarea') ?? panel)?.focus();
-    before.current = pasting;
+    if (previousPasting.current !== pasting) (panel?.querySelector('textarea') ?? panel)?.focus();
+    previousPasting.current = pasting;
   }, [pasting, tab, text]);
   useEffect(() => {
     if (lastPaste) column.current?.closest('.panel')?.scrollTo(0, 0);

@@ -97,10 +97,10 @@ export function pasteOtherWay(): void {
  */
 export function recall(): boolean {
   const { audit, refusal } = useYours.getState();
-  const [kept] = audit || refusal ? [] : keptYours();
-  const reading = kept && readingOf(kept.text, () => kept.answers);
-  if (!kept || !reading || 'why' in reading) return false;
-  useYours.setState({ key: kept.key, text: kept.text, pasting: null });
+  const [saved] = audit || refusal ? [] : keptYours();
+  const reading = saved && readingOf(saved.text, () => saved.answers);
+  if (!saved || !reading || 'why' in reading) return false;
+  useYours.setState({ key: saved.key, text: saved.text, pasting: null });
   measure(auditOf(reading.model));
   return true;
 }
@@ -115,8 +115,8 @@ export function returnTo(key: string): boolean {
     showVerdict();
     return true;
   }
-  const kept = keptYours().find((one) => one.key === key);
-  const reading = kept && readingOf(kept.text, () => kept.answers);
+  const saved = keptYours().find((one) => one.key === key);
+  const reading = saved && readingOf(saved.text, () => saved.answers);
   if (!reading || 'why' in reading) return false;
   show(reading, key, null);
   return true;
@@ -152,9 +152,9 @@ export const openRow = (open: string | null): void => useYours.setState({ open }
 function judge(model: Model): void {
   const { key, question, text } = useYours.getState();
   useYours.setState({ isKept: keepYours({ key, text: withoutSecrets(text), answers: model.answers }) });
-  const runs = (name: string): boolean =>
+  const isRunningServer = (name: string): boolean =>
     !model.dead.includes(name) && model.config.servers.some((server) => server.name === name);
-  measure(auditOf(model), { ...question, chosen: question.chosen.filter(runs) });
+  measure(auditOf(model), { ...question, chosen: question.chosen.filter(isRunningServer) });
   showVerdict();
 }
 
@@ -184,8 +184,8 @@ function measure(audit = useYours.getState().audit, question = useYours.getState
     question,
     rows,
     summaries,
-    done,
-    wanted,
+    runsDone: done,
+    runsWanted: wanted,
     isRunning: done < wanted,
     refusal: null,
     failure: null,
@@ -202,8 +202,8 @@ export const resume = (): void => measure();
 
 function onOutcomes(transcript: string, outcomes: readonly Outcome[]): void {
   held.outcomes.set(transcript, [...outcomesOf(transcript), ...outcomes]);
-  useYours.setState(({ summaries, done }) => ({
-    done: done + outcomes.length,
+  useYours.setState(({ summaries, runsDone: done }) => ({
+    runsDone: done + outcomes.length,
     summaries: withSummaries(summaries, [transcript]),
   }));
 }

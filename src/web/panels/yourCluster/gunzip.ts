@@ -14,23 +14,23 @@ const PIECE = 16_384;
 /**
  * Returns the decompressed bytes, or null if there are more than `maxBytes`. Throws if the file is damaged.
  */
-export async function gunzip(bytes: Bytes, room: number): Promise<Uint8Array | null> {
+export async function gunzip(bytes: Bytes, maxBytes: number): Promise<Uint8Array | null> {
   try {
-    return await unpack([bytes], room);
+    return await unpack([bytes], maxBytes);
   } catch {
-    const members = membersOf(bytes, room);
-    return members && unpack(members, room);
+    const members = membersOf(bytes, maxBytes);
+    return members && unpack(members, maxBytes);
   }
 }
 
-function membersOf(bytes: Bytes, room: number): Bytes[] | null {
+function membersOf(bytes: Bytes, maxBytes: number): Bytes[] | null {
   const starts = [0];
   let length = 0;
   const stream = new Gunzip((part) => void (length += part.length));
   stream.onmember = (offset) => void starts.push(offset);
   for (let sent = 0; sent < bytes.length; sent += PIECE) {
     stream.push(bytes.subarray(sent, sent + PIECE));
-    if (length > room) return null;
+    if (length > maxBytes) return null;
   }
   return starts.map((start, index) => bytes.subarray(start, starts[index + 1]));
 }
@@ -44,14 +44,14 @@ function readerOf(member: Bytes) {
   return pieces.pipeThrough(new DecompressionStream('gzip')).getReader();
 }
 
-async function unpack(members: readonly Bytes[], room: number): Promise<Uint8Array | null> {
+async function unpack(members: readonly Bytes[], maxBytes: number): Promise<Uint8Array | null> {
   const parts: Uint8Array[] = [];
   let length = 0;
   for (const member of members) {
     const reader = readerOf(member);
     for (let step = await reader.read(); !step.done; step = await reader.read()) {
       length += step.value.length;
-      if (length > room) return reader.cancel().then(() => null);
+      if (length > maxBytes) return reader.cancel().then(() => null);
       parts.push(step.value);
     }
   }

@@ -19,9 +19,9 @@ const held: { all?: readonly Kept[] } = {};
  * Saves a deployment, and drops the earlier ones from storage if there is no room. Returns false if it could
  * not be stored.
  */
-export function keepYours(kept: Kept): boolean {
-  held.all = [kept, ...keptYours().filter(({ key }) => key !== kept.key)].slice(0, MOST_KEPT);
-  return write(TEXT, JSON.stringify(held.all)) || write(TEXT, JSON.stringify([kept]));
+export function keepYours(deployment: Kept): boolean {
+  held.all = [deployment, ...keptYours().filter(({ key }) => key !== deployment.key)].slice(0, MOST_KEPT);
+  return write(TEXT, JSON.stringify(held.all)) || write(TEXT, JSON.stringify([deployment]));
 }
 
 export const keptYours = (): readonly Kept[] => held.all ?? [read(TEXT)].flat().flatMap(keptIn);

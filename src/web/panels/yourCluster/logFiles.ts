@@ -11,17 +11,17 @@ const sizeOf = (source: File | string): number => (typeof source === 'string' ? 
 
 /** Returns the name and text of each file or pasted string, or null if together they are too large. */
 export async function textsOf(sources: readonly (File | string)[]): Promise<Text[] | null> {
-  let room = MOST_LOG_BYTES - sources.reduce((sum, source) => sum + sizeOf(source), 0);
-  if (room < 0) return null;
+  let remainingBytes = MOST_LOG_BYTES - sources.reduce((sum, source) => sum + sizeOf(source), 0);
+  if (remainingBytes < 0) return null;
   const texts: Text[] = [];
   for (const source of sources) {
     if (typeof source === 'string') {
       texts.push({ name: '', text: source });
       continue;
     }
-    const bytes = await bytesOf(source, room + source.size).catch(() => undefined);
+    const bytes = await bytesOf(source, remainingBytes + source.size).catch(() => undefined);
     if (bytes === null) return null;
-    room += source.size - (bytes?.length ?? 0);
+    remainingBytes += source.size - (bytes?.length ?? 0);
     const text = bytes && readLogOrText(bytes);
     const isUnreadable = text === undefined || isNotText(text);
     texts.push({ name: source.name, text: isUnreadable ? '' : text, isUnreadable });
@@ -29,7 +29,7 @@ export async function textsOf(sources: readonly (File | string)[]): Promise<Text
   return texts;
 }
 
-async function bytesOf(file: File, room: number): Promise<Uint8Array | null> {
+async function bytesOf(file: File, remainingBytes: number): Promise<Uint8Array | null> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return isGzip(bytes) ? gunzip(bytes, room) : bytes;
+  return isGzip(bytes) ? gunzip(bytes, remainingBytes) : bytes;
 }

@@ -27,11 +27,11 @@ function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict |
   const { verdict, summary } = verdictNow(audit, rows, summaries);
   const row = rows.losses.find(({ key }) => key === open);
   const loss = row?.loss ?? (verdict.type === 'fatal' ? verdict.loss : null);
-  const said = new Map<string, ReturnType<StageVerdict>>();
+  const cache = new Map<string, ReturnType<StageVerdict>>();
   return ({ language }) => {
     const texts = auditTexts[language].yours;
-    const known = said.get(language);
-    if (known) return known;
+    const cached = cache.get(language);
+    if (cached) return cached;
     const { title: headline, line } = texts.verdict(audit, verdict, summary);
     // Without a loss, the centre needs its own text. It would otherwise show the last command that set up the
     // pasted state.
@@ -41,7 +41,7 @@ function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict |
     const troubled =
       now.rule === 'refusing' || now.rule === 'unreached' || now.rule === 'cutOff' ? now.masters : [];
     const whatIf = { names: loss?.cases[0].names ?? troubled, ...centre, symptoms: texts.symptoms };
-    said.set(language, { headline, line, whatIf });
+    cache.set(language, { headline, line, whatIf });
     return { headline, line, whatIf };
   };
 }
@@ -163,13 +163,13 @@ function untilLastAction(scenario: Scenario): Scenario {
 
 /** Plays a scenario from just before its loss, alone or side by side with another. */
 export function watch(scenario: Scenario, seed: number, beside?: Scenario): void {
-  const mine = ++asked;
+  const requestId = ++asked;
   const { runs } = session;
   useYours.setState({ isPreparing: true, failure: null });
   const prepare = (one: Scenario) => openingOf(untilLastAction(one), seed);
   const play = async (): Promise<void> => {
     const [first, other] = await Promise.all([prepare(scenario), beside ? prepare(beside) : null]);
-    if (mine !== asked) return;
+    if (requestId !== asked) return;
     useYours.setState({ isPreparing: false });
     markAsOurs(first, true);
     if (runs === session.runs) controls.openAt({ playing: true, speed: 1, director: true }, first, other);
@@ -195,10 +195,10 @@ function fatalRunOf({
  * Returns the row and the seed of the loss that the stage highlights: the expanded row, or else the
  * verdict's.
  */
-export function shownRunOf(yours: Yours): ReturnType<typeof fatalRunOf> {
-  const { audit, rows, summaries, open } = yours;
+export function shownRunOf(state: Yours): ReturnType<typeof fatalRunOf> {
+  const { audit, rows, summaries, open } = state;
   const row = rows.losses.find(({ key }) => key === open);
-  const fatal = fatalRunOf(yours);
+  const fatal = fatalRunOf(state);
   if (!audit || !row || (row.loss === fatal?.row.loss && row.fault === 'crash')) return fatal;
   if (!applies(audit.model, row.loss.ruling)) return null;
   return { row, seed: resultOf(row, summaries).summary?.typical ?? 1 };
@@ -206,9 +206,9 @@ export function shownRunOf(yours: Yours): ReturnType<typeof fatalRunOf> {
 
 /** Returns how to open the run of a fatal verdict just before its loss, or null for any other verdict. */
 export async function fatalOpening(): Promise<Prepared | null> {
-  const yours = useYours.getState();
-  const run = fatalRunOf(yours);
-  return yours.audit && run && openingOf(untilLastAction(scenarioOf(yours.audit.model, run.row)), run.seed);
+  const state = useYours.getState();
+  const run = fatalRunOf(state);
+  return state.audit && run && openingOf(untilLastAction(scenarioOf(state.audit.model, run.row)), run.seed);
 }
 
 /**

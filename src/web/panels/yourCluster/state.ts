@@ -51,8 +51,8 @@ export interface Yours {
   /** Whether saved files have the real names and addresses. */
   readonly hasNames: boolean;
   /** How many runs of the trials have finished, out of `runsWanted`. */
-  readonly done: number;
-  readonly wanted: number;
+  readonly runsDone: number;
+  readonly runsWanted: number;
   readonly isRunning: boolean;
   /** Whether a run that the user wants to watch is being computed. */
   readonly isPreparing: boolean;
@@ -77,8 +77,8 @@ export const useYours = create<Yours>()(() => ({
   summaries: new Map(),
   open: null,
   hasNames: true,
-  done: 0,
-  wanted: 0,
+  runsDone: 0,
+  runsWanted: 0,
   isRunning: false,
   isPreparing: false,
   failure: null,

@@ -78,11 +78,11 @@ async function pictureOf(
   hasNames: boolean,
 ): Promise<ReportData['picture']> {
   const record = await controls.record();
-  const shown = useStore.getState().verdict;
-  if (!record || !shown) return null;
+  const stageVerdict = useStore.getState().verdict;
+  if (!record || !stageVerdict) return null;
   if (hasNames) {
     const input = stageInputOfReplay({ run: record.triple, stores: front }, words);
-    return stillOf({ ...input, whatIf: shown(words).whatIf }, words);
+    return stillOf({ ...input, whatIf: stageVerdict(words).whatIf }, words);
   }
   const { verdict } = verdictNow(audit, rows, summaries);
   const loss = verdict.type === 'fatal' ? verdict.loss : null;
@@ -91,11 +91,11 @@ async function pictureOf(
   const { end: at, ...triple } = record.triple;
   const engine = await startEngine();
   try {
-    const hidden = await replayWithoutNames(
+    const anonymized = await replayWithoutNames(
       { ...triple, at, rules: RULES, hash: null, view: readView(null) },
       engine,
     );
-    return stillOf({ ...stageInputOfReplay(hidden, words), whatIf }, words);
+    return stillOf({ ...stageInputOfReplay(anonymized, words), whatIf }, words);
   } finally {
     engine.close();
   }
@@ -108,11 +108,11 @@ export async function saveReport(
 ): Promise<void> {
   const words = withAuditTexts(catalogue);
   const date = new Date().toLocaleDateString(words.language, { dateStyle: 'long' });
-  const taken = toTake(hasNames);
-  const made = reportOf(
-    { ...factsOf(taken, words), date, picture: await pictureOf(taken, words, hasNames) },
+  const exported = toTake(hasNames);
+  const report = reportOf(
+    { ...factsOf(exported, words), date, picture: await pictureOf(exported, words, hasNames) },
     words.report,
   );
-  if (form === 'html') save('cluster.html', 'text/html', made.html);
-  else save('cluster.md', 'text/markdown', made.markdown);
+  if (form === 'html') save('cluster.html', 'text/html', report.html);
+  else save('cluster.md', 'text/markdown', report.markdown);
 }

@@ -7,7 +7,7 @@ import { useYours } from './state';
 import { setDrawer } from '../../store/drawer';
 
 export function useRoom(column: RefObject<HTMLElement | null>): void {
-  const isReading = useYours(
+  const needsDrawer = useYours(
     ({ pasting, tab, audit }) => pasting !== null || tab !== 'losses' || audit?.verdict.type === 'downNow',
   );
   const text = useYours((state) => state.text);
@@ -16,17 +16,17 @@ export function useRoom(column: RefObject<HTMLElement | null>): void {
     if (isPreparing) setDrawer(false);
   }, [isPreparing]);
   useEffect(() => {
-    setDrawer(isReading);
+    setDrawer(needsDrawer);
     return () => setDrawer(false);
-  }, [isReading, text]);
+  }, [needsDrawer, text]);
   useEffect(() => {
     const element = column.current;
     const onClick = ({ target }: MouseEvent): void => {
-      const opened = target instanceof Element && target.closest('[aria-expanded="false"]');
+      const toggle = target instanceof Element && target.closest('[aria-expanded="false"]');
       const isDrawer = element?.closest('.panels')?.querySelector('.grip')?.clientHeight;
-      if (!opened || !(isDrawer || opened.closest('.yours-fix'))) return;
+      if (!toggle || !(isDrawer || toggle.closest('.yours-fix'))) return;
       if (isDrawer) setDrawer(true);
-      requestAnimationFrame(() => opened.scrollIntoView({ block: 'start' }));
+      requestAnimationFrame(() => toggle.scrollIntoView({ block: 'start' }));
     };
     element?.addEventListener('click', onClick);
     return () => element?.removeEventListener('click', onClick);
