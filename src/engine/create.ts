@@ -36,7 +36,7 @@ export class ConfigRefusal extends RangeError {
   }
 }
 
-/** Throws ConfigRefusal when a field or the seed is out of range. */
+/** Creates a run. Throws ConfigRefusal when a field or the seed is out of range. */
 export function create(
   input: Readonly<Record<string, unknown>> | Config,
   seed: number,

@@ -55,7 +55,10 @@ function readerOf(name: string, value: string): Version | undefined {
   return known.find((version) => !isObjection(readDirective(name, value, version))) ?? known[0];
 }
 
-/** U5. Without a version, a line is right if any version accepts it. */
+/**
+ * U5. Parses a line of redis.conf, or returns the objection. Without a version, a line is right if any
+ * version accepts it.
+ */
 function readLine(
   name: string,
   value: string,
@@ -93,7 +96,10 @@ export function wrongDirective(parameters: Config['parameters'], version?: Versi
 
 const MIXED_PRODUCTS = 'Redis 8 and Valkey in one cluster';
 
-/** X3. The same for all servers of a world, and for what one line alone does not show. */
+/**
+ * X3. Finds the first setting with which a server of this world would not start, also one that a line alone
+ * does not show.
+ */
 export function wrongInWorld({ deployment, version, parameters, servers }: Config): ConfigError | null {
   const isCluster = deployment === 'cluster';
   const members = [...new Set(servers.map((server) => server.version ?? version))];
@@ -119,7 +125,7 @@ function lineOf(lines: Config['parameters'], wanted: string): string | null {
   return found?.[1] ?? null;
 }
 
-/** No server starts with TLS and without these files. Source: tlsConfigure. */
+/** Returns an error if TLS is on without a certificate or a key file. Source: tlsConfigure. */
 function withoutCertificate(lines: Config['parameters']): ConfigError | null {
   const field = ['tls-port', 'tls-cluster', 'tls-replication'].find((name) => {
     const value = lineOf(lines, name);

@@ -7,7 +7,7 @@ const isV4 = (text: string): boolean =>
   /^(?:\d{1,3}\.){3}\d{1,3}$/.test(text) &&
   text.split('.').every((part) => String(Number(part)) === part && Number(part) < 256);
 
-/** Eight groups; one `::` stands for the missing ones. */
+/** Whether a text is an IPv6 address: eight groups, where one `::` replaces the missing ones. */
 function isV6(text: string): boolean {
   const halves = text.split('::');
   const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')));

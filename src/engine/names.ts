@@ -6,29 +6,37 @@ export const isClientName = (name: string): boolean => /^c\d+$/.test(name);
 export const BESIDE_WORKLOAD = 'c0';
 export const isTerminalName = (name: string): boolean => /^t\d+$/.test(name);
 export const isWorkloadName = (name: string): boolean => /^w\d+$/.test(name);
-/** C80. One process stands for all real programs, so cuts and links treat them alike. */
+/**
+ * C80. The name of the one process that represents all real programs, so that cuts and links treat them
+ * alike.
+ */
 export const CLIENTS = 'clients';
-/** It sends requests all the time, from the middle of the stage: a workload, or real programs. */
+/** Whether a name is that of a constant source of requests: a workload, or real programs. */
 export const isTrafficName = (name: string): boolean => name === CLIENTS || isWorkloadName(name);
 export const isSentinelName = (name: string): boolean => /^s\d+$/.test(name);
-/** L2. A server of the lab has its port as its name, and a sentinel s and its port. */
+/**
+ * L2. Whether a name is a port. A server of the lab has its port as its name, and a sentinel s and its port.
+ */
 export const isPortName = (name: string): boolean => /^[1-9]\d{3,4}$/.test(name);
 export const isLabName = (name: string): boolean => isPortName(name.replace(/^s/, ''));
 export const isZoneName = (name: string): boolean => /^z(?:[1-9]\d?|one-.+)$/.test(name);
-/** Neither a server nor a sentinel: also t1 a window, op the operator, p1 the connection of a command to n1. */
+/**
+ * Whether a name is neither a server's nor a sentinel's: also t1 a window, op the operator, p1 the connection
+ * of a command to n1.
+ */
 const isOther = (name: string): boolean =>
   /^(?:(?:[coptwz]|ps)\d+(?:#\d+)?|p:.*|op|clients|outside|zone-.*|\*|)$/.test(name);
 
-/** It stands on the stage: a server or a sentinel. */
+/** Whether a name is that of a server or a sentinel, which have a place on the stage. */
 export const hasSeat = (name: string): boolean => !isOther(name);
 
-/** n1#2 is a second connection to n1. */
+/** Removes the connection's number from a name: n1#2 is a second connection to n1. */
 export const withoutConnection = (name: string): string => name.replace(/#\d+$/, '');
 
-/** n2 before n10. */
+/** Compares names with their numbers in numeric order: n2 before n10. */
 export const inOrder = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
-/** N22. In a command or a change of speed, it stands for all servers. */
+/** N22. The name that means all servers, in a command or a change of speed. */
 export const ALL_SERVERS = '*';
-/** Such a command goes to all sentinels instead. */
+/** Whether a command for all servers goes to all sentinels instead. */
 export const isForSentinels = ([name = '']: readonly string[]): boolean => name.toUpperCase() === 'SENTINEL';

@@ -30,10 +30,10 @@ export interface PlacedServer {
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** Servers with the same answer fail together when their machine does. */
+/** Returns the machine of a server: its host, or else its ip. Servers on one machine fail together. */
 export const hostOf = ({ host, ip }: Pick<PlacedServer, 'host' | 'ip'>): string => host ?? ip;
 
-/** No other process and no zone may be meant. */
+/** Whether a name is valid for a server or sentinel. It may not mean another process or a zone. */
 const isName = (name: string): boolean => /^\w[\w.-]{0,39}$/.test(name) && hasSeat(name);
 const LAST_SLOT = 16_383;
 const BUS_OFFSET = 10_000;
@@ -105,7 +105,10 @@ const MOST_UNLINKED = 1_000_000_000;
 
 type Optional = Pick<PlacedServer, 'unlinked' | 'full' | 'version'>;
 
-/** Only what is given, so that a list without it stays the same. */
+/**
+ * Checks a server's optional fields, and returns only those that are given, so that a list without them stays
+ * the same.
+ */
 function optionalOf({ unlinked, full, version }: Optional, name: string): Optional | ConfigError {
   if (version !== undefined && !isVersion(version))
     return wrong(name, 'version', version, versions.join(' or '));
@@ -179,7 +182,10 @@ function wrongTogether(servers: readonly PlacedServer[], deployment: string): Co
   return circle(byName);
 }
 
-/** Replicas may copy replicas, but there has to be a master above all. */
+/**
+ * Returns an error if replicas copy each other in a circle. They may copy replicas, but there has to be a
+ * master above all.
+ */
 function circle(byName: ReadonlyMap<string, PlacedServer>): ConfigError | null {
   for (const { name } of byName.values()) {
     let above = byName.get(name);

@@ -56,7 +56,7 @@ export interface Seen {
 }
 
 export interface Simulation {
-  /** It follows some actions, and in the lab the servers: see `configAtStart`. */
+  /** The present configuration. It follows some actions, and in the lab the servers: see `configAtStart`. */
   readonly config: Config;
   readonly seed: number;
   readonly now: Instant;
@@ -198,7 +198,10 @@ function labOn(held: Held, watch: Watch, host: LabHost): Lab {
   return lab;
 }
 
-/** O17. Outside the lab, only the operator has a shell. */
+/**
+ * O17. Returns the system calls for the operator, or null for any other process. Outside the lab, only the
+ * operator has a shell.
+ */
 function hostFor(
   run: RunState,
   caller: number,
@@ -220,7 +223,10 @@ function hostFor(
   };
 }
 
-/** N13. Chaos acts after every event of its instant, as a person does. */
+/**
+ * N13. Makes the run's `step`, which handles one event or one action of chaos. Chaos acts after every event
+ * of its instant, as a person does.
+ */
 const stepping =
   (
     held: Held,
@@ -285,7 +291,9 @@ function listening(held: Held, watch: Watch, observers: Observers, lab: Lab | nu
   };
 }
 
-/** A spread takes several times as long, since bodies have so many shapes. */
+/**
+ * Builds the record of a note. A spread would take several times as long, since bodies have so many shapes.
+ */
 function record(n: NoteNumber, at: Instant, process: string, body: NoteBody): Note {
   const note: { causes?: readonly NoteNumber[] | undefined } = Object.assign({ n, at, process }, body);
   note.causes = causesOf(body);

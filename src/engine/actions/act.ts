@@ -64,7 +64,10 @@ const does: Does = {
   bus: actOnBus,
 };
 
-/** The compiler cannot see that each type of action meets its own function, so the type is widened here. */
+/**
+ * Checks an action and carries it out. Returns why it was refused, or null. The compiler cannot see that each
+ * type of action meets its own function, so the type is widened here.
+ */
 export const act = (context: Context, action: Action): Refusal =>
   checkAction(action) ??
   (does[action.type] as (context: Context, action: Action) => Refusal)(context, action);
@@ -184,7 +187,7 @@ function changeWorkload(context: Context, action: Extract<Action, { type: 'workl
   return null;
 }
 
-/** C78. */
+/** C78. Points all clients at another server as their master. Refused with a cluster or sentinels. */
 function repoint(context: Context, action: Extract<Action, { type: 'repoint' }>): Refusal {
   const { run, loop, config } = context;
   const { id } = action;
@@ -216,7 +219,10 @@ function command(context: Context, action: Extract<Action, { type: 'command' }>)
   return null;
 }
 
-/** N22. It is noted once, and each reply names that note as its cause. */
+/**
+ * N22. Sends a command to all running servers or sentinels. It is noted once, and each reply names that note
+ * as its cause.
+ */
 function commandToAll(context: Context, action: Extract<Action, { type: 'command' }>): Refusal {
   const receivers = receiversOf(context.run, action.argv);
   if (receivers.length === 0) return refuse('noServer', '');

@@ -14,7 +14,7 @@ import { refuse } from './context';
 import type { Context } from './context';
 import type { Refusal } from './refusals';
 
-/** One process stands for all real servers, so cuts and links treat them alike. */
+/** The name of the one process that represents all real servers, so that cuts and links treat them alike. */
 const OUTSIDE = 'outside';
 const ADDRESS: Address = { ip: '127.0.0.1', port: 59_997 }; // nothing connects to it
 
@@ -48,7 +48,10 @@ function begin(run: RunState, startTime: number): void {
 
 type LinkAction = Exclude<BusAction, { does: 'begin' }>;
 
-/** The opening side numbers the connection: real servers use odd numbers, our nodes even ones. */
+/**
+ * Returns why an action does not fit the state of its bus connection, or null. The opening side numbers the
+ * connection: real servers use odd numbers, our nodes even ones.
+ */
 function nonsense(run: RunState, { socket, does }: LinkAction): Refusal {
   if (run.outside === -1) return refuse('unknown', OUTSIDE);
   const link = (processAtIndex(run, run.outside).state as OutsideState).links.get(socket);

@@ -16,7 +16,7 @@ const MINUTE = 60_000_000; // µs
 
 type Change = Extract<Action, { type: 'chaos' }>;
 
-/** N13. A rate of 0 ends chaos. Its faults stay until they are undone. */
+/** N13. Starts or changes chaos, or ends it if the rate is 0. Its faults stay until they are undone. */
 export function changeChaos(context: Context, action: Change): Refusal {
   const { run } = context;
   const { rate, may = chaosActions } = action;
@@ -25,7 +25,7 @@ export function changeChaos(context: Context, action: Change): Refusal {
   return null;
 }
 
-/** Between half and one and a half times the mean. */
+/** Draws the time until the next fault: between half and one and a half times the mean. */
 const nextWait = (chance: Stream, rate: number): number => {
   const mean = Math.floor(MINUTE / rate);
   return Math.floor(mean / 2) + drawBelow(chance, mean + 1);

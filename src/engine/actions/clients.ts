@@ -7,7 +7,7 @@ import type { Context } from './context';
 
 const ADDRESS: Address = { ip: '127.0.0.1', port: 59_998 }; // nothing connects to it
 
-/** Returns its index. It is created when it is first needed. */
+/** Returns the index of the process `clients`, which is created when it is first needed. */
 export function clientsIn({ run, config }: Pick<Context, 'run' | 'config'>): number {
   const found = run.processes.findIndex(({ kind }) => kind === 'sockets');
   if (found !== -1) return found;

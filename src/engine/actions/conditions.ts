@@ -12,7 +12,10 @@ import { clientsIn } from './clients';
 import { stallDiskOf } from '../server/persistence/stall';
 import type { ServerProcess } from '../server/state';
 
-/** A client is created when it is first mentioned, which may be here. */
+/**
+ * Whether a name has the form of a client's. The client need not exist: it is created when it is first
+ * mentioned.
+ */
 const isClientName = (name: string): boolean => /^c(?:0|[1-9]\d{0,3})$/.test(name);
 
 interface Sides {

@@ -22,7 +22,7 @@ export interface Context {
   addNode(version: Version): number;
   /** The master around which that deployment can be built, or why none can. */
   masterToGrow(into: 'sentinel' | 'cluster'): SeenServer | ActionRefusal;
-  /** The processes of a zone, and a side of a cut with every process by its name. */
+  /** Returns the names of the processes in a zone. */
   membersOf(zone: string): readonly string[];
   namesOf(side: readonly string[], other: readonly string[]): readonly string[];
 }
@@ -44,7 +44,7 @@ export const refuse = (why: RefusalReason, about: string): ActionRefusal => ({ w
 export const indexOf = (run: RunState, name: string): number =>
   run.processes.findIndex((process) => process.name === name);
 
-/** N23. */
+/** N23. Changes the configuration of a running world, and keeps the first values in `atStart`. */
 export function changeConfig({ run, config }: Context, change: ChangedConfig): void {
   const before = Object.entries(config).filter(([field]) => field in change);
   if (before.length === 0) return;

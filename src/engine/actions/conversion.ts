@@ -6,7 +6,7 @@ import { operatorsIn } from './operator';
 export interface Conversion {
   /** The index of the old master. */
   readonly master: number;
-  /** For each master. */
+  /** The number of replicas for each master. */
   readonly replicas: number;
   step: ConversionStep;
   /** The indexes of each shard's servers, its master first. Empty until they run as nodes. */

@@ -27,7 +27,10 @@ const addressAt = (run: RunState, index: number): Address => processAtIndex(run,
 const planOf = (run: RunState, { shards }: Conversion): ShardPlan =>
   shards.map((members) => members.map((index) => addressAt(run, index)));
 
-/** `words` follow `make-cluster`. Without any, each master gets a replica if the old one has one. */
+/**
+ * Begins `make-cluster`, and returns the operator's order or a refusal. `words` are its arguments. Without
+ * any, each master gets a replica if the old one has one.
+ */
 export function beginConversion(context: Context, words: readonly string[]): ConversionOrder | ActionRefusal {
   const { run, config } = context;
   const [option = REPLICAS, count = '', ...rest] = words.filter((word) => word !== '--cluster-yes');
@@ -54,7 +57,10 @@ export function beginConversion(context: Context, words: readonly string[]): Con
   return { version, from };
 }
 
-/** Old servers stay replicas as far as there are places for them, then become masters, and then further replicas. */
+/**
+ * Assigns servers to shards, and returns each shard's servers, master first. Old servers stay replicas as far
+ * as there are places for them, then become masters, and then further replicas.
+ */
 function dealServers({ master, replicas }: Conversion, old: number[], add: () => number): number[][] {
   const copies = Array.from({ length: CLUSTER_MASTERS }, () => old.splice(0, replicas));
   const shards = copies.map((own, shard) => [shard === 0 ? master : (old.shift() ?? add()), ...own]);

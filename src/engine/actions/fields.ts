@@ -55,7 +55,7 @@ const side = { kind: 'side' } as const;
 const argv = { kind: 'argv' } as const;
 const no = { kind: 'no' } as const;
 const version = may({ kind: 'word', words: versions });
-/** Without a cluster-port, the bus port is 10000 higher. */
+/** The range of a client port. Without a cluster-port, the bus port is 10000 higher. */
 const port = count(1, 55_535);
 const connection = { socket: bare(count(1, 2 ** 30)) } as const;
 
@@ -261,6 +261,6 @@ export const rowOf = ({
   return Object.hasOwn(actionTable, key) ? actionTable[key as keyof Table] : null;
 };
 
-/** commandTime is written command-time in transcripts and messages. */
+/** Spells a field's name as transcripts and messages do: commandTime becomes command-time. */
 export const written = (field: string): string =>
   field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

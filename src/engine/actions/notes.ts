@@ -1,5 +1,6 @@
-// Tells notes of actions from all others: actions come from outside the run, and the rest follows from them.
-// Also names the notes of a process that ends or is taken away. Boundary: judges a note by its type alone.
+// Classifies notes by their type: actions, which come from outside the run, faults, and processes that end or
+// are taken away.
+// Boundary: judges a note by its type alone.
 import type { Note } from '../record';
 import { actionTable } from './fields';
 import type { ActionRow } from './fields';
@@ -22,9 +23,12 @@ export const isFault = (note: Note): boolean => isAction(note) && !harmless.has(
 
 export const isProcessEnd = ({ type }: { readonly type: string }): boolean =>
   type === 'killed' || type === 'unplugged' || type === 'exited';
-/** A process or a link was taken away. After an added server or a changed message there is nothing to recover from. */
+/**
+ * Whether a note says that a process or a link was taken away. After an added server or a changed message
+ * there is nothing to recover from.
+ */
 export const isLoss = (note: { readonly type: string }): boolean =>
   isProcessEnd(note) || note.type === 'frozen' || note.type === 'cut';
 
-/** O17. The operator has started a process. The note is that of an action, but no person's. */
+/** O17. Whether a note says that the operator, and not a person, has started a process. */
 const isByOperator = (note: object): boolean => 'by' in note && note.by === 'operator';

@@ -23,11 +23,11 @@ export function operatorsIn({ processes }: RunState): OperatorState[] {
 
 export const isOperating = (run: RunState): boolean => operatorsIn(run).some(isAtWork);
 
-/** The operator's own redis-cli is at work. That of a terminal is interrupted there. */
+/** Whether the operator's own redis-cli is running. That of a terminal is interrupted in the terminal. */
 export const canInterrupt = (run: RunState): boolean =>
   run.processes.some(({ kind, state }) => kind === 'operator' && isAtWork(state as OperatorState));
 
-/** Ctrl-C. The nodes keep every change that they have already received. */
+/** Interrupts the operator, as Ctrl-C does. The nodes keep every change that they have already received. */
 export function interrupt(run: RunState, loop: Loop): Refusal {
   const index = run.processes.findIndex(({ kind }) => kind === 'operator');
   if (!canInterrupt(run)) return { why: 'idle', about: OPERATOR };

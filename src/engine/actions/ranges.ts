@@ -16,7 +16,7 @@ export const distributions = ['uniform', 'zipf', 'hot', 'tagged', 'alphabet'] as
 /** Where a client sends its reads. */
 export const readSources = ['master', 'replica', 'any'] as const;
 export type ReadFrom = (typeof readSources)[number];
-/** In the workload's pool for one server. */
+/** The most connections that the workload's pool may have to one server. */
 export const MAX_CONNECTIONS = 100;
 export const MINUTE = 60_000_000;
 export const time = (min: number, max = Infinity) => ({ kind: 'integer', unit: 'us', min, max }) as const;
@@ -35,12 +35,14 @@ export interface ConfigError {
 }
 
 /**
- * The bytes of padded values in all keys of a workload, and in one second of its requests. They share their memory (K70), but
- * MIGRATE and a program that copies a server get real bytes.
+ * The most bytes of padded values in all keys of a workload, and in one second of its requests. They share
+ * their memory (K70), but MIGRATE and a program that copies a server get real bytes.
  */
 const MOST_BYTES = { keys: 300_000_000, rate: 100_000_000 } as const;
 
-/** Null if a workload with values of that size stays within the limits. */
+/**
+ * Returns an error if a workload with values of that size has too many keys or too high a rate, or else null.
+ */
 export function checkVolume(
   workload: { keys?: number; rate?: number },
   valueSize: number,

@@ -10,7 +10,7 @@ import { changeConfig, noteAction } from './context';
 import type { Context } from './context';
 import type { Refusal } from './refusals';
 
-/** C95. Without sentinels, the new deployment is a cluster. */
+/** C95. Gives all clients the addresses of a new deployment. Without sentinels, that is a cluster. */
 export function reconfigureClients({ run, loop }: Context, master: number, ...causes: NoteNumber[]): void {
   const those = (isWanted: (kind: string) => boolean) =>
     run.processes.flatMap(({ kind }, index) => (isWanted(kind) ? endpointAt(run, index) : []));
@@ -28,7 +28,10 @@ export function reconfigureClients({ run, loop }: Context, master: number, ...ca
   });
 }
 
-/** A majority is the quorum. The timeouts are short enough to watch, unless the world has its own. */
+/**
+ * Returns the settings for a world's first sentinels. A majority is the quorum. The timeouts are short enough
+ * to watch, unless the world has its own.
+ */
 function firstSettings(config: Config, sentinels: number): ChangedConfig {
   const unlessSet = (field: 'quorum' | 'down-after-milliseconds' | 'failover-timeout', value: number) => ({
     [field]: config[field] === configFields[field].preset ? value : config[field],
@@ -42,7 +45,7 @@ function firstSettings(config: Config, sentinels: number): ChangedConfig {
 
 const MOST_SENTINELS = 99;
 
-/** N24. */
+/** N24. Starts `count` more sentinels for the master, and tells the clients to ask them. */
 export function addSentinels(context: Context, count: number, version?: Config['version']): Refusal {
   const { run, loop, config } = context;
   const master = context.masterToGrow('sentinel');

@@ -27,11 +27,14 @@ const IP = { kind: 'address' } as const;
 /** Whether the action names an address, which only one process can have. */
 export const hasAddress = ({ ip, port, bus }: Restart): boolean => (ip ?? port ?? bus) !== undefined;
 
-/** Only a node has a bus. */
+/** Returns the ports on which a process listens. Only a node has a bus. */
 const portsOf = ({ kind }: ProcessRecord): readonly Port[] =>
   kind === 'node' ? ['client', 'bus'] : ['client'];
 
-/** The bus port follows the client port, unless redis.conf has a cluster-port. */
+/**
+ * Returns the addresses of a process after a restart. The bus port follows the client port, unless redis.conf
+ * has a cluster-port.
+ */
 function addressesFor({ addresses: { client, bus } }: ProcessRecord, wanted: Restart): Addresses {
   const { ip = client.ip, port = client.port } = wanted;
   const usual = isUsual(client, bus) ? port + BUS_OFFSET : bus.port;
@@ -40,7 +43,10 @@ function addressesFor({ addresses: { client, bus } }: ProcessRecord, wanted: Res
 
 const isUsual = (client: Address, bus: Address): boolean => bus.port === client.port + BUS_OFFSET;
 
-/** N19. The address must be one, and no other process may have it. */
+/**
+ * N19. Returns why a process cannot restart with this version or at this address, or null. The address must
+ * be valid and free.
+ */
 export function whyNotThere(run: RunState, index: number, action: Restart): Refusal {
   const process = processAtIndex(run, index);
   const { ip, version } = action;
@@ -59,7 +65,10 @@ export function whyNotThere(run: RunState, index: number, action: Restart): Refu
   return taken === undefined ? null : refuse('addressTaken', endpoint(addresses[taken]));
 }
 
-/** U3. `but` is the process that gets the version. */
+/**
+ * U3. Refuses a version that cannot share a cluster with the other nodes. `but` is the process that gets the
+ * version.
+ */
 export function whyNotVersion(run: RunState, version: Version, but = -1): Refusal {
   const nodes = run.processes.filter(({ kind }, index) => kind === 'node' && index !== but);
   const others = nodes.map(({ state }) => (state as ServerProcess).server.version);

@@ -1,6 +1,8 @@
-// A server that is killed during a command never sends its reply, and a frozen one not before its thaw. In the run that reply is under
-// way already, since a command is carried out at once and its time is added to the reply's. Source: SPEC C82, N7.
-// Boundary: only connections of real programs that were opened with early=no, so that older runs keep their hashes.
+// Takes back the replies that a killed or frozen server has not sent yet. A server that is killed during a
+// command never sends its reply, and a frozen one not before its thaw. In the run that reply is under way
+// already, since a command is carried out at once and its time is added to the reply's. Source: SPEC C82, N7.
+// Boundary: only connections of real programs that were opened with early=no, so that older runs keep their
+// hashes.
 import type { Socket, SocketsState, Unsent } from '../client/sockets';
 import { SERVER, expect, lastArrival, setLastArrival } from '../kernel/connections';
 import { DELIVER, FIN } from '../kernel/network';
@@ -11,7 +13,10 @@ import type { RunState } from '../kernel/state';
 import { drop, messagesUnderWay } from '../kernel/tamper';
 import type { ProcessVerb } from '../record';
 
-/** Call it before the server is changed. */
+/**
+ * Holds back, drops or releases a server's unsent replies when it is frozen, ended or thawed. Call it before
+ * the server is changed.
+ */
 export function followUnsent(run: RunState, server: number, verb: ProcessVerb): void {
   const clients = run.processes.findIndex(({ kind }) => kind === 'sockets');
   if (clients === -1 || verb === 'restart') return;
@@ -27,7 +32,10 @@ export function followUnsent(run: RunState, server: number, verb: ProcessVerb): 
   }
 }
 
-/** What arrives from that instant on has not left the server yet. */
+/**
+ * Moves the messages that would arrive from that instant on back into `unsent`: they have not left the server
+ * yet.
+ */
 function takeBack(run: RunState, { connection, unsent }: Socket, from: number): void {
   if (lastArrival(run.connections, connection, SERVER) < from) return;
   const all = messagesUnderWay(run).filter((each) => each.connection === connection && each.end === SERVER);

@@ -5,7 +5,7 @@ import type { Behaviour } from '../kernel/process';
 import { handleClient } from './handle';
 import type { ClientState } from './state';
 
-/** A client is never killed, so `crash` is never called. */
+/** How a client handles its inputs. A client is never killed, so `crash` is never called. */
 const client: Behaviour<ClientState> = { handle: handleClient, crash: (state) => state };
 
 export const clusterClient: Behaviour<ClientState> = client;

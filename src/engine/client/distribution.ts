@@ -17,14 +17,20 @@ export const keyName = (number: number): string => names[number] ?? spell(number
 const spell = (number: number): string =>
   `${families[number % families.length] ?? ''}:${Math.floor(number / families.length) + 1}`;
 
-/** Of the usual number of keys. Equal texts are compared and looked up sooner if they are one text. */
+/**
+ * A cache of the names for the usual number of keys. Equal strings are compared and looked up faster if they
+ * are one object.
+ */
 const names: readonly string[] = Array.from({ length: 1000 }, (_, number) => spell(number));
 
-/** C79. The four keys of one user share a hash tag, and so a slot: {user:1}:profile, {user:1}:cart … */
+/**
+ * C79. Returns a key name with a hash tag. The four keys of one user share it, and so a slot:
+ * {user:1}:profile, {user:1}:cart …
+ */
 const taggedName = (number: number): string =>
   `{user:${Math.floor(number / parts.length) + 1}}:${parts[number % parts.length] ?? ''}`;
 
-/** C79. a … z, a2 … z2, a3 … */
+/** C79. Returns a key name from the alphabet: a … z, a2 … z2, a3 … */
 const letterName = (number: number): string =>
   `${String.fromCharCode(97 + (number % 26))}${number < 26 ? '' : Math.floor(number / 26) + 1}`;
 
@@ -70,8 +76,9 @@ export function hottestKey(
 }
 
 /**
- * C79. For a Zipf distribution, in which the k-th key is chosen in proportion to 1/k: the cumulated shares of the octaves 1, 2…3,
- * 4…7 … of all ranks, in parts of 2³². Uses only sums and quotients, which are the same on every machine.
+ * C79. Returns the cumulated shares of the octaves 1, 2…3, 4…7 … of all ranks, in units of 2⁻³², for a Zipf
+ * distribution, in which the k-th key is chosen in proportion to 1/k. Uses only sums and quotients, which are
+ * the same on every machine.
  */
 export function zipfOctaves(keys: number): readonly number[] {
   const sums: number[] = [];

@@ -121,7 +121,10 @@ export function ask(
   if (!transmit(client, exchange.node, number, request, out)) forgetExchange(client, number);
 }
 
-/** C90. A request leaves the queue. If it has not been sent yet, its timeout begins now. Undefined if it has ended meanwhile. */
+/**
+ * C90. Returns the exchange of a request that leaves the queue, or undefined if it has ended meanwhile. If it
+ * has not been sent yet, its timeout begins now.
+ */
 export function dequeued(
   client: ClientState,
   { exchange: number }: Queued,
@@ -146,7 +149,7 @@ export function sendQueued(client: ClientState, pool: Pool, node: number, out: O
   }
 }
 
-/** C90. */
+/** C90. Fails the requests that have waited too long for a pooled connection to that node. */
 export function onPoolTimeout(client: ClientState, pool: Pool, node: number, out: Outbox): void {
   for (const queued of takeExpired(pool, node, out)) {
     const exchange = exchangeOf(client, queued.exchange);
@@ -189,7 +192,10 @@ export function onAnswer(client: ClientState, exchange: Exchange, message: Reply
   }
 }
 
-/** C65. Only the first command of a transaction may move to another node. Later a redirect ends it, and becomes the reply. */
+/**
+ * C65. Handles a redirect or a temporary error in a transaction. Only the first command may move to another
+ * node. Later a redirect ends the transaction, and becomes the reply.
+ */
 function onRefusedInTransaction(
   client: ClientState,
   exchange: Exchange,
@@ -246,7 +252,9 @@ function finish(client: ClientState, exchange: Exchange, { reply, aside }: Reply
     tell({ type: 'reply', from: link.name, reply, causes }, out);
 }
 
-/** C23, C24. */
+/**
+ * C23, C24. Follows a MOVED or ASK redirect to the node that it names. MOVED also corrects the slot table.
+ */
 function follow(
   client: ClientState,
   exchange: Exchange,
@@ -294,11 +302,17 @@ function postpone(
   pause(client, exchange, out);
 }
 
-/** C27. Where one server is the master, the client waits for the next one instead. */
+/**
+ * C27. Whether an exchange has used up its attempts. Without a cluster it never has: the client waits for the
+ * next master.
+ */
 const isSpent = ({ group }: ClientState, { attempts }: Exchange): boolean =>
   group === null && attempts >= MOST_ATTEMPTS;
 
-/** C25. The node is gone. After a pause the command goes to any other node. A plain client has no other. */
+/**
+ * C25. Handles an exchange whose node is gone: after a pause the command goes to any other node. A plain
+ * client or a transaction gives up.
+ */
 export function onNodeLost(
   client: ClientState,
   exchange: Exchange,
@@ -314,7 +328,7 @@ export function onNodeLost(
   pause(client, exchange, out);
 }
 
-/** C77. The server has closed the connection. That is how a SHUTDOWN succeeds. */
+/** C77. Marks the waiting SHUTDOWN commands as successful when the server has closed the connection. */
 export function markShutdowns(client: ClientState, waiting: readonly number[]): void {
   if (client.kind !== 'plain') return;
   for (const exchange of client.exchanges)
@@ -344,12 +358,12 @@ export function onRetry(client: ClientState, number: number, out: Outbox): void 
   else ask(client, exchange, randomNode(client, exchange.lost, out), out);
 }
 
-/** C27. The time is up. */
+/** C27. Fails an exchange whose time is up. */
 export function expire(client: ClientState, exchange: Exchange, cause: NoteNumber | null, out: Outbox): void {
   end(client, exchange, exchange.node < 0 ? 'unreachable' : 'timeout', cause, out);
 }
 
-/** C27. If an error has made the client pause, that error is the reply. */
+/** C27. Ends an exchange as failed. If an error has made the client pause, that error is the reply. */
 function end(client: ClientState, exchange: Exchange, why: Why, cause: NoteNumber | null, out: Outbox): void {
   const { refusal } = exchange;
   if (!refusal) return giveUp(client, exchange, why, cause, out);
@@ -389,7 +403,7 @@ function countFailure(client: ClientState, exchange: Exchange, word: string, out
   if (isWrite(request.argv)) failWrite(client, request.argv, askedAt, word);
 }
 
-/** W10. */
+/** W10. Records a write that was not acknowledged, for the ledger. */
 function failWrite(client: ClientState, argv: readonly string[], sentAt: Instant, why: string): void {
   client.failed.push({ immutable: true, key: firstKey(argv) ?? '', sentAt, why });
 }

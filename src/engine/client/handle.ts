@@ -74,7 +74,7 @@ export function handleClient(client: ClientState, input: Input, out: Outbox): vo
   }
 }
 
-/** C90. A pooled connection may have become free. */
+/** C90. Sends queued requests if this connection belongs to the pool, since it may have become free. */
 function reuse(client: ClientState, index: number, out: Outbox): void {
   if (client.pool === null) return;
   const node = client.sessions.get(index)?.node;
@@ -121,7 +121,10 @@ function onAction(
   }
 }
 
-/** C90. Requests that have been sent get their replies on the old connections. Those that wait start again. */
+/**
+ * C90. Replaces the pool, or removes it if `size` is 0. Requests that have been sent get their replies on the
+ * old connections. Those that wait start again.
+ */
 function replacePool(client: ClientState, size: number, timeout: Duration, out: Outbox): void {
   const queued = [...(client.pool?.queues.values() ?? [])].flat();
   client.pool = size > 0 ? { size, timeout, queues: new Map() } : null;
@@ -129,7 +132,10 @@ function replacePool(client: ClientState, size: number, timeout: Duration, out: 
     askByTable(client, exchange, out);
 }
 
-/** C78. The two servers change places. Requests that wait at the old master go to the new one. */
+/**
+ * C78. Makes `to` the client's master, and the old master a replica in its place. Requests that wait at the
+ * old master go to the new one.
+ */
 function repoint(client: ClientState, to: KnownNode, cause: NoteNumber, out: Outbox): void {
   const { group } = client;
   const master = learnNode(client, to);
@@ -141,7 +147,7 @@ function repoint(client: ClientState, to: KnownNode, cause: NoteNumber, out: Out
   leaveNode(client, old, cause, out);
 }
 
-/** C95. Counters, write numbers and open requests go on. */
+/** C95. Switches a client to sentinels or to a cluster. Counters, write numbers and open requests go on. */
 function reconfigure(client: ClientState, order: Reconfiguration, cause: NoteNumber, out: Outbox): void {
   for (const server of order.servers) learnNode(client, server);
   client.why = cause;
@@ -164,8 +170,8 @@ function leaveNode(client: ClientState, node: number, cause: NoteNumber, out: Ou
 }
 
 /**
- * C21. The answer belongs to whoever has waited longest on that connection; what nobody asked for is a push. What a server
- * sends after PSYNC is neither.
+ * C21. Handles a reply or a push from a server. A reply belongs to the oldest waiting request on that
+ * connection; without one it counts as a push. What a server sends after PSYNC is ignored.
  */
 function onMessage(client: ClientState, node: number, message: ServerMessage, out: Outbox): void {
   if (message.kind !== 'reply' && message.kind !== 'push') return;
@@ -206,7 +212,9 @@ function onGroupAnswer(
   else if (waiter === MEMBERS_ANSWER) onMembers(client, group, reply, out);
 }
 
-/** C75. A sentinel names another master. Requests that wait at the old one go there. */
+/**
+ * C75. Handles a sentinel's message. If it names another master, requests that wait at the old one go there.
+ */
 function onSaid(client: ClientState, reply: Reply, cause: NoteNumber, out: Outbox): void {
   const { group } = client;
   const old = group === null ? -1 : replacedMaster(client, group, reply);
@@ -216,7 +224,9 @@ function onSaid(client: ClientState, reply: Reply, cause: NoteNumber, out: Outbo
   leaveNode(client, old, cause, out);
 }
 
-/** C66. The slot has a new owner, so the client will subscribe there. */
+/**
+ * C66. Refreshes the slot table and subscribes again soon, because a shard channel's slot has a new owner.
+ */
 function moveOn(client: ClientState, out: Outbox): void {
   refreshTable(client, { but: -1, pause: MOVED_PAUSE }, out);
   listenAgainSoon(client, out);
@@ -246,7 +256,7 @@ function onConnectionLost(client: ClientState, node: number, how: 'refused' | 'c
   else if (node >= SESSIONS && how === 'closed') listenAgainSoon(client, out);
 }
 
-/** C25. Requests that waited on a lost connection go elsewhere. */
+/** C25. Sends the requests that waited on a lost connection elsewhere. */
 function sendAway(
   client: ClientState,
   node: number,
@@ -299,7 +309,10 @@ function onTimer(client: ClientState, timer: string, key: number, out: Outbox): 
   }
 }
 
-/** C27. All exchanges have the same timeout, so the oldest ends first. */
+/**
+ * C27. Fails the exchanges whose deadline has passed, and sets the timer for the next. All have the same
+ * timeout, so the oldest ends first.
+ */
 function onDeadline(client: ClientState, out: Outbox): void {
   client.watching = false;
   for (;;) {
@@ -316,7 +329,10 @@ function onDeadline(client: ClientState, out: Outbox): void {
   }
 }
 
-/** C27. The reply may still come, and is then dropped. Only if the node was silent all that time, its connection is closed. */
+/**
+ * C27. Handles a request that has timed out, and returns the note about it, if any. The reply may still come,
+ * and is then dropped. The connection is closed only if the node was silent all that time.
+ */
 function onLateAnswer(client: ClientState, { node, attempts }: Exchange, out: Outbox): NoteNumber | null {
   const link = linkAt(client, node);
   if (after(link.heardAt, client.timeout) <= out.now) return onSilence(client, node, out);
@@ -326,7 +342,10 @@ function onLateAnswer(client: ClientState, { node, attempts }: Exchange, out: Ou
 const sayTimeout = (client: ClientState, link: Link, out: Outbox): NoteNumber | null =>
   sayTrouble(client, link, { type: 'clientTimeout', to: link.name, causes: [out.blame(link)] }, out);
 
-/** C21, C25. The node does not answer: its connection is closed, and the requests that wait there go elsewhere. */
+/**
+ * C21, C25. Closes the connection to a node that does not answer, and sends the requests that wait there
+ * elsewhere.
+ */
 function onSilence(client: ClientState, node: number, out: Outbox): NoteNumber | null {
   const link = linkAt(client, node);
   const cause = sayTimeout(client, link, out);

@@ -18,7 +18,7 @@ export function firstKey(argv: readonly string[]): string | null {
   return at === undefined ? null : (argv[at] ?? null);
 }
 
-/** As many as a picture has room for. */
+/** The most keys of one command that a picture has room for. */
 const MOST_KEYS = 8;
 
 /** The first distinct keys. One of another slot is always among them, since it is the reason for a CROSSSLOT. */

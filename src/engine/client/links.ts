@@ -60,14 +60,14 @@ export function transmit(
   return true;
 }
 
-/** C74. A replica in a cluster answers reads only on a connection that has asked for it. */
+/** C74. Sends READONLY once on a connection. Without it, a replica in a cluster answers no reads. */
 export function allowReads(client: ClientState, index: number, out: Outbox): void {
   const link = linkAt(client, index);
   if (!link.isReadOnly) transmit(client, index, READONLY_ANSWER, housekeeping(['READONLY']), out);
   link.isReadOnly = true;
 }
 
-/** C56. After CLIENT REPLY OFF or SKIP there is no reply to wait for. */
+/** C56. Follows CLIENT REPLY, and returns whether a command gets a reply. After OFF or SKIP it does not. */
 export function isAnswered(link: Pick<Link, 'replies'>, argv: readonly string[]): boolean {
   const letters = argv[0]?.length ?? 0;
   if (link.replies === 'on' && letters !== 'client'.length && letters !== 'reset'.length) return true; // most commands

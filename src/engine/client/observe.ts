@@ -14,7 +14,7 @@ const nodeWith = ({ nodes }: ClientState, { ip, port }: Address): number =>
 export const queuedFor = (client: ClientState | undefined, address: Address): readonly Queued[] =>
   client?.pool ? queueAt(client, nodeWith(client, address)) : [];
 
-/** Those, and the requests that have been sent to it and have no reply yet. */
+/** Counts the requests for the server at this address that are queued, or sent and not yet answered. */
 export function waitingFor(client: ClientState | undefined, address: Address): number {
   const node = client && client.exchanges.length > 0 ? nodeWith(client, address) : -1;
   if (!client || node < 0) return 0;

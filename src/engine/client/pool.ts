@@ -7,7 +7,7 @@ import { MAX_CONNECTIONS } from '../actions/ranges';
 import { SESSIONS, createLink } from './state';
 import type { ClientState, Exchange, Pool, Queued } from './state';
 
-/** Its key is the node. */
+/** The timer for requests that wait for a pooled connection. Its key is the node. */
 export const POOL_TIMER = 'pool';
 
 /** The first index of a pooled connection. */

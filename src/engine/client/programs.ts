@@ -8,7 +8,7 @@ export interface Counts {
   errors: number;
 }
 
-/** Of one connection. */
+/** What is known of the program on one connection: its name, its library and its counts. */
 export interface Caller extends Counts {
   /** From CLIENT SETNAME or HELLO, and from CLIENT SETINFO, also if the server does not know that. Empty without one. */
   name: string;
@@ -33,7 +33,9 @@ export const newCaller = (): Caller => ({
 export const nameOf = ({ name, library }: Caller): string => name || library;
 
 const LONGEST_NAME = 60;
-/** Programs can invent names, and scripts errors, without end. */
+/**
+ * The limit on distinct names that are counted. Programs can invent names, and scripts errors, without end.
+ */
 export const MOST_NAMES = 100;
 
 /** Reads a command for what it says about its connection. */
@@ -56,14 +58,20 @@ export function hearCommand(caller: Caller, argv: readonly string[]): void {
 
 export const isRedirect = (text: string): boolean => text.startsWith('MOVED ') || text.startsWith('ASK ');
 
-/** Libraries expect these: an older server does not know their greeting, and after NOSCRIPT they send the script. */
+/**
+ * Matches the errors that libraries expect: an older server does not know their greeting, and after NOSCRIPT
+ * they send the script.
+ */
 const expected = /^(?:NOSCRIPT |ERR unknown subcommand '(?:setinfo|maint_notifications|capa)')/i;
 
 /** The text of an error that a program's user may get to see; else null. */
 export const failureIn = (reply: Reply): string | null =>
   reply.type === 'error' && !isRedirect(reply.text) && !expected.test(reply.text) ? reply.text : null;
 
-/** The answer to EXEC after a queued command has got an error or a redirect. That earlier reply has the cause. */
+/**
+ * Whether an error is the answer to EXEC after a queued command has got an error or a redirect. That earlier
+ * reply has the cause.
+ */
 export const isAftermath = (text: string): boolean => /^EXECABORT .* previous errors/.test(text);
 
 export function addCounts(all: Map<string, Counts>, name: string, counts: Counts): void {

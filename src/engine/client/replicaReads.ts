@@ -41,7 +41,10 @@ const itemsOf = (reply: Reply | undefined): readonly Reply[] =>
   reply?.type === 'array' ? (reply.items ?? []) : [];
 const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
 
-/** C91. A master's reply to ROLE has [ip, port, offset] for each replica that is online. */
+/**
+ * C91. Learns the replicas from a master's reply to ROLE, which has [ip, port, offset] for each one that is
+ * online.
+ */
 export function onMembers(client: ClientState, group: ClientGroup, reply: Reply, out: Outbox): void {
   const [role, , replicas] = itemsOf(reply);
   if (textOf(role) !== 'master') return;

@@ -58,7 +58,10 @@ function openTo(client: ClientState, index: number, sentinel: KnownNode | undefi
 const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
 const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (reply.items ?? []) : []);
 
-/** C75. The address from a sentinel is only a hint, so the client asks that server for its role. */
+/**
+ * C75. Handles a sentinel's reply with the master's address. That is only a hint, so the client asks that
+ * server for its role.
+ */
 export function onAddress(client: ClientState, group: ClientGroup, reply: Reply, out: Outbox): void {
   const { search } = group;
   if (search === null) return;
@@ -70,7 +73,10 @@ export function onAddress(client: ClientState, group: ClientGroup, reply: Reply,
   out.setTimer(SEARCH_TIMER, 0, after(out.now, client.timeout));
 }
 
-/** C75. If the server says that it is a master, the search ends. Else another sentinel is asked soon. */
+/**
+ * C75. Handles the reply to ROLE. If the server is a master, the search ends. Else another sentinel is asked
+ * soon.
+ */
 export function onRole(
   client: ClientState,
   group: ClientGroup,
@@ -94,7 +100,7 @@ export function onRole(
   for (const { node, number } of client.exchanges) if (node < 0) out.setTimer('retry', number, out.now);
 }
 
-/** C74. Leaves out replicas that the sentinel holds down or cannot reach. */
+/** C74. Learns the replicas from a sentinel's reply, without those that it holds down or cannot reach. */
 export function onReplicas(client: ClientState, group: ClientGroup, reply: Reply, out: Outbox): void {
   group.replicas = itemsOf(reply).flatMap((item) => {
     const words = itemsOf(item).map(textOf);
@@ -106,7 +112,7 @@ export function onReplicas(client: ClientState, group: ClientGroup, reply: Reply
   closeLink(linkAt(client, QUESTIONS + group.next), out);
 }
 
-/** C75. The search has failed here. It continues with the next sentinel after a pause. */
+/** C75. Continues a failed search at the next sentinel, after a pause. */
 function searchOn(group: ClientGroup, out: Outbox): void {
   const { search } = group;
   if (search === null) return;
@@ -125,7 +131,10 @@ export function onSearchTimer(client: ClientState, group: ClientGroup, out: Outb
   return -1;
 }
 
-/** C75. A connection was lost: to the master, to a sentinel that was asked, or to the one with the subscription. */
+/**
+ * C75. Handles a lost connection: to the master, to a sentinel that was asked, or to the one with the
+ * subscription.
+ */
 export function onGroupLost(
   client: ClientState,
   group: ClientGroup,
@@ -137,7 +146,7 @@ export function onGroupLost(
   if (index === group.master) leaveMaster(client, group, out);
 }
 
-/** C75. The server is no longer the master. Looks for the new one. */
+/** C75. Forgets the master and looks for the new one. Does nothing without sentinels. */
 export function leaveMaster(client: ClientState, group: ClientGroup, out: Outbox): void {
   if (group.sentinels.length === 0) return;
   group.master = -1;
@@ -162,7 +171,7 @@ export function replacedMaster(client: ClientState, group: ClientGroup, reply: R
   return name === group.name && (ip !== oldIp || Number(port) !== oldPort) ? group.master : -1;
 }
 
-/** C95. */
+/** C95. Closes all connections to sentinels. */
 export function leaveSentinels({ sessions }: ClientState, out: Outbox): void {
   for (const [index, link] of sessions) if (index >= QUESTIONS && index <= LISTENING) closeLink(link, out);
 }

@@ -32,7 +32,10 @@ export function sessionFor(client: ClientState, purpose: Purpose, node: number, 
 
 export const isWait = ({ request }: Exchange): boolean => request.argv[0]?.toUpperCase() === 'WAIT';
 
-/** C65. WAIT counts the writes of its own connection only. */
+/**
+ * C65. Whether a command is a WAIT that must use the connection of the last transaction. WAIT counts the
+ * writes of its own connection only.
+ */
 export const waitsForTransaction = (client: ClientState, exchange: Exchange, node: number): boolean =>
   client.wroteInTransaction &&
   client.transaction === null &&

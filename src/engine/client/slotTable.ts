@@ -8,9 +8,12 @@ import { SLOTS_ANSWER, learnNode, randomNode, slotsRequest, transmit } from './l
 import { tell } from './said';
 import type { ClientState, Link, TableRange } from './state';
 
-/** After a MOVED: one refresh is enough for many of them. */
+/** The pause between refreshes of the table after a MOVED: one refresh is enough for many of them. */
 export const MOVED_PAUSE = milliseconds(100);
-/** After trouble: the nodes may need a while to agree, and asking more often does not help. */
+/**
+ * The pause between refreshes after trouble: the nodes may need a while to agree, and asking more often does
+ * not help.
+ */
 export const TROUBLE_PAUSE = seconds(1);
 
 /** C22. The node that serves the slot by the client's table, or any if the table has none. Without a slot, one of the masters. */
@@ -55,7 +58,10 @@ export function onSlots(client: ClientState, from: Link, reply: Reply, cause: No
   if (changed > 0) tell({ type: 'slotTableUpdated', from: from.name, changed, causes }, out);
 }
 
-/** [first, last, master, replica …] with [ip, port, id, …] for each node. */
+/**
+ * Enters one range of a CLUSTER SLOTS reply into the table: [first, last, master, replica …] with [ip, port,
+ * id, …] for each node.
+ */
 function learnRange(client: ClientState, from: Link, range: Reply, out: Outbox): void {
   const items = itemsOf(range);
   const master = items.length > 2 ? learnItem(client, from, items[2] as Reply, out) : -1;
@@ -80,7 +86,7 @@ const numberOf = (reply: Reply | undefined): number => (reply?.type === 'integer
 
 const MOST_RANGES = 16;
 
-/** V12. Empty if there are too many to draw. */
+/** V12. Returns a slot table as ranges, or none if there are too many to draw. */
 export function rangesIn(table: Int16Array): TableRange[] {
   const ranges: TableRange[] = [];
   let first = 0;

@@ -40,9 +40,9 @@ export interface Socket {
 }
 
 export interface Unsent {
-  /** Null for the end of the connection. */
+  /** The message, or null for the end of the connection. */
   readonly message: Message | null;
-  /** Without the freeze. */
+  /** When it would have arrived without the freeze. */
   readonly arrivesAt: number;
 }
 
@@ -53,7 +53,9 @@ export interface Asked {
   readonly argv: readonly string[];
 }
 
-/** After CLIENT REPLY OFF, no answer ever comes. */
+/**
+ * The most unanswered commands that are kept for a connection. After CLIENT REPLY OFF, no answer ever comes.
+ */
 const MOST_UNANSWERED = 10_000;
 
 export interface SocketsState {
@@ -198,7 +200,10 @@ function onMessage(state: SocketsState, number: number, message: ServerMessage, 
 
 const MOST = 256 * 1024 * 1024; // bytes of a file: a string holds less than twice as much
 
-/** C84. The whole file with its last part: its size or a mark ahead, as the program has said that it understands it. */
+/**
+ * C84. Sends a program the whole RDB file when its last piece arrives. Its size or an EOF mark goes first,
+ * whichever the program understands.
+ */
 function onSnapshot(state: SocketsState, socket: Socket, { file, size }: SnapshotMessage, out: Outbox): void {
   if (file === null) return;
   if (file.bytes > MOST) {
@@ -216,7 +221,10 @@ const writeCommand = (argv: readonly string[]): string =>
 const copy = ({ number, to }: Socket, text: string, out: Outbox): void =>
   void tell({ type: 'socketCopied', socket: number, from: to, text }, out);
 
-/** C81. Replies are noted in the order of sending, so a reader can match them to commands, as on a wire. */
+/**
+ * C81. Counts and notes a reply or a push for a real program. Replies are noted in the order of sending, so a
+ * reader can match them to commands, as on a wire.
+ */
 function onAnswer(
   state: SocketsState,
   { number, to, caller, unanswered, pending }: Socket,
@@ -243,7 +251,10 @@ function onAnswer(
   tell({ type: 'socketReply', socket: number, from: to, reply, causes }, out);
 }
 
-/** Older commands will get no answer any more. */
+/**
+ * Removes and returns the command that an exchange has answered. Older commands will get no answer any more,
+ * and are dropped.
+ */
 function takeAnswered(unanswered: Asked[], exchange: number): Asked | null {
   while ((unanswered[0]?.exchange ?? Infinity) < exchange) unanswered.shift();
   return unanswered[0]?.exchange === exchange ? (unanswered.shift() ?? null) : null;
@@ -262,7 +273,7 @@ function countError(state: SocketsState, caller: Caller, reply: Reply): void {
   errorsBy.set(kind, (errorsBy.get(kind) ?? 0) + 1);
 }
 
-/** C82. The program sees the same: its connection is refused or closed. */
+/** C82. Forgets a connection that was refused or closed, and notes it, so that the program sees the same. */
 function onLost(state: SocketsState, number: number, how: 'refused' | 'closed', out: Outbox): void {
   const socket = state.sockets.get(number);
   if (!socket) return;
@@ -273,5 +284,5 @@ function onLost(state: SocketsState, number: number, how: 'refused' | 'closed', 
   );
 }
 
-/** This process is never killed: real programs end by themselves. */
+/** How the process `clients` handles its inputs. It is never killed: real programs end by themselves. */
 export const socketsBehaviour: Behaviour<SocketsState> = { handle, crash: (state) => state };

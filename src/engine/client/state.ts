@@ -97,7 +97,9 @@ export interface Queued {
   readonly asking: boolean;
 }
 
-/** C90. */
+/**
+ * C90. The workload's connection pool: its size for each node, and the requests that wait for a connection.
+ */
 export interface Pool {
   readonly size: number;
   readonly timeout: Duration;
@@ -296,7 +298,10 @@ export function forgetExchange({ exchanges }: ClientState, number: number): void
   else if (at >= 0) exchanges.splice(at, 1);
 }
 
-/** N19. The connection that a person has to a server. It finds the server wherever that is. */
+/**
+ * N19. Updates the address of the named server in a client's links, so that a person's connection finds it
+ * wherever it is.
+ */
 export function follow(client: ClientState, name: string, { ip, port }: Address): void {
   client.nodes.forEach((link, index) => {
     if (link.name === name) client.nodes[index] = { ...link, ip, port };

@@ -3,9 +3,12 @@ import type { ClientState, Exchange } from './state';
 
 /** How long an entry is kept at least, µs. */
 export const TRACED_US = 1_000_000;
-/** At most so many requests a second are kept. */
+/** The most requests a second that the trace keeps. */
 export const MOST_RATE = 1000;
-/** An entry is these numbers: when it ended, when it was due, its number, its node, its slot, 1 for a failure, and 1 for a read. */
+/**
+ * How many numbers make one entry: when it ended, when it was due, its number, its node, its slot, 1 for a
+ * failure, and 1 for a read.
+ */
 export const ENTRY = 7;
 
 type Traced = Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'> & Partial<Pick<Exchange, 'request'>>;
@@ -15,7 +18,10 @@ export const isGet = (request: Traced['request']): boolean => request?.argv[0] =
 
 const GOLDEN_RATIO = 0.618_033_988_749_895;
 
-/** The requests with a rank below n are an even sample of n a second, also if their keys come in a cycle. */
+/**
+ * Returns a request's rank for sampling. Those with a rank below n are an even sample of n a second, also if
+ * their keys come in a cycle.
+ */
 export const sampleRank = (number: number, rate: number): number => ((number * GOLDEN_RATIO) % 1) * rate;
 
 export function trace(

@@ -20,8 +20,8 @@ export function isInTransaction({ transaction }: ClientState, [name = '']: reado
 }
 
 /**
- * C65. If MULTI comes first, no key has decided the node yet, so the client replies to it by itself.
- * Returns whether that completes the command.
+ * C65. Begins or continues a transaction, and returns whether that completes the command. If MULTI comes
+ * first, no key has decided the node yet, so the client replies to it by itself.
  */
 export function beginTransaction(client: ClientState, exchange: Exchange, out: Outbox): boolean {
   client.transaction ??= { node: -1, multi: false, held: false, commands: 0 };
@@ -45,7 +45,10 @@ export function onHeldTimer(client: ClientState, number: number, out: Outbox): v
   say(exchange, { type: 'reply', from: 'itself', reply: OK }, out);
 }
 
-/** C65. The command goes to that node. A MULTI that was held back is sent first. */
+/**
+ * C65. Binds the transaction to the node that gets its next command. A MULTI that was held back is sent
+ * first.
+ */
 export function enterTransaction(client: ClientState, session: number, node: number, out: Outbox): void {
   const { transaction } = client;
   if (transaction === null) return;
@@ -55,7 +58,10 @@ export function enterTransaction(client: ClientState, session: number, node: num
   transaction.commands += 1;
 }
 
-/** C65. If this is the only command so far, it may still move to another node, together with its MULTI. */
+/**
+ * C65. Whether a transaction may still move to another node, together with its MULTI: only while this is its
+ * only command.
+ */
 export function mayMove({ transaction }: ClientState, exchange: Exchange): boolean {
   return transaction?.commands === 1 && nameOf(exchange) !== 'exec';
 }
@@ -67,7 +73,7 @@ export function moveTransaction(client: ClientState, exchange: Exchange): void {
   client.transaction.commands = 0;
 }
 
-/** C65. A transaction ends with EXEC, DISCARD or UNWATCH, or when its first WATCH is refused. */
+/** C65. Ends the transaction after EXEC, DISCARD or UNWATCH, or when its first WATCH is refused. */
 export function endTransaction(client: ClientState, exchange: Exchange, reply: Reply): void {
   const isRefused = reply.type === 'error' && client.transaction?.multi === false;
   if (closing.test(nameOf(exchange)) || isRefused) client.transaction = null;

@@ -24,7 +24,10 @@ export const createPendingCommands = (): PendingCommands => ({ batches: [], unbl
 const SECOND_US = 1_000_000;
 const MILLISECOND_US = 1000;
 
-/** An invalid timeout counts as none, since its error comes at once. */
+/**
+ * Converts the timeout of a blocking command to microseconds; 0 means Infinity. An invalid one gives 0, since
+ * its error comes at once.
+ */
 function toMicroseconds(word: string | undefined, unit: number): number {
   const amount = Number(word);
   return amount === 0 ? Infinity : amount > 0 ? Math.ceil(amount * unit) : 0;

@@ -9,7 +9,7 @@ import type { ClientState, Workload } from './state';
 import { latestValue } from './values';
 import { trace } from './trace';
 
-/** C30. If this many requests have no reply yet, further ones are not sent and count as errors. */
+/** C30. The most requests that may wait for a reply. Further ones are not sent, and count as errors. */
 export const MOST_UNANSWERED = 1000;
 
 const SECOND = 1_000_000;
@@ -35,7 +35,10 @@ export function changeWorkload(
   startWorkload(workload, out);
 }
 
-/** C30. Requests are evenly spaced, and each comes up to half an interval late. */
+/**
+ * C30. Sets the timer for the next request. Requests are evenly spaced, and each comes up to half an interval
+ * late.
+ */
 function scheduleNext(workload: Workload, out: Outbox): void {
   const interval = Math.floor(SECOND / workload.rate);
   const due = Math.floor((workload.due * SECOND) / workload.rate);
@@ -63,7 +66,10 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
   }
 }
 
-/** Each value has the number of its write, so that a later read shows which write survived. */
+/**
+ * Draws the next GET or SET. Each value has the number of its write, so that a later read shows which write
+ * survived.
+ */
 function nextCommand(workload: Workload, sent: number, out: Outbox): readonly string[] {
   const key = nextKey(workload.distribution, workload, (below) => out.random('workload', below), sent);
   if (out.random('workload', SECOND) < workload.reads * SECOND) return ['GET', key];

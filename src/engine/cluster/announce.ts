@@ -21,8 +21,9 @@ export function ownAddress(out: Outbox): NodeAddress {
 }
 
 /**
- * S27. At the start, and after CONFIG SET: what the packets show, and the node's own row. Its ip stays as nodes.conf has it
- * unless cluster-announce-ip says something else. When that is taken back, the next packet tells the ip.
+ * S27. Applies the cluster-announce-* parameters to the node's packets and its own row, at the start and
+ * after CONFIG SET. Its ip stays as nodes.conf has it unless cluster-announce-ip says something else. When
+ * that is taken back, the next packet tells the ip.
  */
 export function announce({ cluster, server: { parameters } }: NodeState, out: Outbox): void {
   const { table, id } = cluster;

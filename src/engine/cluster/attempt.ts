@@ -16,7 +16,7 @@ export function resetManualFailover({ cluster, server }: NodeState, out: Outbox)
   unpauseClients(server, 'failover', out);
 }
 
-/** E14. The next election need not wait for the time of this one. Redis keeps it. */
+/** E14. Clears the election's start time, so that the next one need not wait for it. Redis keeps it. */
 export function endElection({ cluster, server }: NodeState): void {
   if (traitsOf(server).resetsElection) cluster.election.startsAt = 0;
 }

@@ -10,7 +10,7 @@ import type { Ban } from './messages';
 import { note } from './notes';
 import { knows } from './table';
 
-/** Longer than any run. */
+/** The cap on a ban's length, which is longer than any run. */
 export const LONGEST_BAN_S = 0xffff_ffff;
 
 const wholeSeconds = (out: Outbox): number => Math.floor(clock(out.now) / 1000);
@@ -37,7 +37,10 @@ export function bansToTell({ cluster: { forgotten }, server }: NodeState, out: O
   );
 }
 
-/** S30. A ban is obeyed if its node is known, and is neither this node nor its master. */
+/**
+ * S30. Forgets the nodes that a peer's heartbeat bans. A ban is obeyed if its node is known, and is neither
+ * this node nor its master.
+ */
 export function onBans(
   { cluster, server }: NodeState,
   sender: number,

@@ -194,7 +194,10 @@ interface ClusterOptions {
   readonly size: number;
 }
 
-/** Field by field: an object that is spread and then grows gets a hidden class of its own, and every access is slow. */
+/**
+ * Creates a node's cluster state. It is written field by field: an object that is spread and then grows gets
+ * a hidden class of its own, and every access is slow.
+ */
 export const createCluster = (options: ClusterOptions): ClusterState => ({
   id: options.id,
   address: options.address,

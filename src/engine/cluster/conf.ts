@@ -2,7 +2,9 @@
 // Source: SPEC S13; clusterSaveConfig. Boundary: when it is written, `todo.save` says; how it is loaded is disk.ts.
 import type { ClusterState } from './cluster';
 
-/** S13. Whatever has made it necessary, the whole file is written: suspicions and pending pings get into it as well. */
+/**
+ * S13. Writes nodes.conf. It is always written whole, so suspicions and pending pings get into it as well.
+ */
 export function saveConf(cluster: ClusterState): void {
   const { id, table, ownership, migrating, importing, currentEpoch, lastVoteEpoch } = cluster;
   cluster.todo.save = false;

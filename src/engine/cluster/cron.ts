@@ -70,8 +70,9 @@ function openLinks(node: NodeState, now: number, out: Outbox): void {
 }
 
 /**
- * G2. Each attempt takes one from the cron's budget. A peer is skipped if 1) it has no connection to this node, 2) it was tried
- * less than a twentieth of the node timeout ago, and 3) the budget is exactly 0: an overdrawn one holds nothing back.
+ * G2. Returns those of the missing peers that this cron may connect to. Each attempt takes one from the
+ * cron's budget. A peer is skipped if 1) it has no connection to this node, 2) it was tried less than a
+ * twentieth of the node timeout ago, and 3) the budget is exactly 0: an overdrawn one holds nothing back.
  */
 function withinBudget(node: NodeState, missing: number[], now: number): number[] {
   const limit = reconnectLimit(node);
@@ -131,13 +132,16 @@ function pingOldPongs(node: NodeState, now: number, out: Outbox): void {
   eachOldPong(node.cluster.table, now - halfTimeout, (id) => sendPing(node, id, out));
 }
 
-/** E10. A master that has paused for a replica tells it its offset at every cron. */
+/** E10. Pings the replica that this master has paused for, so that it learns the offset at every cron. */
 function pingWaitingReplica(node: NodeState, out: Outbox): void {
   const { attempt } = node.cluster;
   if (attempt !== null && attempt.replica !== NOBODY) sendPing(node, attempt.replica, out);
 }
 
-/** R6. A replica that does not copy its master yet (after a restart) begins to. A manual failover goes on (replicationSetMaster). */
+/**
+ * R6. Starts replication on a replica that does not copy its master yet, as after a restart. A manual
+ * failover goes on (replicationSetMaster).
+ */
 function startReplication(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   if (isReplica(server) || iAmMaster(cluster)) return;

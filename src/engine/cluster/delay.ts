@@ -18,8 +18,9 @@ const EMPTY_DELAY_MS = 500;
 export const isScaled = (server: ServerState): boolean => traitsOf(server).electionDelay === 'scaled';
 
 /**
- * E3. The unit of all parts, ms. One lets the FAIL message travel, a random share of one keeps equal replicas from splitting
- * the votes, two for each rank let the replica with the most data go first, and one for each shard rank orders the shards.
+ * E3. Returns the step in which an election's delay is counted, ms. One lets the FAIL message travel, a
+ * random share of one keeps equal replicas from splitting the votes, two for each rank let the replica with
+ * the most data go first, and one for each shard rank orders the shards.
  */
 export const delayStep = (server: ServerState): number =>
   isScaled(server)
@@ -70,7 +71,10 @@ export function myShardRank({ cluster, server: { parameters } }: NodeState, now:
   ).length;
 }
 
-/** E3. No replica can be ahead of this one: it has data, both ranks are 0, and each has told its offset since it saw the FAIL. */
+/**
+ * E3. Whether no replica can be ahead of this one: it has data, both ranks are 0, and each has told its
+ * offset since it saw the FAIL.
+ */
 export const isFirstInLine = ({ cluster, server }: NodeState, { rank, shardRank }: Ranks): boolean =>
   isScaled(server) &&
   rank === 0 &&

@@ -31,7 +31,10 @@ import {
   startPing,
 } from './table';
 
-/** S13. What the file says, and nothing that memory has learned since it was written. */
+/**
+ * S13. Returns a node's state after a crash: what nodes.conf says, and nothing that it has learned since that
+ * was written.
+ */
 export function crashNode({ cluster, server }: NodeState, now: Instant, how: Ending): NodeState {
   const { address, conf } = cluster;
   if (conf === null) throw new Error('a node writes nodes.conf before anything else');
@@ -67,7 +70,10 @@ export function crashNode({ cluster, server }: NodeState, now: Instant, how: End
   return { kind: 'node', server: crashServer(server, now, how), cluster: fresh };
 }
 
-/** D13. Without nodes.conf the server starts as a new node at the same address, and knows no other node. */
+/**
+ * D13. Returns a node's state after the loss of its disk: a new node at the same address, which knows no
+ * other node.
+ */
 export function wipeNode({ server }: NodeState, { addresses, intern, random }: WipeTools): NodeState {
   const { serviceTime, startTimeMs } = server;
   const { parameters } = server.configFile;
@@ -109,11 +115,17 @@ function tableOf(rows: Rows, desk: Desk): PeerTable {
 const configEpochs = (table: PeerTable): number[] =>
   [...table.members.ids].map((id) => table.configEpoch[id] as number);
 
-/** S24. The flag is not in the file. A master gets it if it has a replica, or if it has slots and other masters have replicas. */
+/**
+ * S24. Whether a master gets the flag MIGRATE_TO, which is not in the file: if it has a replica, or if it has
+ * slots and other masters have replicas.
+ */
 const isWanted = (table: PeerTable, id: number): boolean =>
   replicasOf(table, id).length > 0 || (isVoter(table, id) && mastersHaveReplicas(table));
 
-/** S13. The first thing after a restart: peers that were heard before count as heard now, pings as sent now, failures as new. */
+/**
+ * S13. Resets the peers' times after a restart: peers that were heard before count as heard now, pings as
+ * sent now, failures as new.
+ */
 export function loadNode(cluster: ClusterState, out: Outbox): void {
   const { table } = cluster;
   const now = clock(out.now);

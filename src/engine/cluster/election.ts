@@ -42,15 +42,19 @@ export function stepElection(node: NodeState, out: Outbox): void {
   if (election.votes.length >= quorum(cluster)) replaceMaster(node, election, out);
 }
 
-/** E5. An attempt is valid for two node timeouts, at least 2 s; the next one may begin after twice that. */
+/**
+ * E5. Returns how long an attempt is valid (two node timeouts, at least 2 s), and when the next one may begin
+ * (after twice that), in ms.
+ */
 export function deadlines({ server }: NodeState): { readonly timeout: number; readonly retry: number } {
   const timeout = Math.max(2 * server.parameters['cluster-node-timeout'], LEAST_TIMEOUT_MS);
   return { timeout, retry: 2 * timeout };
 }
 
 /**
- * E1. A replica stands when 1) it knows its master, 2) that master is FAIL, 3) the configuration does not forbid it, 4) the
- * master has slots (not on Valkey), and 5) E2. its own data are young enough. E11. A manual failover needs only 1) and 4).
+ * E1. Whether a replica may stand for election. It may when 1) it knows its master, 2) that master is FAIL,
+ * 3) the configuration does not forbid it, 4) the master has slots (not on Valkey), and 5) E2. its own data
+ * are young enough. E11. A manual failover needs only 1) and 4).
  */
 function mayStand(node: NodeState, out: Outbox): boolean {
   const { cluster, server } = node;
@@ -98,7 +102,10 @@ export function dataAge({ server }: NodeState, out: Pick<Outbox, 'now'>): number
 
 const wholeSeconds = (us: number): number => Math.floor(us / 1_000_000);
 
-/** E2. What `cluster-replica-validity-factor` allows; factor 0 allows anything. */
+/**
+ * E2. Returns the greatest age of data that `cluster-replica-validity-factor` allows. Factor 0 allows any
+ * age.
+ */
 export function oldestData({ server: { parameters } }: NodeState): number {
   const factor = parameters['cluster-replica-validity-factor'];
   if (factor === 0) return Infinity;
@@ -106,8 +113,9 @@ export function oldestData({ server: { parameters } }: NodeState): number {
 }
 
 /**
- * E3. The attempt begins after a fixed delay, a random one and one for the ranks. E11. A manual one begins at
- * once, and so does that of a replica that is first in line. The other replicas of the master learn our offset.
+ * E3. Schedules an attempt, after a fixed delay, a random one and one for the ranks. E11. A manual one begins
+ * at once, and so does that of a replica that is first in line. The other replicas of the master learn our
+ * offset.
  */
 function schedule(node: NodeState, now: number, out: Outbox): void {
   const { cluster, server } = node;
@@ -136,8 +144,8 @@ function schedule(node: NodeState, now: number, out: Outbox): void {
 }
 
 /**
- * E4. While the replica waits, its ranks are computed again. A higher one makes the wait longer. Only a scaled
- * delay also shrinks, and it ends when the replica is first in line.
+ * E4. Computes the ranks of a waiting replica again. A higher one makes the wait longer. Only a scaled delay
+ * also shrinks, and it ends when the replica is first in line.
  */
 function rankAgain(node: NodeState, now: number, out: Outbox): void {
   const { cluster, server } = node;
@@ -165,7 +173,10 @@ function rankAgain(node: NodeState, now: number, out: Outbox): void {
   }
 }
 
-/** E14. A master shows a new config epoch. If that is at least the election's, the votes have gone to it, or are worthless. */
+/**
+ * E14. Abandons the election if a master shows a config epoch that is at least the election's. The votes have
+ * then gone to it, or are worthless.
+ */
 export function onNewerMaster(node: NodeState, sender: number, header: Header, out: Outbox): void {
   const { cluster, server } = node;
   const { election, table } = cluster;
@@ -181,7 +192,7 @@ export function onNewerMaster(node: NodeState, sender: number, header: Header, o
   cluster.todo.failover = true;
 }
 
-/** E5. The attempt is too old to be valid. This is noted once. */
+/** E5. Notes, once, that the attempt is too old to be valid. */
 function expire(cluster: ClusterState, out: Outbox): void {
   const { election } = cluster;
   if (election.expired) return;
@@ -217,7 +228,7 @@ function askForVotes(node: NodeState, out: Outbox): void {
   eachNode(cluster.table, (id) => sendTo(cluster, id, request, out));
 }
 
-/** E7. A vote counts when it comes from a master with slots that has reached the election's epoch. */
+/** E7. Counts a vote, if it comes from a master with slots that has reached the election's epoch. */
 export function onAuthAck(node: NodeState, sender: number, ack: AuthAck, out: Outbox): void {
   const { cluster } = node;
   const { election } = cluster;

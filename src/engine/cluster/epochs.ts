@@ -28,8 +28,8 @@ export function bumpEpoch(cluster: ClusterState, why: EpochReason, cause: NoteNu
 }
 
 /**
- * S3. Two masters with one config epoch: the one with the smaller id takes a new one, without asking. The sender shows the epoch
- * now, and nothing greater is known of it.
+ * S3. Resolves a collision of config epochs between two masters: the one with the smaller id takes a new one,
+ * without asking. The sender shows the epoch now, and nothing greater is known of it.
  */
 export function partEpochs(cluster: ClusterState, header: Header, out: Outbox): void {
   const { table, id } = cluster;

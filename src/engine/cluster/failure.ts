@@ -39,7 +39,10 @@ export const failUndoTime = (node: NodeState): number => FAIL_UNDO * nodeTimeout
 
 // ── Suspicion ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** F1. Neither the pending ping nor anything else has been answered for longer than the node timeout. */
+/**
+ * F1. Marks a peer PFAIL if neither the pending ping nor anything else has been answered for longer than the
+ * node timeout.
+ */
 export function suspectIfSilent(node: NodeState, id: number, now: number, out: Outbox): void {
   const { cluster } = node;
   const { table, why } = cluster;
@@ -57,14 +60,17 @@ export function suspectIfSilent(node: NodeState, id: number, now: number, out: O
   if (countsOwnSuspicion(node)) markFailIfQuorum(node, id, out);
 }
 
-/** F4. Otherwise it counts only when a report comes. */
+/**
+ * F4. Whether this node checks the quorum as soon as it suspects a peer itself. Otherwise it does so only
+ * when a report comes.
+ */
 export function countsOwnSuspicion({ cluster, server }: NodeState): boolean {
   const when = traitsOf(server).countsOwnSuspicion;
   if (when === 'alone') return iAmMaster(cluster) && cluster.size === 1;
   return when === 'always' && isVoter(cluster.table, cluster.id);
 }
 
-/** F2, F6. The peer has answered on our own connection. PFAIL ends at once, FAIL only under conditions. */
+/** F2, F6. Handles a peer's answer on our own connection. PFAIL ends at once, FAIL only under conditions. */
 export function onAlive(node: NodeState, id: number, out: Outbox): void {
   const { table, why, todo } = node.cluster;
   if (hasFlag(table, id, PFAIL)) {
@@ -77,8 +83,8 @@ export function onAlive(node: NodeState, id: number, out: Outbox): void {
 }
 
 /**
- * F6. FAIL ends at once for a replica or a master without slots. For a
- * master with slots it must have lasted two node timeouts.
+ * F6. Clears FAIL: at once for a replica or a master without slots, and for a master with slots after two
+ * node timeouts.
  */
 function clearVerdictIfPossible(node: NodeState, id: number, out: Outbox): void {
   const { table, why, todo } = node.cluster;
@@ -115,7 +121,10 @@ export const isReporter = ({ cluster: { table }, server }: NodeState, id: number
 export const isHeeded = ({ cluster: { table }, server }: NodeState, id: number): boolean =>
   traitsOf(server).reporters === 'voters' ? knows(table, id) : isMaster(table, id);
 
-/** F3. Gossip shows a node as failing. A reporter's adds a report or renews one, and then the reports are counted. */
+/**
+ * F3. Handles gossip that shows a node as failing. A reporter's gossip adds or renews a report, and then the
+ * reports are counted.
+ */
 export function onFailureReported(node: NodeState, report: FailureReport, out: Outbox): void {
   if (isReporter(node, report.by)) addReport(node, report, out);
   markFailIfQuorum(node, report.about, out);
@@ -211,14 +220,17 @@ function markFailIfQuorum(node: NodeState, about: number, out: Outbox): void {
   broadcastFail(node, about, out);
 }
 
-/** G3. Another id lives at the node's address, so it will not come back. This node alone decides, and tells all. */
+/**
+ * G3. Marks a node FAIL because another id answers at its address, so it will not come back. This node alone
+ * decides, and tells all.
+ */
 export function markFailOfStranger(node: NodeState, about: number, cause: NoteNumber, out: Outbox): void {
   if (!traitsOf(node.server).strangerFails || hasFlag(node.cluster.table, about, FAIL)) return;
   markFail(node, about, out, { by: 'stranger', causes: [cause] });
   broadcastFail(node, about, out);
 }
 
-/** F5. Another node has marked a node FAIL. This one believes it without counting. */
+/** F5. Handles a FAIL packet: marks the named node FAIL, without counting reports. */
 export function onFailPacket(node: NodeState, packet: FailPacket, out: Outbox): void {
   const { cluster } = node;
   const { about } = packet;

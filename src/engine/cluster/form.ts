@@ -35,7 +35,7 @@ import { firstShardId } from './shardIds';
 import { announcedProfile } from './announce';
 import { setProfile } from './profiles';
 
-/** A node and its part in the cluster. */
+/** A node of the initial cluster: its addresses, its role and its slots. */
 export interface Placed {
   readonly client: Address;
   readonly bus: Address;
@@ -72,7 +72,7 @@ export interface Connect {
 
 /** The first offset of every shard: its replicas have joined, and one `ping` has gone through the stream. */
 const FIRST_OFFSET = 14;
-/** Longer ago than any node timeout. */
+/** When the first links were opened: longer ago than any node timeout. */
 const LINKED_AT = CLOCK_BASE_MS - 3_600_000;
 const MEET = messageTypes.indexOf('meet');
 
@@ -240,7 +240,7 @@ function commonBelief(options: FormOptions, ids: readonly number[]): PeerTable {
   return table;
 }
 
-/** S29. A master of 7.0 has told none. */
+/** S29. Returns the shard id of each node. The shard of a master of 7.0 has none. */
 function shardIdsOf({ nodes }: FormOptions, names: readonly string[], ids: readonly number[]): ShardIds {
   const told = nodes.map(({ version = DEFAULT_VERSION }, index) =>
     traitsOf({ version }).shardIds ? firstShardId(names[index] as string) : '',
@@ -308,7 +308,7 @@ function serverOf(options: FormOptions, index: number): ServerState {
   });
 }
 
-/** G2. Each node has a connection of its own to every other node. */
+/** G2. Opens a bus connection from each node to every other node. */
 function connectBus(options: FormOptions, nodes: readonly NodeState[]): void {
   nodes.forEach(({ cluster: { id: fromId, table } }, from) => {
     nodes.forEach(({ cluster: { id: toId, table: theirs } }, to) => {
@@ -320,13 +320,18 @@ function connectBus(options: FormOptions, nodes: readonly NodeState[]): void {
   });
 }
 
-/** redis-cli tells every other node to meet the first one, by one MEET each; gossip does the rest. */
+/**
+ * Sets the MEET counters as redis-cli leaves them: it tells every other node to meet the first one, and
+ * gossip does the rest.
+ */
 function introduce([first, ...others]: readonly NodeState[]): void {
   for (const { cluster } of others) cluster.sent[MEET] = 1;
   if (first) first.cluster.received[MEET] = others.length;
 }
 
-/** A replica has its master's history, and goes on copying from the end of it. */
+/**
+ * Connects each replica to its master. It has the master's history, and goes on copying from the end of it.
+ */
 function connectReplication(options: FormOptions, nodes: readonly NodeState[]): void {
   nodes.forEach(({ server }, from) => {
     const to = options.nodes[from]?.master ?? null;

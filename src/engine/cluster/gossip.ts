@@ -51,9 +51,14 @@ import { makeUpShardId } from './shardIds';
 const CLOCK_TOLERANCE_MS = 500;
 const LEAST_ENTRIES = 3;
 const DRAWS_PER_ENTRY = 3;
-/** A row that has LINKED and no other of these is told without a further question. */
+/**
+ * The flags that decide on gossip: a row that has LINKED and no other of these is included without a further
+ * check.
+ */
 const ASKED = LINKED | MYSELF | PFAIL | HANDSHAKE | NOADDR;
-/** No row is told twice, and no node tells of itself. */
+/**
+ * The flag that marks a row as drawn for gossip. No row is included twice, and no node gossips about itself.
+ */
 const DRAWN = MYSELF;
 
 // ── Sending ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -86,7 +91,9 @@ export function broadcastPong(node: NodeState, out: Outbox, to: (id: number) => 
   });
 }
 
-/** G4. Each heartbeat carries a gossip section of its own. `to` is NOBODY for an unknown receiver. */
+/**
+ * G4. Builds a PING, PONG or MEET, with a gossip section of its own. `to` is NOBODY for an unknown receiver.
+ */
 export function heartbeat(node: NodeState, kind: Heartbeat['kind'], to: number, out: Outbox): Heartbeat {
   const { cluster } = node;
   const leftOut = traitsOf(node.server).gossipsAboutReceiver ? NOBODY : to;
@@ -109,8 +116,8 @@ export function heartbeat(node: NodeState, kind: Heartbeat['kind'], to: number, 
 const NONE_FAILING = { failing: null } as const;
 
 /**
- * G5. A tenth of the known nodes, at least 3, drawn at random; then the nodes that were suspected
- * before the last cron. One draw of the process's stream seeds the many that a section needs.
+ * G5. Builds a gossip section: a tenth of the known nodes, at least 3, drawn at random; then the nodes that
+ * were suspected before the last cron. One draw of the process's stream seeds the many that a section needs.
  */
 function gossipSection(
   { table, suspectsAtCron }: ClusterState,
@@ -201,9 +208,10 @@ const anyFailing = (table: PeerTable): boolean => table.suspects.length > 0 || t
 // ── Receiving ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * What a known sender says about others. For each entry: 1) G8. a master's entry is a failure report, or takes one back; 2)
- * G7. a later pong time replaces ours, unless we wait for a pong ourselves or have failure reports; 3) G9. a node that we
- * cannot reach may have moved; 4) G9. an unknown node is added under its id.
+ * Handles a known sender's gossip about other nodes. For each entry: 1) G8. a master's entry is a failure
+ * report, or takes one back; 2) G7. a later pong time replaces ours, unless we wait for a pong ourselves or
+ * have failure reports; 3) G9. a node that we cannot reach may have moved; 4) G9. an unknown node is added
+ * under its id.
  */
 export function onGossip(node: NodeState, sender: number, message: Heartbeat, out: Outbox): void {
   const { cluster } = node;

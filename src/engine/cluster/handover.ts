@@ -12,7 +12,10 @@ import { NOBODY } from './slots';
 
 const ORDER = ['CLUSTER', 'FAILOVER', 'FORCE', 'REPLICAID'] as const;
 
-/** E15. The heir is the last replica that has acknowledged the whole stream. One of 7.0 among them prevents the order. */
+/**
+ * E15. Tells a replica to take over from this master, which is shutting down. It chooses the last replica
+ * that has acknowledged the whole stream. A replica of 7.0 among them prevents the order.
+ */
 export function handOver({ cluster, server }: NodeState, cause: NoteNumber, out: Outbox): void {
   if (!iAmMaster(cluster)) return;
   const { table } = cluster;
@@ -41,7 +44,7 @@ export function handOver({ cluster, server }: NodeState, cause: NoteNumber, out:
   flushStream(server, out);
 }
 
-/** E15. Every replica gets the order, and the one that it names obeys. */
+/** E15. Starts a forced failover if the master's order names this replica. Every replica gets the order. */
 export function onOrderOfMaster(node: NodeState, heir: string, out: Outbox): void {
   const { cluster } = node;
   const master = myMaster(cluster);

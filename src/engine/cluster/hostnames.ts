@@ -1,7 +1,7 @@
 // The host names that nodes have announced. Most clusters have none, so a node's table only points to them.
 // Source: SPEC S27; updateAnnouncedHostname. Boundary: who has heard of a name is decided in packet.ts and announce.ts.
 
-/** By interned id; shared between nodes until one of them learns something else. */
+/** The announced host names, by interned id. Nodes share the map until one of them learns something else. */
 export interface Hostnames {
   readonly immutable: true;
   readonly of: ReadonlyMap<number, string>;
@@ -13,7 +13,7 @@ interface Named {
 
 export const NO_HOSTNAMES: Hostnames = { immutable: true, of: new Map() };
 
-/** Empty if the node has announced none. */
+/** Returns a node's announced host name, or an empty string. */
 export const hostnameOf = ({ hostnames: { of } }: Readonly<Named>, id: number): string =>
   of.size === 0 ? '' : (of.get(id) ?? '');
 

@@ -15,8 +15,9 @@ import { MASTER, hasFlag, knows, masterOf } from './table';
 import { yieldTo } from './takeover';
 
 /**
- * G10. A master that shows a master of its own has become a replica and owns nothing; one that shows none is a master.
- * Returns false if the packet is too old to be read further.
+ * G10. Learns the sender's role from its header. A master that shows a master of its own has become a replica
+ * and owns nothing; one that shows none is a master. Returns false if the packet is too old to be read
+ * further.
  */
 export function learnRole(node: NodeState, sender: number, header: Header, out: Outbox): boolean {
   const { cluster } = node;
@@ -36,7 +37,10 @@ export function learnRole(node: NodeState, sender: number, header: Header, out: 
   return true;
 }
 
-/** S33. A master that follows a node of its own shard was replaced by it. Its slots go to that heir at once. */
+/**
+ * S33. Records that a master has become a replica. If it follows a node of its own shard, its slots go to
+ * that node at once. Returns false if the packet is stale.
+ */
 function learnDemotion(node: NodeState, sender: number, header: Header, out: Outbox): boolean {
   const { cluster } = node;
   const { table } = cluster;

@@ -73,7 +73,7 @@ export function reconnectLimit({
   };
 }
 
-/** The connection is gone already (refused, or closed by the peer). */
+/** Marks a peer as unlinked when our connection to it is gone (refused, or closed by the peer). */
 export function linkLost(table: PeerTable, id: number, connection: ConnectionId): void {
   if (!hasFlag(table, id, LINKED) || table.link[id] !== connection) return;
   clearFlag(table, id, LINKED);
@@ -90,7 +90,10 @@ export function dropLink({ table }: ClusterState, id: number, out: Outbox): void
 
 // ── Connections of the peers ───────────────────────────────────────────────────────────────────────────────────
 
-/** The first packet of a connection shows which peer it belongs to. An older connection of that peer is closed. */
+/**
+ * Assigns an inbound connection to the peer that its first packet shows. An older connection of that peer is
+ * closed.
+ */
 export function bindInbound(table: PeerTable, id: number, connection: ConnectionId, out: Outbox): void {
   const before = table.inbound[id] as ConnectionId;
   if (before !== NO_CONNECTION) out.close(before);

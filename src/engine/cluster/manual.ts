@@ -23,7 +23,7 @@ import { onManualFailover } from './migration/watch';
 
 const PAUSE = 2; // time limits: the old master must not take writes again before the new one is known
 
-/** Only Valkey lets a person set it. */
+/** Returns the time limit of a manual failover, in ms. Only Valkey lets a person set it. */
 const timeLimit = ({ server }: NodeState): number => server.parameters['cluster-manual-failover-timeout'];
 
 interface Order {
@@ -64,7 +64,10 @@ const mfStart = (node: NodeState, request: NoteNumber): MfStart => ({
   aside: { request },
 });
 
-/** E10. The master stops taking writes, and tells the replica its offset, at once and at every cron. */
+/**
+ * E10. Handles a replica's MFSTART: the master stops taking writes, and tells the replica its offset, at once
+ * and at every cron.
+ */
 export function onMfStart(
   node: NodeState,
   sender: number,
@@ -87,7 +90,7 @@ export function onMfStart(
   answer(cluster, connection, heartbeat(node, 'ping', sender, out), out);
 }
 
-/** E10. Only the first offset that the paused master tells counts. */
+/** E10. Records the offset of the paused master. Only the first one that it tells counts. */
 export function onMasterPaused({ cluster }: NodeState, sender: number, header: Header): void {
   const { attempt } = cluster;
   if (attempt === null || iAmMaster(cluster) || myMaster(cluster) !== sender || attempt.masterOffset !== null)
@@ -96,7 +99,7 @@ export function onMasterPaused({ cluster }: NodeState, sender: number, header: H
   cluster.todo.manual = true;
 }
 
-/** E10. Once this replica has everything that the master had written, the election may begin. */
+/** E10. Lets the election begin once this replica has everything that the master had written. */
 export function stepManualFailover(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   const { attempt } = cluster;
@@ -109,7 +112,7 @@ export function stepManualFailover(node: NodeState, out: Outbox): void {
   } else cluster.todo.manual = true; // the stream is still on its way
 }
 
-/** E9. The attempt has taken too long. Both ends go on as before. */
+/** E9. Gives up a manual failover that has taken too long. Both ends go on as before. */
 export function expireManualFailover(node: NodeState, now: number, out: Outbox): void {
   const { attempt } = node.cluster;
   if (attempt === null || attempt.endsAt >= now) return;

@@ -55,7 +55,9 @@ export function startHandshake(
   addStranger(cluster, { flags: HANDSHAKE | MEET, address: interned, why }, out);
 }
 
-/** S16. An unknown node wants to be known. It gets a row under a made-up id, and its real id with its PONG. */
+/**
+ * S16. Handles a MEET from an unknown node. It gets a row under a made-up id, and its real id with its PONG.
+ */
 export function onMeet(
   { cluster, server }: NodeState,
   connection: ConnectionId,
@@ -81,7 +83,10 @@ function addStranger({ table }: ClusterState, { flags, address, why }: Stranger,
   return id;
 }
 
-/** S15. A node that meets its own address does not use the network. The answer would only show that it knows itself already. */
+/**
+ * S15. Ends a handshake with the node's own address, without using the network. The answer would only show
+ * that it knows itself already.
+ */
 export function meetMyself({ cluster }: NodeState, id: number, out: Outbox): void {
   for (const type of ['meet', 'pong'] as const) {
     const index = messageTypes.indexOf(type);
@@ -94,7 +99,7 @@ export function meetMyself({ cluster }: NodeState, id: number, out: Outbox): voi
 
 // ── End ────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** S15. A handshake that has led nowhere for a node timeout, at least a second, is given up. */
+/** S15. Gives up the handshakes that have led nowhere for a node timeout, at least a second. */
 export function expireHandshakes(node: NodeState, now: number, out: Outbox): void {
   const { cluster } = node;
   const { table } = cluster;
@@ -108,7 +113,10 @@ export function expireHandshakes(node: NodeState, now: number, out: Outbox): voi
   }
 }
 
-/** S17. A node in handshake has answered under its real id. If that id was known already, the node may have moved. */
+/**
+ * S17. Handles the answer of a node in handshake, which has its real id. If that id was known already, the
+ * node may have moved.
+ */
 export function onHandshakeAnswer(node: NodeState, id: number, header: Header, out: Outbox): void {
   const { cluster } = node;
   if (!knows(cluster.table, header.sender)) return rename(cluster, id, header, out);
@@ -116,7 +124,7 @@ export function onHandshakeAnswer(node: NodeState, id: number, header: Header, o
   removeNode(cluster, id, NO_NOTE, out);
 }
 
-/** S17. The row goes on under the real id, with its link. */
+/** S17. Moves a handshake's row, with its link, to the node's real id. */
 function rename(cluster: ClusterState, id: number, header: Header, out: Outbox): void {
   const { table, todo } = cluster;
   const { sender } = header;
@@ -143,8 +151,8 @@ function rename(cluster: ClusterState, id: number, header: Header, out: Outbox):
 // ── Addresses ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * S16. A node learns its own ip from the connections of its peers: from the first packet if it knows none, later only from a
- * MEET. What cluster-announce-ip says stays.
+ * S16. Learns this node's own ip from a peer's connection: from the first packet if it knows none, later only
+ * from a MEET. What cluster-announce-ip says stays.
  */
 export function learnOwnAddress(
   { table, id, address, announcedIp, todo }: ClusterState,
@@ -157,7 +165,7 @@ export function learnOwnAddress(
   todo.save = true;
 }
 
-/** S18. A known node pings from elsewhere: it has moved, and our link to it is made anew. */
+/** S18. Updates the address of a known node that pings from elsewhere, and makes our link to it anew. */
 export function updateAddress(node: NodeState, id: number, header: Header, out: Outbox): void {
   const { cluster, server } = node;
   const { table } = cluster;

@@ -13,14 +13,20 @@ import { note } from './notes';
 import { sendTo } from './send';
 import { FAILING, LINKED, NO_CONNECTION, hasFlag, knows } from './table';
 
-/** S31. A PONG has come. A peer of 7.0, which tells no shard, would not understand a second MEET. */
+/**
+ * S31. Remembers a peer that has sent a PONG but has no link to us. A peer of 7.0, which tells no shard, is
+ * skipped: it would not understand a second MEET.
+ */
 export function watchInbound({ cluster, server }: NodeState, id: number, header: Header, out: Outbox): void {
   if (header.shardId === '' || cluster.table.inbound[id] !== NO_CONNECTION) return;
   if (traitsOf(server).meetsAgain && !cluster.oneSided.has(id))
     cluster.oneSided = put(cluster.oneSided, id, clock(out.now));
 }
 
-/** S31. At every cron. Each peer gets one MEET in a handshake timeout. */
+/**
+ * S31. Sends a MEET to the peers that still have no link to us. Runs at every cron; each peer gets one MEET
+ * in a handshake timeout.
+ */
 export function meetOneSided(node: NodeState, now: number, out: Outbox): void {
   const { cluster } = node;
   const { table, oneSided } = cluster;
@@ -39,7 +45,10 @@ export function meetOneSided(node: NodeState, now: number, out: Outbox): void {
   }
 }
 
-/** S31. A known peer misses our link. It is made anew, unless the handshake may still be under way. */
+/**
+ * S31. Handles a MEET from a known peer, which misses our link. The link is made anew, unless the handshake
+ * may still be under way.
+ */
 export function onMeetOfKnown(node: NodeState, id: number, out: Outbox): void {
   const { cluster, server } = node;
   const age = clock(out.now) - (cluster.table.linkedAt[id] as number);

@@ -69,9 +69,10 @@ export interface Heartbeat extends BusPacket {
 }
 
 /**
- * One gossip entry is one number: the interned id, and below it 32 bits with the flags and the second of the pong, as
- * the sender's table has them. (The wire also has the time of the pending ping, which no receiver reads.) They stand in
- * a plain array, because typed arrays that live as briefly as a packet cost more than they save.
+ * Packs a gossip entry into one number: the interned id, and below it 32 bits with the flags and the second
+ * of the pong, as the sender's table has them. (The wire also has the time of the pending ping, which no
+ * receiver reads.) Entries are kept in a plain array, because typed arrays that live as briefly as a packet
+ * cost more than they save.
  */
 export const gossipEntry = (id: number, facts: number): number => id * ABOVE_FACTS + (facts >>> 0);
 const ABOVE_FACTS = 0x1_0000_0000;
@@ -80,7 +81,7 @@ export const gossipId = (entry: number): number => (entry / ABOVE_FACTS) | 0;
 export const gossipFlags = (entry: number): number => entry & WIRE_FLAGS;
 export const gossipSecond = (entry: number): number => entry >>> FLAG_BITS;
 
-/** `about` has failed. Every receiver believes it. */
+/** The FAIL packet, which says that `about` has failed. Every receiver believes it. */
 export interface FailPacket extends BusPacket {
   readonly kind: 'fail';
   readonly about: number;
@@ -98,13 +99,13 @@ export interface AuthAck extends BusPacket {
   readonly aside: { readonly vote: NoteNumber };
 }
 
-/** A replica asks its master to pause, so that it can take over without a loss. */
+/** The MFSTART packet: a replica asks its master to pause, so that it can take over without a loss. */
 export interface MfStart extends BusPacket {
   readonly kind: 'mfstart';
   readonly aside: { readonly request: NoteNumber };
 }
 
-/** `owner` has these slots since this config epoch. */
+/** The UPDATE packet, which says that `owner` has these slots since this config epoch. */
 export interface UpdatePacket extends BusPacket {
   readonly kind: 'update';
   readonly owner: number;
@@ -113,7 +114,7 @@ export interface UpdatePacket extends BusPacket {
   readonly aside: { readonly claim: NoteNumber };
 }
 
-/** A client has published a message at the sender. */
+/** The packet with a message that a client has published at the sender. */
 export interface PublishPacket extends BusPacket {
   readonly kind: 'publish' | 'publishShard';
   readonly channel: string;
@@ -135,19 +136,19 @@ export type BusMessage =
 export const HEADER_BYTES = 2256;
 export const GOSSIP_ENTRY_BYTES = 104;
 export const FAIL_BYTES = HEADER_BYTES + 40;
-/** Two lengths; the texts follow. */
+/** The size of a PUBLISH packet without its texts: the header and two lengths. */
 export const PUBLISH_BYTES = HEADER_BYTES + 8;
 export const UPDATE_BYTES = HEADER_BYTES + 8 + 40 + 2048;
 
 const EXTENSION_HEAD = 8;
 
-/** An extension is padded to a multiple of 8 bytes. */
+/** Returns the size of an extension with so many bytes of data, padded to a multiple of 8. */
 export const paddedBytes = (length: number): number => EXTENSION_HEAD + Math.ceil(length / 8) * 8;
 
-/** A text ends with a zero, and an empty one is not sent. */
+/** Returns the size of an extension with a text. A text ends with a zero, and an empty one is not sent. */
 const textBytes = (text: string): number => (text === '' ? 0 : paddedBytes(text.length + 1));
 
-/** What travels behind the gossip. */
+/** Returns the size of all extensions, which follow the gossip in a heartbeat. */
 export function extensionBytes({ hostname, shardId, profile }: Header, bans: readonly Ban[]): number {
   if (shardId === '') return textBytes(hostname);
   const texts =

@@ -6,7 +6,10 @@ import { traitsOf } from '../versions';
 import type { NodeState } from './cluster';
 import { contains, without } from './slots';
 
-/** C46, S2. Tells the subscribers of their shard channels. The newer servers also stop doubting the owners. */
+/**
+ * C46, S2. Tells the subscribers of shard channels whose slots have moved. The newer servers also stop
+ * doubting the owners.
+ */
 export function onSlotsMoved({ cluster, server }: NodeState, out: Outbox): void {
   const { todo } = cluster;
   if (todo.left === null) return;

@@ -110,7 +110,10 @@ function handleBus(node: NodeState, input: Input, out: Outbox): void {
   }
 }
 
-/** E12. Every packet shows cluster-replica-no-failover, so that the other replicas do not wait for this one. */
+/**
+ * E12. Copies cluster-replica-no-failover into this node's flags. Every packet shows it, so that the other
+ * replicas do not wait for this one.
+ */
 function showNoFailover({ cluster, server }: NodeState): void {
   const { table, id, todo } = cluster;
   const forbidden = server.parameters['cluster-replica-no-failover'];
@@ -119,7 +122,10 @@ function showNoFailover({ cluster, server }: NodeState): void {
   todo.state = todo.save = true;
 }
 
-/** G2. The first packet on a new link is a PING, or S15. a MEET. A wait for a PONG that has begun already goes on. */
+/**
+ * G2. Sends the first packet on a new link: a PING, or S15. a MEET. A wait for a PONG that has begun already
+ * goes on.
+ */
 function onConnected(node: NodeState, id: number, out: Outbox): void {
   const { table } = node.cluster;
   if (hasFlag(table, id, MEET)) return sendMeet(node, id, out);
@@ -128,7 +134,7 @@ function onConnected(node: NodeState, id: number, out: Outbox): void {
   if (before !== 0) restorePing(table, id, before);
 }
 
-/** The end of every turn does what packets have made necessary, each thing once. */
+/** Does the work that packets have left for the end of the turn, each thing once. */
 function beforeSleep(node: NodeState, out: Outbox): void {
   const { todo } = node.cluster;
   const { manual, state } = todo;

@@ -25,7 +25,7 @@ interface Heard {
   readonly cause: NoteNumber;
 }
 
-/** M9. The other end of an open slot has been replaced: the mark names its heir. */
+/** M9. Points the mark of an open slot at the node that has replaced its other end. */
 function redirect(
   cluster: ClusterState,
   how: How,
@@ -46,7 +46,7 @@ function close(cluster: ClusterState, how: How, slot: number, { by, cause }: Hea
   if (iAmMaster(cluster)) note(out, { type: 'slotClosed', slot, owner: out.ownerName(by), causes: [cause] });
 }
 
-/** M9. A master has claimed other slots than it had here. */
+/** M9. Redirects, closes or completes open slots after a master has claimed other slots than it had here. */
 export function reviewOpenSlots(cluster: ClusterState, heard: Heard, out: Outbox): void {
   const { table, id, migrating, importing } = cluster;
   const { by, slots, taken } = heard;
@@ -64,7 +64,7 @@ export function reviewOpenSlots(cluster: ClusterState, heard: Heard, out: Outbox
   }
 }
 
-/** M9. The source has let the slot go, so the target takes it, as SETSLOT NODE would. */
+/** M9. Takes an imported slot that its source has let go, as SETSLOT NODE would. */
 function finishImport(cluster: ClusterState, slot: number, { cause }: Heard, out: Outbox): void {
   const { id, importing } = cluster;
   const causes = [cause, importing.get(slot)?.why ?? NO_NOTE];
@@ -78,7 +78,7 @@ function finishImport(cluster: ClusterState, slot: number, { cause }: Heard, out
   cluster.todo.save = true;
 }
 
-/** M9. The marks that name a master which has handed over to its replica. */
+/** M9. Points the marks that name a former master at the replica that has taken over from it. */
 export function inheritOpenSlots(
   cluster: ClusterState,
   old: number,

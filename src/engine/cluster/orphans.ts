@@ -23,7 +23,10 @@ import { becomeReplicaOf } from './takeover';
 
 const DELAY_MS = 5000; // CLUSTER_SLAVE_MIGRATION_DELAY: a failover under way gives the master its replicas back by itself
 
-/** S25. A replica calls this at every cron. There is hardly ever anything to decide. */
+/**
+ * S25. Considers moving this replica to an orphaned master. Runs at every cron, and there is hardly ever
+ * anything to decide.
+ */
 export function stepReplicaMigration(node: NodeState, now: number, out: Outbox): void {
   const { cluster, server } = node;
   const { orphans, most, ours } = countReplicas(cluster);
@@ -31,7 +34,10 @@ export function stepReplicaMigration(node: NodeState, now: number, out: Outbox):
   if (server.parameters['cluster-allow-replica-migration']) considerMigration(node, most, now, out);
 }
 
-/** Counts again only if something has changed that the result depends on. */
+/**
+ * Counts orphaned masters and working replicas. The result is cached until something changes that it depends
+ * on.
+ */
 function countReplicas({ table, id: self }: ClusterState): ReplicaCount {
   if (table.replicaCount !== null) return table.replicaCount;
   const working = workingReplicas(table);
@@ -61,9 +67,10 @@ function workingReplicas(table: PeerTable): Int32Array {
 }
 
 /**
- * S25. A replica moves when 1) the cluster is up, 2) its master has more than cluster-migration-barrier replicas that are
- * not suspected, 3) a working master with slots has no working replica though it should have one, 4) this replica has the
- * smallest id among the replicas of all masters with the most, and 5) the master of 3) has had none for more than 5 s.
+ * S25. Moves this replica to an orphaned master when 1) the cluster is up, 2) its master has more than
+ * cluster-migration-barrier replicas that are not suspected, 3) a working master with slots has no working
+ * replica though it should have one, 4) this replica has the smallest id among the replicas of all masters
+ * with the most, and 5) the master of 3) has had none for more than 5 s.
  */
 function considerMigration(node: NodeState, most: number, now: number, out: Outbox): void {
   const { cluster, server } = node;

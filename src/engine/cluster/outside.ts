@@ -70,7 +70,10 @@ function open(
   links.set(socket, { connection, ip: from, isAwaited: false });
 }
 
-/** N15. A node connects to an address where no process of the run listens. The real server there accepts or refuses. */
+/**
+ * N15. Handles a node's connection to an address where no process of the run listens. The real server there
+ * accepts or refuses.
+ */
 function onSought(state: OutsideState, connection: ConnectionId, to: Address, out: Outbox): void {
   state.sought += 2;
   const socket = state.sought;
@@ -86,7 +89,7 @@ interface Said {
   readonly cause: NoteNumber;
 }
 
-/** N16. A real server has sent a packet to a node. */
+/** N16. Handles a packet that a real server has sent to a node. */
 function onSaid(state: OutsideState, { socket, link, packet, cause }: Said, out: Outbox): void {
   const names = namesOf(state, out);
   if (showsExtensions(packet)) link.hasExtensions = true;
@@ -99,7 +102,10 @@ function onSaid(state: OutsideState, { socket, link, packet, cause }: Said, out:
   onLost(state, socket, 'closed', out);
 }
 
-/** N16. A real server cannot be a node of this run, or a replica of itself. There is a limit to new names and strangers. */
+/**
+ * N16. Returns why a real server's packet is refused, or null. It cannot be a node of this run, or a replica
+ * of itself. There is a limit to new names and strangers.
+ */
 function wrongWith(
   state: OutsideState,
   { kind, header }: BusMessage,
@@ -145,5 +151,5 @@ function onLost({ links }: OutsideState, socket: number, how: 'refused' | 'close
   if (links.delete(socket)) note(out, { type: 'busClosed', socket, how });
 }
 
-/** This process is never killed: real servers end by themselves. */
+/** How the process `outside` handles its inputs. It is never killed: real servers end by themselves. */
 export const outsideBehaviour: Behaviour<OutsideState> = { handle, crash: (state) => state };

@@ -36,7 +36,10 @@ export function setOwner(
   table.replicaCount = null;
 }
 
-/** Nodes that make the same change to the same map share the result, so that a thousand nodes hold few maps. */
+/**
+ * Whether a known transfer is this very change. Nodes that make the same change to the same map share the
+ * result, so that a thousand nodes hold few maps.
+ */
 const isSame = (
   known: Transfer | null,
   before: Ownership,
@@ -44,7 +47,7 @@ const isSame = (
   owner: number,
 ): known is Transfer => known?.before === before && known.owner === owner && sameSlots(known.slots, slots);
 
-/** S1. A master that has become a replica owns no slots. */
+/** S1. Takes all slots from a master that has become a replica. */
 export function disown(cluster: ClusterState, owner: number, why: NoteNumber): void {
   if (cluster.table.slots[owner] !== 0) setOwner(cluster, slotsOf(cluster.ownership, owner), NOBODY, why);
 }

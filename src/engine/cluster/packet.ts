@@ -38,7 +38,10 @@ import { learnRole } from './learnRole';
 import { onMeetOfKnown, watchInbound } from './meetAgain';
 import { traitsOf } from '../versions';
 
-/** `tag` as links.ts sets it: > 0 on our own connection, < 0 on a peer's, 0 if we do not know yet whose connection it is. */
+/**
+ * Handles one packet of the bus. `tag` is as links.ts sets it: > 0 on our own connection, < 0 on a peer's, 0
+ * if we do not know yet whose connection it is.
+ */
 export function onPacket(
   node: NodeState,
   connection: ConnectionId,
@@ -79,8 +82,8 @@ export function onPacket(
 }
 
 /**
- * G1. The sender is the peer that the connection belongs to, whatever the
- * packet says. On a new connection the packet decides.
+ * G1. Returns the id of a packet's sender, or NOBODY. That is the peer that the connection belongs to,
+ * whatever the packet says. On a new connection the packet decides.
  */
 function senderOf(table: PeerTable, tag: number, header: Header): number {
   const bound = Math.abs(tag);
@@ -116,7 +119,10 @@ function onDirected(
 const isHeard = (server: NodeState['server'], { replicaOf }: Header): boolean =>
   replicaOf === NOBODY || !traitsOf(server).hearsOnlyMasters;
 
-/** G10. Epochs only grow. Ours becomes the greatest that any node shows. */
+/**
+ * G10. Learns the epochs and the offset in a header. Epochs only grow: ours becomes the greatest that any
+ * node shows.
+ */
 function learnEpochs(node: NodeState, sender: number, header: Header, out: Outbox): void {
   const { cluster, server } = node;
   const { table } = cluster;
@@ -130,8 +136,8 @@ function learnEpochs(node: NodeState, sender: number, header: Header, out: Outbo
 }
 
 /**
- * G10. 1) On our own connection, S17. a handshake ends, or a PONG proves that the peer is alive.
- * Then a heartbeat tells 2) S18. the peer's address, 3) its role, 4) its slots, 5) which of our
+ * G10. Handles a PING, PONG or MEET. 1) On our own connection, S17. a handshake ends, or a PONG proves that
+ * the peer is alive. Then it tells 2) S18. the peer's address, 3) its role, 4) its slots, 5) which of our
  * slots it does not know of, 6) equal epochs, 7) gossip, 8) its extensions.
  */
 function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: number, out: Outbox): void {
@@ -159,7 +165,7 @@ function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: n
   onExtensions(node, sender, message, out);
 }
 
-/** G3. Another node lives at this address. So we know no address of the node that we looked for. */
+/** G3. Marks a node NOADDR, because another node answers at its address. */
 function onStranger(node: NodeState, id: number, out: Outbox): void {
   const { cluster } = node;
   const { ip, cport } = peerAddress(cluster.table, id, out);
@@ -175,7 +181,10 @@ function copyFlag(table: PeerTable, id: number, flag: number, shown: number): vo
   else clearFlag(table, id, flag);
 }
 
-/** S2, S4. Acts only if the slots shown differ from those that the sender, or the master that it copies, has here. */
+/**
+ * S2, S4. Handles the slots in a header, if they differ from those that the sender, or the master that it
+ * copies, has here.
+ */
 function onSlotsShown(
   node: NodeState,
   sender: number,

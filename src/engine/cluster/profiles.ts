@@ -1,7 +1,7 @@
 // What a node of Redis 8.8 or Valkey 9.1 announces beside its address and host name. Most clusters announce nothing.
 // Source: SPEC S35; clusterProcessPingExtensions, clusterNodeIp. Boundary: who has heard of it is decided in packet.ts.
 
-/** Empty or 0: not announced. */
+/** What a node announces beside its address and host name. Empty or 0 means not announced. */
 export interface Profile {
   readonly immutable: true;
   readonly nodename: string;
@@ -10,7 +10,7 @@ export interface Profile {
   readonly zone: string;
 }
 
-/** By interned id; shared between nodes until one of them learns something else. */
+/** The profiles of nodes, by interned id. Nodes share the map until one of them learns something else. */
 export interface Profiles {
   readonly immutable: true;
   readonly of: ReadonlyMap<number, Profile>;
@@ -33,7 +33,7 @@ const isSame = (a: Profile, b: Profile): boolean =>
     a.clientPort === b.clientPort &&
     a.zone === b.zone);
 
-/** Returns whether something has changed. */
+/** Stores a node's profile, and returns whether it has changed. */
 export function setProfile(table: Profiled, id: number, profile: Profile): boolean {
   if (isSame(profileOf(table, id), profile)) return false;
   const of = new Map(table.profiles.of);

@@ -31,7 +31,7 @@ export function sendPublish(node: NodeState, published: Published, out: Outbox):
   });
 }
 
-/** C45. A known node has published a message. Our own subscribers get it, and it is not passed on. */
+/** C45. Delivers a message that another node has published to our own subscribers. It is not passed on. */
 export function onPublish({ server }: NodeState, packet: PublishPacket, out: Outbox): void {
   const { channel, message, kind, aside } = packet;
   deliver(server, { channel, message, sharded: kind === 'publishShard', cause: aside.cause }, out);

@@ -36,7 +36,7 @@ type Texts = Pick<Outbox, 'textOf'>;
 
 // ── CLUSTER NODES ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** As CLUSTER NODES prints them, in its order. */
+/** The words for a node's flags, as CLUSTER NODES prints them and in its order. */
 export const flagWords: readonly (readonly [number, string])[] = [
   [MYSELF, 'myself'],
   [MASTER, 'master'],
@@ -54,14 +54,14 @@ interface Listed {
   readonly server: Pick<ServerState, 'startTimeMs'>;
 }
 
-/** One line for each known node. */
+/** Returns the text of CLUSTER NODES: one line for each known node. */
 export function nodesText(node: Listed, texts: Texts): string {
   let text = '';
   eachNode(node.cluster.table, (id) => void (text += `${nodeLine(node, id, texts)}\n`));
   return text;
 }
 
-/** S13. What stands in nodes.conf. */
+/** S13. Returns the text of nodes.conf. */
 export function confText({ cluster: { conf }, server }: NodeState, texts: Texts): string {
   if (conf === null) return '';
   const lines: string[] = [];
@@ -73,7 +73,10 @@ export function confText({ cluster: { conf }, server }: NodeState, texts: Texts)
   return [...lines, `vars currentEpoch ${currentEpoch} lastVoteEpoch ${lastVoteEpoch}`, ''].join('\n');
 }
 
-/** S13. The newer servers write further fields behind the host name. */
+/**
+ * S13. Returns a node's address as nodes.conf has it. The newer servers write further fields after the host
+ * name.
+ */
 function savedAddress(table: Rows, id: number, texts: Texts): string {
   const address = texts.textOf(addressOf(table, id));
   const hostname = hostnameOf(table, id);
@@ -124,7 +127,10 @@ export function nodeLine(
   return fields.join(' ');
 }
 
-/** In the order of slots. A slot that is open both ways shows only where its keys go. */
+/**
+ * Returns the marks of open slots for CLUSTER NODES, in the order of slots. A slot that is open both ways
+ * shows only where its keys go.
+ */
 function openSlots({ migrating, importing }: Listed['cluster'], texts: Texts): string[] {
   const slots = new Set([...migrating.keys(), ...importing.keys()]);
   return [...slots]
@@ -162,7 +168,10 @@ export function infoText({ cluster, server }: NodeState): string {
   return lines.map((line) => `${line}\r\n`).join('');
 }
 
-/** Keys of slots that have moved are deleted at once here, so no trim is ever under way. */
+/**
+ * Returns the lines of CLUSTER INFO about slot migration. Keys of moved slots are deleted at once here, so no
+ * trim is ever under way.
+ */
 const migrationLines = (cluster: ClusterState): string[] =>
   [
     `active_tasks:${tasksOf(cluster).filter(({ phase }) => phase !== 'followed').length}`,
@@ -191,7 +200,7 @@ function failingLines({ table }: ClusterState): string[] {
 
 const LIGHT_HEADER_BYTES = 16;
 
-/** Valkey sends a published message with a short header. */
+/** Corrects the byte counts for Valkey, which sends a published message with a short header. */
 function lighter({ all, published }: ClusterState['bytesSent'], counts: Float64Array) {
   const packets = (['publish', 'publishshard'] as const).map(
     (type) => counts[messageTypes.indexOf(type)] ?? 0,
@@ -213,7 +222,10 @@ function byteLines(cluster: ClusterState): string[] {
   ];
 }
 
-/** Types that have not been seen are left out; the sum never is. */
+/**
+ * Returns the message counters of CLUSTER INFO for one direction. Types that have not been seen are left out;
+ * the sum never is.
+ */
 function messageLines(way: 'sent' | 'received', counts: Float64Array): string[] {
   const lines = messageTypes.map((type, i) => ({ type, count: counts[i] as number }));
   const sum = counts.reduce((total, count) => total + count, 0);

@@ -29,8 +29,8 @@ import { closeAllSlots } from './takeover';
 import { profileOf, setProfile } from './profiles';
 
 /**
- * S21. 1) A replica becomes an empty master, 2) all slots are closed and without an owner, 3) all other nodes are
- * forgotten, 4) hard: the node gets a new id, and all epochs are 0.
+ * S21. Resets a node. 1) A replica becomes an empty master, 2) all slots are closed and without an owner, 3)
+ * all other nodes are forgotten, 4) hard: the node gets a new id, and all epochs are 0.
  */
 export function resetNode(node: NodeState, how: 'soft' | 'hard', cause: NoteNumber, out: Outbox): void {
   const { cluster, server } = node;
@@ -47,7 +47,7 @@ export function resetNode(node: NodeState, how: 'soft' | 'hard', cause: NoteNumb
   cluster.todo.state = cluster.todo.save = true;
 }
 
-/** S21, S23. A replica leaves its master and drops its data. */
+/** S21, S23. Makes a replica leave its master and drop its data. */
 export function becomeEmptyMaster({ cluster, server }: NodeState, cause: NoteNumber, out: Outbox): void {
   markMaster(cluster, cluster.id);
   stopReplicating(server, cause, out);
@@ -55,7 +55,7 @@ export function becomeEmptyMaster({ cluster, server }: NodeState, cause: NoteNum
   if (traitsOf(server).resetLeavesShard) setShardId(cluster.table, [cluster.id], drawShardId(out));
 }
 
-/** S21. The node's own row goes on under a new id. */
+/** S21. Gives this node a new id, under which its own row goes on, and resets its current and vote epochs. */
 function becomeSomebodyElse(cluster: ClusterState, out: Outbox): void {
   const { table, id: old } = cluster;
   const id = out.intern(randomId(out));

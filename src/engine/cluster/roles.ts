@@ -23,7 +23,10 @@ export function follow(table: PeerTable, id: number, master: number): void {
   setFlag(table, master, MIGRATE_TO);
 }
 
-/** S24. When its last replica leaves, replicas may not move to a master. */
+/**
+ * S24. Detaches a replica from its master. When its last replica leaves, replicas may not move to that
+ * master.
+ */
 export function unfollow(table: PeerTable, id: number): void {
   const master = masterOf(table, id);
   if (master === NOBODY) return;
@@ -31,7 +34,7 @@ export function unfollow(table: PeerTable, id: number): void {
   if (replicasOf(table, master).length === 0) clearFlag(table, master, MIGRATE_TO);
 }
 
-/** A node turned out to be a master. S24. If it was a replica, other replicas may move to it. */
+/** Records that a node is a master. S24. If it was a replica, other replicas may move to it. */
 export function markMaster({ table, todo, id: self }: ClusterState, id: number): void {
   if (hasFlag(table, id, MASTER)) return;
   if (masterOf(table, id) !== NOBODY) {
@@ -43,7 +46,9 @@ export function markMaster({ table, todo, id: self }: ClusterState, id: number):
   todo.state = todo.save = true;
 }
 
-/** A node turned out to be a replica, of whom is said separately. The callers know whether that is saved. */
+/**
+ * Records that a node is a replica. Its master is set separately, and the callers know whether that is saved.
+ */
 export function markReplica({ table, todo }: ClusterState, id: number): void {
   clearFlag(table, id, MASTER | MIGRATE_TO);
   setFlag(table, id, REPLICA);
@@ -58,7 +63,7 @@ export function replicasOf(table: PeerTable, master: number): number[] {
   return found;
 }
 
-/** S12. In the order in which this node saw them come to their master. */
+/** S12. Returns a master's replicas, in the order in which this node saw them join it. */
 export const replicasInOrder = (table: PeerTable, master: number): number[] => [
   ...replicasOf(table, master).filter((id) => !table.followers.has(id)),
   ...[...table.followers].flatMap(([id, followed]) => (followed === master ? [id] : [])),

@@ -13,8 +13,9 @@ import { traitsOf } from '../versions';
 type Names = Pick<Outbox, 'now' | 'textOf' | 'ownerName'>;
 
 /**
- * S11. In this order: 1) the first key's slot has an owner, 2) every key is in that slot, 3) the cluster state allows
- * it, 4) M4. the slot is open at this end, 5) the owner is this node, or this node is a replica of it and the client may
+ * S11. Decides whether this node serves a command, redirects it or refuses it. It checks in this order: 1)
+ * the first key's slot has an owner, 2) every key is in that slot, 3) the cluster state allows it, 4) M4. the
+ * slot is open at this end, 5) the owner is this node, or this node is a replica of it and the client may
  * read there. Otherwise the client is sent to the owner.
  */
 export function route(node: NodeState, query: Query, names: Names): RouteVerdict {
@@ -33,7 +34,10 @@ export function route(node: NodeState, query: Query, names: Names): RouteVerdict
   );
 }
 
-/** S11. A cluster that is down serves no keys. Parameters may allow reads and shard channels. */
+/**
+ * S11. Refuses a command while the cluster is down, or returns null. Parameters may allow reads and shard
+ * channels.
+ */
 function whileDown({ cluster, server }: NodeState, query: Query): RouteVerdict | null {
   if (cluster.state === 'ok') return null;
   const { parameters } = server;
@@ -46,9 +50,9 @@ function whileDown({ cluster, server }: NodeState, query: Query): RouteVerdict |
 }
 
 /**
- * M4. MIGRATE works on the keys that are here. At the migrating end a command is served if all its keys are
- * still here, gets ASK if none is, and TRYAGAIN if some are. At the importing end it is served only after
- * ASKING, and with several keys only if all of them have come.
+ * M4. Routes a command for an open slot. MIGRATE works on the keys that are here. At the migrating end a
+ * command is served if all its keys are still here, gets ASK if none is, and TRYAGAIN if some are. At the
+ * importing end it is served only after ASKING, and with several keys only if all of them have come.
  */
 function whileOpen(node: NodeState, query: Query, slot: number, names: Names): RouteVerdict | null {
   const { cluster } = node;
@@ -82,7 +86,10 @@ function whenClosed(node: NodeState, query: Query, slot: number, names: Names): 
   return elsewhere(node, 'moved', slot, claimOf(cluster, owner), names);
 }
 
-/** M7. A blocked client waits for a write. So it may also wait at a node that imports the slot and is about to own it. */
+/**
+ * M7. Decides whether a blocked client may go on waiting here. It waits for a write, so it may also wait at a
+ * node that imports the slot and is about to own it.
+ */
 export function routeWaiting(node: NodeState, { key, readsOnly }: Waiting, names: Names): RouteVerdict {
   const { cluster } = node;
   const { ownership, why } = cluster;

@@ -18,7 +18,7 @@ import { profileOf } from './profiles';
 
 const DELAYED_ACK = milliseconds(40); // TCP_DELACK_MIN of Linux
 
-/** S12. All bytes of one direction, and those of published messages. */
+/** S12. Adds a packet's size to the counts of one direction: all bytes, and those of published messages. */
 export function countBytes(counts: ClusterState['bytesSent'], { kind, bytes }: BusMessage): void {
   counts.all += bytes;
   if (kind === 'publish' || kind === 'publishShard') counts.published += bytes;
@@ -53,7 +53,10 @@ export function sendTo(cluster: ClusterState, id: number, message: BusMessage, o
   cluster.unacknowledged = put(cluster.unacknowledged, id, sent);
 }
 
-/** G12. The peer has answered, or its kernel has sent the late acknowledgement. The packets that waited may go. */
+/**
+ * G12. Sends the packets that waited, once the peer has answered or its kernel has sent the late
+ * acknowledgement.
+ */
 export function onAcknowledged(cluster: ClusterState, id: number, out: Outbox): void {
   if (cluster.unacknowledged.size === 0) return;
   const before = cluster.unacknowledged.get(id);

@@ -13,7 +13,7 @@ import { NO_PROFILES } from './profiles';
 
 type Sharded = Pick<PeerTable, 'shardIds'>;
 
-/** 40 hex digits, or empty in a table of 7.0. */
+/** Returns a node's shard id: 40 hex digits, or empty in a table of 7.0. */
 export const shardIdOf = ({ shardIds: { of } }: Sharded, id: number): string =>
   of.size === 0 ? '' : (of.get(id) ?? '');
 
@@ -31,12 +31,15 @@ export function setShardId(table: Sharded, ids: readonly number[], shardId: stri
   table.shardIds = { immutable: true, of };
 }
 
-/** S29. Until a new peer tells its shard, it has a made-up one. A peer of 7.0 never tells. */
+/** S29. Gives a new peer a made-up shard id, until it tells its own. A peer of 7.0 never tells. */
 export function makeUpShardId({ table }: ClusterState, id: number, out: Outbox): void {
   if (table.shardIds.of.size > 0) setShardId(table, [id], drawShardId(out));
 }
 
-/** S29. At the start: masters without a shard id get a made-up one, and replicas their master's. 7.0 drops all. */
+/**
+ * S29. Fills in missing shard ids at the start: masters get a made-up one, and replicas their master's. 7.0
+ * drops all.
+ */
 export function completeShardIds({ cluster, server }: NodeState, out: Outbox): void {
   const { table } = cluster;
   if (!traitsOf(server).shardIds) {
@@ -61,7 +64,10 @@ export function completeShardIds({ cluster, server }: NodeState, out: Outbox): v
   cluster.todo.save = true;
 }
 
-/** S29. A master's word holds for its replicas too. A replica is believed only if it names the shard of its master. */
+/**
+ * S29. Learns the shard id that a node shows. A master's holds for its replicas too. A replica is believed
+ * only if it names the shard of its master.
+ */
 export function learnShardId({ table, todo }: ClusterState, id: number, shown: string): void {
   if (table.shardIds.of.size === 0) return;
   const master = masterOf(table, id);
@@ -72,5 +78,5 @@ export function learnShardId({ table, todo }: ClusterState, id: number, shown: s
   todo.save = true;
 }
 
-/** S29. A node that follows a master is in that master's shard. */
+/** S29. Puts a replica into its master's shard. */
 export const joinShard = (cluster: ClusterState, id: number): void => learnShardId(cluster, id, '');

@@ -21,7 +21,10 @@ type Texts = Pick<Outbox, 'textOf'>;
 
 // ── CLUSTER SLOTS ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** For each range its owner, and then those of its replicas that clients can use. */
+/**
+ * Returns the reply to CLUSTER SLOTS: for each range its owner, and then those of its replicas that clients
+ * can use.
+ */
 export function slotsReply(node: NodeState, texts: Texts): Reply {
   const { ownership } = node.cluster;
   const items: Reply[] = [];
@@ -36,7 +39,7 @@ export function slotsReply(node: NodeState, texts: Texts): Reply {
   return array(items);
 }
 
-/** S12. */
+/** S12. Returns a master's replicas in the order in which this version lists them. */
 function listedReplicas({ cluster, server }: NodeState, master: number, texts: Texts): number[] {
   const replicas = replicasInOrder(cluster.table, master);
   if (!traitsOf(server).sortsReplicas) return replicas;
@@ -65,7 +68,7 @@ function zoneOf(table: PeerTable, id: number): (readonly [Reply, Reply])[] {
   return zone === '' ? [] : [[bulk('availability-zone'), bulk(zone)]];
 }
 
-/** A replica that is FAIL or has no data yet is not shown to clients. */
+/** Whether a replica is shown to clients. One that is FAIL or has no data yet is not. */
 const isOfUse = (node: NodeState, id: number): boolean =>
   !hasFlag(node.cluster.table, id, FAIL) && offsetOf(node, id) !== 0;
 
@@ -74,7 +77,10 @@ const offsetOf = ({ cluster, server }: NodeState, id: number): number =>
 
 // ── CLUSTER SHARDS ─────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Every shard with its slots, even if it has none, and its nodes, even if they are down. */
+/**
+ * Returns the reply to CLUSTER SHARDS: every shard with its slots, even if it has none, and its nodes, even
+ * if they are down.
+ */
 export function shardsReply(node: NodeState, texts: Texts): Reply {
   const { ownership, table } = node.cluster;
   const { shardIds, printsShardIds } = traitsOf(node.server);
@@ -126,7 +132,10 @@ function memberReply(node: NodeState, id: number, texts: Texts): Reply {
 
 // ── CLUSTER LINKS and REPLICAS ─────────────────────────────────────────────────────────────────────────────────
 
-/** Both connections to every peer. Buffers are not simulated: they are shown as empty. */
+/**
+ * Returns the reply to CLUSTER LINKS: both connections to every peer. Buffers are not simulated, and are
+ * shown as empty.
+ */
 export function linksReply({ cluster: { table }, server }: NodeState, texts: Texts): Reply {
   const links: Reply[] = [];
   const add = (direction: 'to' | 'from', id: number, at: number): void =>

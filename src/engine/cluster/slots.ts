@@ -189,7 +189,7 @@ export function slotsWithOwner(
   return collector.set();
 }
 
-/** Computes once for each map. Maps are immutable, so no run can tell. */
+/** Caches a function's result for each map of owners. Maps are immutable, so no run can tell. */
 export function perMap<T>(compute: (ownership: Ownership) => T): (ownership: Ownership) => T {
   const known = new WeakMap<Ownership, T>();
   return (ownership) => {
@@ -198,10 +198,13 @@ export function perMap<T>(compute: (ownership: Ownership) => T): (ownership: Own
   };
 }
 
-/** Each owner once, and NOBODY if a slot has none. */
+/** Returns each owner in a map once, and NOBODY if a slot has none. */
 export const distinctOwners = perMap(({ owners }): readonly number[] => [...new Set(owners)]);
 
-/** The owner of each set that was found to be all its slots. A node's packets bring the same set again and again. */
+/**
+ * A cache of the sets that were found to be all slots of an owner. A node's packets bring the same set again
+ * and again.
+ */
 const confirmedIn = perMap(() => new WeakMap<SlotSet, number>());
 const FEW_BOUNDS = 32;
 

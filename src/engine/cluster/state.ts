@@ -38,11 +38,14 @@ export function updateState(node: NodeState, out: Outbox): void {
   } else if (cluster.state === 'fail' && mayReturn(node, now)) goUp(cluster, out);
 }
 
-/** S9. A restarted master first learns whether it was replaced. */
+/** S9. Whether a restarted master still waits to learn if it was replaced. */
 export const isStarting = (cluster: ClusterState, now: number): boolean =>
   iAmMaster(cluster) && cluster.state === 'fail' && now - (cluster.firstUpdateAt || now) < WRITABLE_DELAY_MS;
 
-/** S9, S10. It is down although it sees every slot covered and a majority: only a delay has to pass. */
+/**
+ * S9, S10. Whether a node is down only because a delay has to pass: it sees every slot covered, and a
+ * majority.
+ */
 export const isOnlyWaiting = ({ cluster }: NodeState): boolean =>
   cluster.state === 'fail' &&
   lackOfCover(cluster) === null &&
@@ -63,7 +66,10 @@ export function countVoters({ table }: ClusterState): {
   return { voters, reachable };
 }
 
-/** S7. A slot is not covered when it has no owner or its owner is FAIL; mere suspicion does not count. */
+/**
+ * S7. Returns the reason `uncovered` if a slot has no owner or its owner is FAIL, or else null. Mere
+ * suspicion does not count.
+ */
 function lackOfCover({ ownership, table, why }: ClusterState): Outlook | null {
   const owners = distinctOwners(ownership);
   const isLacking = (owner: number): boolean => owner === NOBODY || hasFlag(table, owner, FAIL);
@@ -74,14 +80,20 @@ function lackOfCover({ ownership, table, why }: ClusterState): Outlook | null {
   };
 }
 
-/** S8. Fewer than a majority of the masters with slots are in sight. The others may have a majority elsewhere. */
+/**
+ * S8. Returns the reason `minority` if no majority of the masters with slots is in sight, or else null. The
+ * others may have a majority elsewhere.
+ */
 function lackOfMajority(cluster: ClusterState, reachable: number): Outlook | null {
   const { why } = cluster;
   if (reachable >= quorum(cluster)) return null;
   return { why: 'minority', causes: [...why.pfail.values(), ...why.fail.values()] };
 }
 
-/** S10. A master that was with the minority waits about a node timeout, so that newer claims reach it before a write. */
+/**
+ * S10. Whether a node may serve again. A master that was with the minority waits about a node timeout, so
+ * that newer claims reach it before a write.
+ */
 function mayReturn({ cluster, server }: NodeState, now: number): boolean {
   const wait = Math.min(
     Math.max(server.parameters['cluster-node-timeout'], LEAST_REJOIN_DELAY_MS),

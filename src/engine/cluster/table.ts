@@ -24,19 +24,23 @@ export const MEET = 128;
 export const MIGRATE_TO = 256;
 export const NOFAILOVER = 512;
 export const FAILING = PFAIL | FAIL;
-/** … and two that never leave the node: the row is in use; its outbound link exists (connecting or open). */
+/** Two flags that never leave the node: the row is in use; its outbound link exists (connecting or open). */
 export const KNOWN = 1024;
 export const LINKED = 2048;
 export const WIRE_FLAGS = KNOWN - 1;
 
 /**
- * The facts of a row are what gossip tells and asks, so that it reads one number for each node: the flags in the low
- * bits, and the second of the latest pong above them. While gossip may not raise that (a ping is pending or failure
- * reports exist), CLOSED stands in its place. So one comparison with a gossiped second answers both questions.
+ * How many low bits of a row's facts are flags. The facts are what gossip tells and asks, in one number for
+ * each node: the flags, and above them the second of the latest pong. While gossip may not raise that (a ping
+ * is pending or failure reports exist), CLOSED takes its place. So one comparison with a gossiped second
+ * answers both questions.
  */
 export const FLAG_BITS = 12;
 const FLAGS = (1 << FLAG_BITS) - 1;
-/** Later than any pong of a run, which may last twelve days. */
+/**
+ * The pong second of a row whose pong gossip may not raise. It is later than any pong of a run, which may
+ * last twelve days.
+ */
 export const CLOSED = 0xf_ffff;
 
 /** Interned `ip:port@cport` by id; shared between nodes until one of them learns something else. */
@@ -45,7 +49,7 @@ export interface AddressBook {
   readonly of: Int32Array;
 }
 
-/** S29. By id; shared in the same way. See shardIds.ts. */
+/** S29. The shard id of each node, by id. It is shared like the address book. See shardIds.ts. */
 export interface ShardIds {
   readonly immutable: true;
   readonly of: ReadonlyMap<number, string>;
@@ -78,7 +82,7 @@ export interface FailureReports {
   readonly notes: NoteNumber[];
 }
 
-/** Since when, and the note that explains it, simulation only. */
+/** A handshake under way: when it began, and the note that explains it (simulation only). */
 interface Handshake {
   readonly since: number;
   readonly why: NoteNumber;
@@ -281,16 +285,22 @@ export function setAddress(table: PeerTable, id: number, address: number): void 
 
 type Pongs = Pick<PeerTable, 'facts' | 'pongAt'>;
 
-/** G7. Times travel in whole seconds. */
+/** G7. Rounds milliseconds down to whole seconds, in which times travel. */
 export const toSeconds = (ms: number): number => (ms / 1000) | 0;
 
 export const pongSecond = (facts: number): number => facts >>> FLAG_BITS;
 
-/** A second that is too late for the bits can only come from a real server. It becomes CLOSED, which nobody believes. */
+/**
+ * Packs a row's flags and pong second into one number. A second that is too late for the bits can only come
+ * from a real server. It becomes CLOSED, which no node believes.
+ */
 export const factsOf = (flags: number, second: number): number =>
   (Math.min(second, CLOSED) << FLAG_BITS) | flags;
 
-/** Half of all gossiped pongs are later than the known one. No processor can foresee which, so there is no branch. */
+/**
+ * Returns the facts with the later of two pong seconds. There is no branch: half of all gossiped pongs are
+ * later, and no processor can predict which.
+ */
 export function withLaterPong(facts: number, second: number): number {
   const rise = second - pongSecond(facts);
   return (facts + ((rise & ~(rise >> 31)) << FLAG_BITS)) | 0;
@@ -298,7 +308,10 @@ export function withLaterPong(facts: number, second: number): number {
 
 const isClosed = ({ facts }: Pongs, id: number): boolean => pongSecond(facts[id] as number) === CLOSED;
 
-/** Gossip raises only the second. So `pongAt` is an older pong, or the exact time of the same one. */
+/**
+ * Returns the time of a peer's latest pong, in ms. Gossip raises only the second, so `pongAt` is an older
+ * pong, or the exact time of the same one.
+ */
 export function pongReceived(table: Pongs, id: number): number {
   const at = table.pongAt[id] as number;
   return isClosed(table, id) ? at : Math.max(at, pongSecond(table.facts[id] as number) * 1000);
@@ -309,13 +322,13 @@ export function setPong(table: Pongs, id: number, at: number): void {
   if (!isClosed(table, id)) table.facts[id] = factsOf(flagsOf(table, id), toSeconds(at));
 }
 
-/** From here on gossip may not raise the pong time. */
+/** Keeps gossip from raising a peer's pong time. */
 export function closePong(table: Pongs, id: number): void {
   table.pongAt[id] = pongReceived(table, id);
   table.facts[id] = factsOf(flagsOf(table, id), CLOSED);
 }
 
-/** Gossip may raise the pong time again, unless one of the two reasons against it still holds. */
+/** Lets gossip raise a peer's pong time again, unless a ping is pending or failure reports exist. */
 export function openPong(table: PeerTable, id: number): void {
   if (table.pingSent[id] === 0 && !table.reports.has(id)) table.facts[id] = openFacts(table, id);
 }
@@ -330,7 +343,7 @@ export function startPing(table: PeerTable, id: number, now: number): void {
   closePong(table, id);
 }
 
-/** The wait for a PONG began earlier: sets its beginning back. */
+/** Sets the time of a pending ping, for a wait that began earlier. */
 export function restorePing(table: PeerTable, id: number, since: number): void {
   table.pingSent[id] = since;
 }
@@ -376,12 +389,15 @@ function visitBlock(table: PeerTable, block: number, before: number, visit: (id:
   return oldest;
 }
 
-/** A link is new: its row may be due at once. */
+/** Resets the oldest pong of a row's block, because a row with a new link may be due for a ping at once. */
 export function forgetOldestPong(table: PeerTable, id: number): void {
   table.oldestPong[id >> BLOCK_BITS] = 0;
 }
 
-/** Two for each other node, whether there are any: getClusterConnectionsCount. */
+/**
+ * Counts bus connections as getClusterConnectionsCount does: two for each other node, whether they exist or
+ * not.
+ */
 export const busConnections = ({ members }: PeerTable): number => 2 * (members.ids.length - 1);
 
 // ── Growing ────────────────────────────────────────────────────────────────────────────────────────────────────

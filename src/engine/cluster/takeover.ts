@@ -22,8 +22,8 @@ import { traitsOf } from '../versions';
 import { verifyData } from './verify';
 
 /**
- * E8. The winner 1) takes the election's epoch as its config epoch, 2) becomes a master with a history of its own, 3)
- * gets its master's slots, and 4) tells all nodes at once.
+ * E8. Promotes the winner of an election. It 1) takes the election's epoch as its config epoch, 2) becomes a
+ * master with a history of its own, 3) gets its master's slots, and 4) tells all nodes at once.
  */
 export function replaceMaster(node: NodeState, { epoch, votes }: Election, out: Outbox): void {
   const { table, id } = node.cluster;
@@ -32,7 +32,10 @@ export function replaceMaster(node: NodeState, { epoch, votes }: Election, out: 
   takeOver(node, causes, out);
 }
 
-/** E8. Does 2) to 4). The node has its config epoch already. */
+/**
+ * E8. Makes this replica a master with its old master's slots, and tells all nodes. It has its config epoch
+ * already.
+ */
 export function takeOver(node: NodeState, causes: readonly NoteNumber[], out: Outbox): void {
   const { cluster, server } = node;
   const { table, id } = cluster;
@@ -52,8 +55,10 @@ export function takeOver(node: NodeState, causes: readonly NoteNumber[], out: Ou
   endElection(node);
 }
 
-/** S6. A master that has lost its last slot copies the new owner. A replica follows the slots of its shard.
- * `closes`: its open slots are closed even if it stays in its shard. */
+/**
+ * S6. Makes this node a replica of the master that has taken its shard's last slot.
+ * `closes`: its open slots are closed even if it stays in its shard.
+ */
 export function yieldTo(
   node: NodeState,
   master: number,

@@ -48,7 +48,10 @@ interface Lost {
   readonly mine: SlotSet;
 }
 
-/** S2. A master claims other slots than it has here. If it takes the slots of our shard, this node may follow it. */
+/**
+ * S2. Handles a master's claim to other slots than it has here. If it takes the slots of our shard, this node
+ * may follow it.
+ */
 export function onClaim(node: NodeState, claim: Claim, out: Outbox): void {
   const { cluster } = node;
   if (claim.by === cluster.id) return;
@@ -66,8 +69,9 @@ export function onClaim(node: NodeState, claim: Claim, out: Outbox): void {
 }
 
 /**
- * S2. The claimer gets a slot if it has no owner, if its owner has stopped claiming it, or if its owner has a smaller
- * config epoch. M3. A slot that we import stays as it is: a person closes it. Not so M9. on Valkey.
+ * S2. Returns the slots that a claim wins: those without an owner, those that their owner has stopped
+ * claiming, and those of an owner with a smaller config epoch. M3. A slot that we import stays as it is: a
+ * person closes it. Not so M9. on Valkey.
  */
 function believable({ cluster, server }: NodeState, claim: Claim): SlotSet {
   const { ownership, table, unclaimed, importing } = cluster;
@@ -95,8 +99,10 @@ function adopt(cluster: ClusterState, claim: Claim, taken: SlotSet, out: Outbox)
 }
 
 /**
- * S6. 1) If this node (or the master that it copies) has lost its last slot to the claimer, it copies the claimer. Without
- * cluster-allow-replica-migration it does so only if the claimer has nothing but those slots.
+ * S6. Follows a new master or deletes keys after a claim, as Redis does.
+ * 1) If this node (or the master that it copies) has lost its last slot to the claimer, it copies the
+ * claimer. Without cluster-allow-replica-migration it does so only if the claimer has nothing but those
+ * slots.
  * 2) A replica never copies a replica: it follows its master to the master's master.
  * 3) A master that keeps other slots deletes the keys of those it lost.
  */
@@ -119,8 +125,9 @@ function followSlots(
 }
 
 /**
- * S6. On Valkey the shard id decides: a node follows the heir of its shard, even one without slots. It follows another
- * shard's master only with cluster-allow-replica-migration.
+ * S6. Follows a new master or deletes keys after a claim, as Valkey does. A node follows the successor in its
+ * own shard, even one without slots. It follows another shard's master only with
+ * cluster-allow-replica-migration.
  */
 function followShard(node: NodeState, claim: Claim, lost: Lost, cause: NoteNumber, out: Outbox): void {
   const { cluster, server } = node;
@@ -136,7 +143,10 @@ function followShard(node: NodeState, claim: Claim, lost: Lost, cause: NoteNumbe
 
 // ── UPDATE ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** S4. The sender claims slots that belong to an owner with a greater config epoch. It is told of the first such owner. */
+/**
+ * S4. Sends an UPDATE if the sender claims slots of an owner with a greater config epoch. It names the first
+ * such owner.
+ */
 export function answerStaleClaim(node: NodeState, header: Header, out: Outbox): void {
   const { ownership, table, unclaimed } = node.cluster;
   let better = NOBODY;
@@ -147,7 +157,10 @@ export function answerStaleClaim(node: NodeState, header: Header, out: Outbox): 
   if (better !== NOBODY) sendUpdate(node, header.sender, better, out);
 }
 
-/** S4. Slots that the owner has stopped claiming are left out. The receiver must not be told that the owner has them. */
+/**
+ * S4. Sends an UPDATE with an owner's slots. Those that it has stopped claiming are left out: the receiver
+ * must not be told that it has them.
+ */
 function sendUpdate(node: NodeState, to: number, owner: number, out: Outbox): void {
   const { cluster } = node;
   const configEpoch = cluster.table.configEpoch[owner] as number;
@@ -174,8 +187,8 @@ function sendUpdate(node: NodeState, to: number, owner: number, out: Outbox): vo
 }
 
 /**
- * S5. An UPDATE is believed if the owner is known and the config epoch is
- * greater than its known one. The owner is a master then.
+ * S5. Handles an UPDATE. It is believed if the owner is known and the config epoch is greater than its known
+ * one. The owner is a master then.
  */
 export function onUpdate(node: NodeState, packet: UpdatePacket, out: Outbox): void {
   const { cluster } = node;

@@ -10,8 +10,9 @@ import { NOBODY, eachRange, ownerOf, slotsText, slotsWhere } from './slots';
 import { traitsOf } from '../versions';
 
 /**
- * S26. If there are keys of a slot that this node neither owns nor imports, it
- * takes a slot without an owner and imports any other. The newer servers delete the keys of those instead.
+ * S26. Checks a master's keys against its slots. If there are keys of a slot that it neither owns nor
+ * imports, it takes a slot without an owner and imports any other. The newer servers delete the keys of those
+ * instead.
  */
 export function verifyData({ cluster, server }: NodeState, out: Outbox): void {
   if (!iAmMaster(cluster) || keyCount(server) === 0) return;

@@ -17,7 +17,9 @@ import { answerStaleClaim } from './update';
 export const votePause = ({ server }: NodeState): number =>
   traitsOf(server).votePause * server.parameters['cluster-node-timeout'];
 
-/** A replica asks for a vote. The packet's header has already raised our currentEpoch. */
+/**
+ * Grants or refuses a replica's request for a vote. The packet's header has already raised our currentEpoch.
+ */
 export function onAuthRequest(node: NodeState, sender: number, request: AuthRequest, out: Outbox): void {
   const { cluster } = node;
   const refusal = whyNotVote(node, sender, request, out);
@@ -36,11 +38,12 @@ export function onAuthRequest(node: NodeState, sender: number, request: AuthRequ
 }
 
 /**
- * E6. A master grants its vote when
- * 1) it has slots itself, because only such masters count for the majority, and on Valkey it has not just started,
+ * E6. Returns why this master refuses its vote, or null. It grants it when
+ * 1) it has slots itself, as only such masters count for the majority, and on Valkey it has not just started,
  * 2) the request is not older than its own currentEpoch,
  * 3) it has not voted in this epoch,
- * 4) the requester is a replica with a known master, 5) that master is FAIL here, unless the request is forced,
+ * 4) the requester is a replica with a known master,
+ * 5) that master is FAIL here, unless the request is forced,
  * 6) it has not voted about that master for two node timeouts (Valkey has no such pause),
  * 7) no claimed slot belongs to an owner with a greater config epoch than the request's.
  */

@@ -102,7 +102,7 @@ export const calledAt = (table: Connections, id: number, end: End): number =>
 export const endOf = (table: Connections, connection: number, process: number): End =>
   connection < ACCEPTED && processAt(table, connection, CLIENT) === process ? CLIENT : SERVER;
 
-/** N17. Its client means the other port of that process. */
+/** N17. Whether a connection's client means the other port of that process. */
 export const isAstray = (table: Connections, id: number): boolean => (stateOf(table, id) & ASTRAY) !== 0;
 
 export function markAstray(table: Connections, id: number): void {
@@ -125,17 +125,20 @@ export function setLastArrival({ cells }: Connections, id: number, end: End, arr
   cells[at + 1] = arrivesAt; // the low 32 bits
 }
 
-/** N19. Its server has moved away before it accepted, and nobody is left at the address that the client asked for. */
+/**
+ * N19. Records that a connection's server has moved away before it accepted, so no process is left at that
+ * address.
+ */
 export function loseServer(table: Connections, id: number): void {
   table.cells[id * CELLS + ENDS] = processAt(table, id, CLIENT) | (NO_PROCESS << 16);
 }
 
-/** The client's connect has succeeded. */
+/** Records that the client's connect has succeeded. */
 export function markOpen(table: Connections, id: number): void {
   table.cells[id * CELLS + STATE] = (stateOf(table, id) & ~STATUS_BITS) | OPEN;
 }
 
-/** The server's kernel has accepted the connection, so neither end counts as gone. */
+/** Records that the server's kernel has accepted the connection, so neither end counts as gone. */
 export function markAccepted(table: Connections, id: number): void {
   table.cells[id * CELLS + STATE] = stateOf(table, id) & ~BOTH_GONE;
 }
@@ -150,12 +153,17 @@ export function letGo(table: Connections, id: number, end: End): void {
   freeIfUnused(table, id);
 }
 
-/** One more queued event or input names the connection. Its number is not used again before that is handled. */
+/**
+ * Counts one more queued event or input that names the connection. Its number is not used again before that
+ * is handled.
+ */
 export function expect(table: Connections, id: number): void {
   table.cells[id * CELLS + STATE] = stateOf(table, id) + PENDING;
 }
 
-/** An event or input that named the connection has been handled. */
+/**
+ * Counts an event or input that named the connection as handled, and frees the connection if it is unused.
+ */
 export function settle(table: Connections, id: number): void {
   table.cells[id * CELLS + STATE] = stateOf(table, id) - PENDING;
   freeIfUnused(table, id);

@@ -30,7 +30,10 @@ function copyMap(source: ReadonlyMap<unknown, unknown>, buffers: Buffers): Map<u
   return target;
 }
 
-/** An array that begins later than its buffer shares the buffer with others. Their copies share the copied buffer. */
+/**
+ * Copies a typed array. One that begins later than its buffer shares the buffer with others, and their copies
+ * share the copied buffer.
+ */
 function copyView(source: Uint8Array, buffers: Buffers): Uint8Array {
   if (source.byteOffset === 0) return source.slice();
   let buffer = buffers.get(source.buffer);

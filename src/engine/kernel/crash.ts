@@ -8,7 +8,10 @@ import type { RunState } from './state';
 import type { Instant } from './time';
 import { EVERYBODY } from './turns';
 
-/** N4, N9. The behaviour says what survives. Everything under way to the process is void. A loss of power closes nothing. */
+/**
+ * N4, N9. Ends a process. Its behaviour says what survives, and everything under way to it is void. A loss of
+ * power closes nothing.
+ */
 export function crash(run: RunState, index: number, behaviour: Behaviour<unknown>, how: Ending): void {
   const process = processAtIndex(run, index);
   if (how === 'machine') run.paths.dark.add(index);
@@ -23,7 +26,7 @@ export function crash(run: RunState, index: number, behaviour: Behaviour<unknown
   process.state = behaviour.crash(process.state, run.now as Instant, how);
 }
 
-/** D13. Its disk is empty at the next start. */
+/** D13. Empties the disk of a process that has ended. */
 export function wipe(run: RunState, index: number, behaviour: Behaviour<unknown>): void {
   const process = processAtIndex(run, index);
   const { addresses, state } = process;
@@ -35,7 +38,10 @@ export function wipe(run: RunState, index: number, behaviour: Behaviour<unknown>
   });
 }
 
-/** N9. The power is back. Messages that were held back travel again, and peers learn that their connections are gone. */
+/**
+ * N9. Gives a machine its power back. Messages that were held back travel again, and peers learn that their
+ * connections are gone.
+ */
 export function powerUp(run: RunState, index: number): void {
   if (run.paths.dark.delete(index)) network.resumeHeld(run);
 }

@@ -84,7 +84,7 @@ export function dispatch(at: Dispatcher, event: QueuedEvent): void {
   settle(run.connections, a);
 }
 
-/** `over` is the connection that the input ends, if it ends one. */
+/** Has a process handle one input. `over` is the connection that the input ends, if it ends one. */
 function handle(at: Dispatcher, index: number, input: Input, over = NONE): void {
   const { run } = at.held;
   const process = processAtIndex(run, index);
@@ -103,7 +103,7 @@ function handle(at: Dispatcher, index: number, input: Input, over = NONE): void 
   at.watch.handled?.(index as ProcessIndex, input);
 }
 
-/** N8: the process is gone when its work is done. Until then it handles nothing. */
+/** N8. Ends a process that has asked to exit, once its work is done. Until then it handles nothing. */
 function exit(at: Dispatcher, index: number): void {
   const { run } = at.held;
   const process = processAtIndex(run, index);
@@ -119,7 +119,10 @@ function end(at: Dispatcher, index: number, life: number): void {
   if (present === life) crash(run, index, behaviourOf(at, index), 'process');
 }
 
-/** N5, N7: a process that is frozen or busy handles nothing; its kernel keeps the input. */
+/**
+ * N5, N7. Hands an input to a process. One that is frozen or busy handles nothing; its kernel keeps the
+ * input.
+ */
 export function give(at: Dispatcher, index: number, input: Input, over = NONE): void {
   const { run } = at.held;
   const process = processAtIndex(run, index);
@@ -131,7 +134,7 @@ export function give(at: Dispatcher, index: number, input: Input, over = NONE): 
 const isAttendedTo = (process: ProcessRecord, input: Input): boolean =>
   'connection' in input && input.connection === process.attending && process.status === 'up';
 
-/** N5, N7: the next waiting input gets its turn. */
+/** N5, N7. Gives the next waiting input of a process its turn. */
 function wake(at: Dispatcher, index: number, life: number): void {
   const { run } = at.held;
   const process = processAtIndex(run, index);
@@ -144,7 +147,7 @@ function wake(at: Dispatcher, index: number, life: number): void {
   wakeWhenFree(run, index);
 }
 
-/** An input that waited is void if the process has freed its connection meanwhile. */
+/** Handles an input that has waited. It is void if the process has freed its connection meanwhile. */
 function handleLate(at: Dispatcher, index: number, input: Input): void {
   const { connections } = at.held.run;
   if (!('connection' in input)) return handle(at, index, input);
@@ -195,7 +198,7 @@ function deliver(at: Dispatcher, connection: number, from: End, message: Message
   });
 }
 
-/** N17. */
+/** N17. Handles a message that has reached the wrong kind of port. Only a client port closes the connection. */
 function misunderstand(run: RunState, connection: number): void {
   const index = processAt(run.connections, connection, SERVER);
   if (portOf(run.connections, connection) === 'client' && processAtIndex(run, index).status === 'up')

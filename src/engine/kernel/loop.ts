@@ -63,7 +63,9 @@ export function createLoop(held: Held, behaviours: Behaviours, watch: Watch): Lo
   };
 }
 
-/** N5. Everything that was buffered comes first, then each overdue timer once. */
+/**
+ * N5. Lets a frozen process go on. Everything that was buffered comes first, then each overdue timer once.
+ */
 function thaw(run: RunState, index: number): void {
   processAtIndex(run, index).status = 'up';
   wakeWhenFree(run, index);

@@ -13,7 +13,9 @@ export function holderOf(run: RunState, index: number, address: Address): Proces
   return process === null || process.status === 'dead' ? null : process;
 }
 
-/** N19. From here on, the process has these addresses and listens on these ports. Returns whether that is somewhere else. */
+/**
+ * N19. Gives a process these addresses and listening ports. Returns whether they differ from the old ones.
+ */
 export function moveTo(
   run: RunState,
   index: number,
@@ -32,7 +34,7 @@ export function moveTo(
   return isElsewhere;
 }
 
-/** Whoever is still connecting asks at the old address, and is refused there. */
+/** Refuses the connects to a process's old address that are still under way. */
 function refuseConnects(run: RunState, index: number): void {
   const { connections } = run;
   for (let id = 0; id < connections.count; id++) {

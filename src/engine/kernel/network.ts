@@ -63,7 +63,10 @@ function queue(
   push(run.queue, at, kind, connection, b, payload);
 }
 
-/** N1, N2: latency and jitter, then 200 ms, 400 ms … for each time the segment is lost; never before the segment ahead of it. */
+/**
+ * N1, N2. Draws the arrival time of a segment: latency and jitter, then 200 ms, 400 ms … for each time it is
+ * lost; never before the segment ahead of it.
+ */
 function arrival(run: RunState, connection: number, end: End): number {
   const table = run.connections;
   const from = processAt(table, connection, end);
@@ -120,8 +123,8 @@ export function alreadyOpen(
 }
 
 /**
- * N3: a connect into a cut, in either direction, stays connecting. It is
- * tried again on its own schedule after the cut heals.
+ * N3. Sends the SYN of a connect. A connect into a cut, in either direction, stays connecting, and is tried
+ * again on its own schedule after the cut heals.
  */
 function sendSyn(run: RunState, connection: number): void {
   const server = processAt(run.connections, connection, SERVER);
@@ -149,7 +152,7 @@ export function answerSyn(run: RunState, connection: number): boolean {
 const sendSynAnswer = (run: RunState, connection: number, accepts: boolean): void =>
   queue(run, arrival(run, connection, SERVER), SYN_ANSWER, connection, accepts ? 1 : 0, null);
 
-/** N15. The real server outside has accepted or refused the connection. */
+/** N15. Completes a connect that the real server outside has accepted or refused. */
 export function answerOutside(run: RunState, connection: number, accepts: boolean): void {
   const table = run.connections;
   if (hasLetGo(table, connection, SERVER)) return;
@@ -157,7 +160,7 @@ export function answerOutside(run: RunState, connection: number, accepts: boolea
   if (!accepts) letGo(table, connection, SERVER);
 }
 
-/** The client's connect has succeeded: messages that it sent meanwhile go out. */
+/** Opens a connection whose connect has succeeded. The messages that the client sent meanwhile go out. */
 export function open(run: RunState, connection: number, onSend: OnSend | null): void {
   markOpen(run.connections, connection);
   const waiting = run.connections.waiting.get(connection);
@@ -212,7 +215,10 @@ interface Segment {
   readonly message: Message;
 }
 
-/** N12. The copy travels with a delay of its own, and the receiver's TCP discards it. An observer sees it, no process does. */
+/**
+ * N12. Sends a copy of a segment, with a delay of its own. The receiver's TCP discards it: an observer sees
+ * it, no process does.
+ */
 function duplicate(run: RunState, { from, to, message }: Segment, onSend: OnSend | null): void {
   const path = pathBetween(run.paths, from, to);
   if (path.duplicate === 0) return;
@@ -224,8 +230,9 @@ function duplicate(run: RunState, { from, to, message }: Segment, onSend: OnSend
 }
 
 /**
- * N3: a segment that would arrive while the path is cut is swallowed, and waits to be sent again. N1: if other segments of
- * its direction already wait, it was sent after some of them and before the rest, and takes its place among them.
+ * N3. Holds back a segment that would arrive while the path is cut, to be sent again. N1: if other segments
+ * of its direction already wait, it was sent after some of them and before the rest, and takes its place
+ * among them.
  */
 export function swallowOnArrival(
   run: RunState,
@@ -261,7 +268,7 @@ export function close(run: RunState, process: number, called: number): void {
   letGo(table, connection, end);
 }
 
-/** After a heal: everything held on a path that is open again is due at its next retransmission. */
+/** Schedules the next retransmission of everything that is held on a path which is open again. */
 export function resumeHeld(run: RunState): void {
   const table = run.connections;
   for (const [key, rest] of table.held) {

@@ -3,7 +3,7 @@
 import type { Duration } from './time';
 import type { NoteBody } from './process';
 
-/** `by` says who did it if it was not a person. */
+/** The note of an action. `by` says who did it if it was not a person. */
 export interface Done extends NoteBody {
   readonly by?: 'chaos' | 'operator';
 }

@@ -85,7 +85,7 @@ function setTimer(run: RunState, index: number, timer: string, key: number, at: 
   push(run.queue, Math.max(at, run.now), network.TIMER, index, process.life, setting);
 }
 
-/** Also cancels a timer that is overdue because its process had no time for it. */
+/** Cancels a timer, also one that is overdue because its process had no time for it. */
 function cancelTimer(run: RunState, index: number, timer: string, key: number): void {
   const process = processAtIndex(run, index);
   disarm(process.timers, timer, key);

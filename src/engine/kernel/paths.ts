@@ -53,7 +53,7 @@ export const isCut = (paths: Paths, from: number, to: number): boolean =>
   (paths.cuts.size > 0 && paths.cuts.has(pair(from, to))) ||
   (paths.dark.size > 0 && (paths.dark.has(from) || paths.dark.has(to)));
 
-/** Unlike a machine without power, this can be healed. */
+/** Whether a path is cut. A machine without power does not count, since a heal does not bring it back. */
 export const hasCut = ({ cuts }: Paths, from: number, to: number): boolean => cuts.has(pair(from, to));
 
 export const mayDuplicate = ({ special, usual }: Paths): boolean => special.size > 0 || usual.duplicate > 0;
@@ -79,7 +79,7 @@ export function copyCuts({ cuts }: Paths, model: number, copy: number, count: nu
   }
 }
 
-/** Returns whether the path had been cut. */
+/** Heals a path, and returns whether it had been cut. */
 export const healPath = (paths: Paths, from: number, to: number): boolean =>
   paths.cuts.delete(pair(from, to));
 

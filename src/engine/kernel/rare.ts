@@ -3,9 +3,9 @@
 
 const EMPTY: ReadonlyMap<unknown, never> = new Map<unknown, never>();
 
-/** To be read, and to be changed only with `put` and `delete`. */
+/** Returns the shared empty map. Change it only with `put` and `delete`. */
 export const noEntries = <K, V>(): Map<K, V> => EMPTY as unknown as Map<K, V>;
 
-/** Returns the map that has the entry. */
+/** Sets an entry, and returns the map that has it: a new one in place of the shared empty map. */
 export const put = <K, V>(map: Map<K, V>, key: K, value: V): Map<K, V> =>
   ((map as unknown) === EMPTY ? new Map<K, V>() : map).set(key, value);

@@ -23,7 +23,7 @@ export function disarm(armed: Timer[], timer: string, key: number): void {
   }
 }
 
-/** A setting is due. False if it is void. */
+/** Removes a timer that is due. Returns false if this setting of it is void. */
 export function expire(armed: Timer[], { stamp }: Timer): boolean {
   for (let i = 0; i < armed.length; i++) {
     if ((armed[i] as Timer).stamp !== stamp) continue;
@@ -33,7 +33,7 @@ export function expire(armed: Timer[], { stamp }: Timer): boolean {
   return false;
 }
 
-/** The order of the list does not matter. */
+/** Removes a timer from the list, whose order does not matter. */
 function takeOut(armed: Timer[], at: number): void {
   const last = armed.pop() as Timer;
   if (at < armed.length) armed[at] = last;

@@ -7,27 +7,30 @@ import { push } from './queue';
 import { processAtIndex } from './state';
 import type { ProcessRecord, ReceiveBuffer, RunState } from './state';
 
-/** The process attends to all connections alike. */
+/** The value of `attending` while a process attends to all connections alike. */
 export const EVERYBODY = -1;
 
 /** The time limit of a process that attends to one connection. This timer fires meanwhile, all others wait. */
 export const ATTENTION = 'attention';
 
-/** N5, N7: the process is frozen, busy or attends to one connection, or earlier input waits. */
+/**
+ * N5, N7. Whether new input has to wait: the process is frozen, busy or attends to one connection, or earlier
+ * input waits.
+ */
 export const isOccupied = (run: RunState, process: ProcessRecord): boolean =>
   process.status === 'frozen' ||
   process.waking ||
   process.attending !== EVERYBODY ||
   run.now < process.busyUntil;
 
-/** An input that has to wait; its connection's number stays taken until its turn. */
+/** Keeps an input that has to wait. Its connection's number stays taken until its turn. */
 export function holdInput(run: RunState, index: number, input: Input): void {
   enqueue(processAtIndex(run, index), input);
   if ('connection' in input) expect(run.connections, rowOf(input.connection));
   wakeWhenFree(run, index);
 }
 
-/** N5: later input stands directly behind the unread input of its connection. */
+/** N5. Adds an input to the backlog, directly after the unread input of its connection. */
 function enqueue({ backlog, buffers }: ProcessRecord, input: Input): void {
   const connection = 'connection' in input ? input.connection : null;
   let place = backlog.length;
@@ -50,8 +53,8 @@ export function holdTimer(run: RunState, index: number, timer: string, key: numb
 }
 
 /**
- * Waiting input gets its turn as soon as the process is free. A process that
- * is frozen or attends to one connection is woken later.
+ * Schedules a process's waiting input for when it is free. A process that is frozen or attends to one
+ * connection is woken later.
  */
 export function wakeWhenFree(run: RunState, index: number): void {
   const process = processAtIndex(run, index);
@@ -61,7 +64,10 @@ export function wakeWhenFree(run: RunState, index: number): void {
   push(run.queue, Math.max(run.now, process.busyUntil), WAKE, index, process.life, null);
 }
 
-/** N5: first the input that was read when the round began, then each overdue timer once, then the next round. */
+/**
+ * N5. Returns the next input to handle, or null: first the input that was read when the round began, then
+ * each overdue timer once, then the next round.
+ */
 export function nextInTurn(process: ProcessRecord, behaviour: Behaviour<unknown>): Input | null {
   const { overdue } = process;
   if (process.round === 0 && process.timersDue > 0) {

@@ -4,7 +4,10 @@ import type { Behaviour, Input, Message, NoteBody, NoteNumber, ProcessIndex } fr
 import type { RunState } from './state';
 import type { Instant } from './time';
 
-/** `note` is called for every note, in order. The note already has its number. */
+/**
+ * The callbacks through which the loop tells its observers. `note` is called for every note, in order, and
+ * the note already has its number.
+ */
 export interface Watch {
   note: ((n: NoteNumber, at: Instant, process: string, body: NoteBody) => void) | null;
   sent: OnSend | null;
@@ -20,7 +23,7 @@ export interface Watch {
 
 export type Behaviours = Readonly<Record<string, Behaviour<unknown>>>;
 
-/** `run` may be replaced by a restored state between two steps. */
+/** A holder of the run's state. `run` may be replaced by a restored state between two steps. */
 export interface Held {
   run: RunState;
 }

@@ -89,7 +89,7 @@ export const fieldKinds = {
 export type FieldName = keyof typeof fieldKinds;
 export type FieldValue<Name extends FieldName = FieldName> = Values[(typeof fieldKinds)[Name]];
 
-/** Returns null if the text is no value of that kind. */
+/** Parses the text of a field. Returns null if it is no value of that kind. */
 export function readField(kind: FieldKind, text: string): FieldValue | null {
   switch (kind) {
     case 'number':
@@ -106,7 +106,9 @@ export function readField(kind: FieldKind, text: string): FieldValue | null {
 const INTEGER = /^-?\d{1,20}$/;
 const readNumber = (text: string): number | null => (INTEGER.test(text) ? Number(text) : null);
 
-/** `slave 127.0.0.1:7001 127.0.0.1 7001 @ mymaster 127.0.0.1 7000` */
+/**
+ * Parses an instance in a sentinel's event: `slave 127.0.0.1:7001 127.0.0.1 7001 @ mymaster 127.0.0.1 7000`.
+ */
 function readInstance(text: string): Instance | null {
   const words = text.split(' ', 9);
   const [role] = words;

@@ -47,7 +47,7 @@ export function line<
   return { wordings, also };
 }
 
-/** The type stays, because it only tells the fields. */
+/** Replaces "master" with "primary" in a template. The type stays, because it only tells the fields. */
 const withPrimary = <Template extends string>(template: Template): Template =>
   template
     .replaceAll(/\bmaster\b/g, 'primary')

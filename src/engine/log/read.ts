@@ -7,7 +7,10 @@ import type { Line } from './line';
 import { logLines } from './table';
 import type { LogEvent } from './table';
 
-/** Returns null if the table does not have the message. Blanks at its end do not matter. */
+/**
+ * Parses a log message into its event. Returns null if the table does not have it. Blanks at its end do not
+ * matter.
+ */
 export function readMessage(message: string): LogEvent | null {
   const text = message.trimEnd();
   for (const pattern of patternsFor(text)) {
@@ -27,7 +30,10 @@ export interface Pattern {
   readonly fields: readonly { readonly name: string; readonly kind: FieldKind; readonly after: string }[];
 }
 
-/** A field ends where the words after it first occur. The last words must end the message. */
+/**
+ * Matches a message against one pattern, or returns null. A field ends where the words after it first occur.
+ * The last words must end the message.
+ */
 function match({ type, start, fields }: Pattern, text: string): LogEvent | null {
   const last = fields.at(-1);
   if (!text.startsWith(start) || !text.endsWith(last?.after ?? '')) return null;
@@ -53,7 +59,10 @@ const ANY_WORD = '';
 
 const patterns: ReadonlyMap<string, readonly Pattern[]> = indexOf(logLines);
 
-/** The pattern with the most fixed text comes first, so that a special case wins over the general line. */
+/**
+ * Groups all patterns by their first word. The one with the most fixed text comes first, so that a special
+ * case wins over the general line.
+ */
 function indexOf(table: Readonly<Record<string, Line>>): Map<string, Pattern[]> {
   const all = Object.entries(table).flatMap(([type, { wordings, also }]) => {
     const written = Object.values(wordings).flatMap((wording) => wording?.template ?? []);

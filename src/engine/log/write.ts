@@ -12,7 +12,7 @@ export interface LogMessage {
   readonly message: string;
 }
 
-/** Returns null if that version has no line for the event. */
+/** Returns the log message of an event in that version's words, or null if it has no line for the event. */
 export function writeMessage(event: FullLogEvent, version: Version): LogMessage | null {
   const wording = logLines[event.type].wordings[version];
   return wording && { mark: wording.mark, message: fill(wording.template, event) };

@@ -5,7 +5,10 @@ import { addressText } from '../kernel/state';
 import type { MasterLink } from '../server/state';
 import type { Said } from './lines';
 
-/** A real replica logs one a second for ever. Here that would push all else out of the kept lines, and fill the lab's file. */
+/**
+ * How many attempts to connect are logged. A real replica logs one a second for ever. Here that would push
+ * all else out of the kept lines, and fill the lab's file.
+ */
 const LOGGED_ATTEMPTS = 20;
 
 export interface Attempt extends Pick<MasterLink, 'state' | 'attempts'> {
@@ -13,7 +16,10 @@ export interface Attempt extends Pick<MasterLink, 'state' | 'attempts'> {
   readonly isRefused: boolean;
 }
 
-/** The link before the input is handled. Null if it is not being set up. */
+/**
+ * Records the state of the link to the master before an input is handled. Returns null if the link is not
+ * being set up.
+ */
 export function attemptAt(link: MasterLink | null | undefined, input: Input): Attempt | null {
   if (!link || link.state === 'connected' || link.state === 'transfer') return null;
   const isRefused = input.type === 'refused' && input.connection === link.connection;

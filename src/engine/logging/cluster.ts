@@ -17,7 +17,10 @@ import type { Moment, Said } from './lines';
 type NodeMoment = Moment & NodeState;
 type NodeInRun = Pick<Moment, 'run'> & NodeState;
 
-/** A note names a process. One that has started anew is in the table under its old id, and perhaps under both. */
+/**
+ * Returns the node id for a process name in a note. A node that has started anew is in the table under its
+ * old id, and perhaps under both.
+ */
 function idOf({ run, cluster: { table } }: NodeMoment, name: string, isMeant = (_: number) => true): number {
   const index = indexNamed(run, name);
   const present = (run.processes[index]?.state as Partial<NodeState> | undefined)?.cluster?.id ?? 0;
@@ -97,7 +100,10 @@ export type SlotLine = FullLogEvent<
   'strayKeysDeleted' | 'strayKeysImporting' | 'unassignedSlotTaken' | 'dirtySlotDeleted'
 >;
 
-/** L9. A real server logs every slot. More lines than this would fill a file of the lab. */
+/**
+ * L9. The most lines about single slots. A real server logs every slot, but more lines would fill a file of
+ * the lab.
+ */
 const MAX_SLOT_LINES = 1000;
 
 /**

@@ -26,13 +26,16 @@ export function textOf(line: FullLogEvent | LogMessage, version: Version): strin
   return written && `${written.mark} ${written.message}`;
 }
 
-/** n7 is usually the seventh process. A partition of a large cluster makes too many notes to search for each. */
+/**
+ * Returns the index of the process with that name. It tries the seventh first for n7, since a partition of a
+ * large cluster makes too many notes to search for each.
+ */
 export function indexNamed({ processes }: RunState, name: string): number {
   const likely = Number(name.slice(1)) - 1;
   return processes[likely]?.name === name ? likely : processes.findIndex((each) => each.name === name);
 }
 
-/** The first fields of its line in CLIENT LIST. */
+/** Returns the first fields of a client's line in CLIENT LIST. */
 export const clientText = ({ id, from, name, replica }: Connected): string =>
   `id=${id} addr=${addressText(from)} name=${name} flags=${replica ? 'S' : 'N'}`;
 
@@ -42,7 +45,7 @@ export function requester({ server, input }: Moment): string {
   return client ? clientText(client) : '';
 }
 
-/** A replica that leaves its master says so, if the link was up. */
+/** Returns the line of a replica that leaves its master, if the link was up. */
 export const leavesMaster = ({ master }: ServerState): Said[] =>
   master?.state === 'connected' ? [{ type: 'masterLost' }] : [];
 

@@ -91,7 +91,7 @@ function linkLines(note: ServerNote, { server, input }: Moment): Said[] {
   }
 }
 
-/** A master makes no notes of a sync, so its lines come from those of its replica. */
+/** Returns the lines that a master logs for its replica's note. A master makes no notes of a sync itself. */
 export function linesAtMaster(note: ServerNote, server: ServerState, master: ServerState): Said[] {
   const { 'replica-announce-ip': ip, 'replica-announce-port': port } = server.parameters;
   const replica = `${ip || server.address.ip}:${port || server.address.port}`;

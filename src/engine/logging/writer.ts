@@ -26,11 +26,14 @@ import { greeting, linesAtMaster, serverLines } from './server';
 
 export interface LogWriter {
   onNote(process: string, body: NoteBody): void;
-  /** Before a process handles an input, and with null afterwards. */
+  /** Called before a process handles an input, and with null afterwards. */
   onHandling(index: number, input: Input | null): void;
 }
 
-/** S26. A server checks its keys after a load or a promotion. The lines come in the order of their slots, and before it is ready. */
+/**
+ * S26. A server's check of its keys after a load or a promotion. Its lines come in the order of their slots,
+ * and before the server is ready.
+ */
 interface KeyCheck {
   readonly index: number;
   readonly isStart: boolean;
@@ -111,14 +114,16 @@ function onNote(run: RunState, index: number, body: NoteBody, input: Input | nul
     write(run, master, linesAtMaster(note, server, stateAt(run, master).server));
 }
 
-/** Q12. An event is logged with the text that is published. */
+/** Q12. Returns the log line of a sentinel's event, which has the text that is published. */
 function sentinelLines({ type }: NoteBody, { server, sentinel }: SentinelProcess): Said[] {
   const isLogged = /^[+-]/.test(type) && Object.hasOwn(logLines, type);
   const wording = isLogged ? logLines[type as LogEventType].wordings[server.version] : null;
   return wording ? [{ mark: wording.mark, message: `${type} ${sentinel.eventText}` }] : [];
 }
 
-/** The first lines of a life have its pid and its id, which it gets only while it boots. */
+/**
+ * Logs the first lines of a start. They have the pid and the id, which a process gets only while it boots.
+ */
 function logStart(run: RunState, index: number): void {
   const log = openLog(run, index);
   if (log.start !== 'new' && log.start !== 'known') return;

@@ -6,7 +6,7 @@ import { toLong } from './numbers';
 import { Callable, Table, typeOf } from './values';
 import type { Value } from './values';
 
-/** Arguments are numbered from 1. */
+/** The arguments of a call to a library function, with checked getters. They are numbered from 1. */
 export class Arguments {
   readonly machine: Machine;
   readonly values: Value[];
@@ -42,13 +42,13 @@ export class Arguments {
     return this.machine.toNumber(this.get(at) ?? fallback) ?? this.expected(at, 'number');
   }
 
-  /** As C's 64-bit integer. */
+  /** Reads an argument as C's 64-bit integer. */
   long(at: number, fallback?: number): number {
     const value = this.number(at, fallback);
     return Number.isSafeInteger(value) ? value + 0 : Number(toLong(value));
   }
 
-  /** As C's 32-bit integer. */
+  /** Reads an argument as C's 32-bit integer. */
   int(at: number, fallback?: number): number {
     return this.long(at, fallback) | 0;
   }

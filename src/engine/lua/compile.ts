@@ -22,7 +22,7 @@ class Statements extends Expressions {
     return inner;
   }
 
-  /** As in Lua 5.0, a function that never says `...` finds those values in `arg`. */
+  /** Declares `arg`: as in Lua 5.0, a function that never says `...` finds those values there. */
   private declareArg(): void {
     const uses = this.uses;
     this.emit(({ stack, varargs }, machine) => {
@@ -38,7 +38,7 @@ class Statements extends Expressions {
     this.emit((frame, machine) => machine.leave(frame, []));
   }
 
-  /** `after` is compiled while the block's names are still in scope. */
+  /** Compiles a block. `after` is compiled while the block's names are still in scope. */
   private block(statements: readonly Ast.Statement[], after?: () => void): void {
     const known = this.locals.length;
     for (const statement of statements) {
@@ -219,7 +219,9 @@ class Statements extends Expressions {
 /** The longest source, in bytes. */
 const longestSource = 256 * 1024;
 
-/** A program, or the text of a syntax error. `chunk` names the source in errors. */
+/**
+ * Compiles a source. Returns the program, or the text of a syntax error. `chunk` names the source in errors.
+ */
 export function compile(source: string, chunk: string, fullName = `@${chunk}`): Program | string {
   if (source.length > longestSource) return `${chunk}:1: chunk is longer than ${longestSource} bytes`;
   try {

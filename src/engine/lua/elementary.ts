@@ -63,7 +63,7 @@ export function pow(x: number, y: number): number {
   return sign * toNumber(...exponential(times(ln(size), toFixed(y))));
 }
 
-/** Below it, sin x, tan x and their relatives round to x. */
+/** The size below which sin x, tan x and their relatives round to x. */
 const tiny = 1e-9;
 
 function sine(angle: bigint): bigint {

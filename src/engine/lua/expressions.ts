@@ -12,7 +12,9 @@ type Call = Ast.CallExpression | Ast.StringCallExpression | Ast.TableCallExpress
 
 export const isCall = (node: Ast.Expression): node is Call => node.type.endsWith('CallExpression');
 
-/** Chains such as a + b + c are deep in the tree, though not in the text. */
+/**
+ * The greatest depth of a syntax tree. Chains such as a + b + c are deep in the tree, though not in the text.
+ */
 const deepestTree = 600;
 
 function argumentsOf(node: Call): readonly Ast.Expression[] {
@@ -61,7 +63,7 @@ export abstract class Expressions extends Unit {
     this.emit((frame) => frame.push(frame.take(countOf(frame.spread)), wanted));
   }
 
-  /** Only calls and `...` heed `wanted`. */
+  /** Compiles an expression. Only calls and `...` heed `wanted`, the number of values. */
   value(node: Ast.Expression, wanted = 1): void {
     if (++this.depth > deepestTree) throw new BadSyntax(lineOf(node), tooDeep);
     if (isCall(node)) this.call(node, wanted);
@@ -164,7 +166,9 @@ export abstract class Expressions extends Unit {
     }, lineOf(node));
   }
 
-  /** Items without a key wait on the stack, above their table, until the end. */
+  /**
+   * Compiles a table constructor. Items without a key wait on the stack, above their table, until the end.
+   */
   private table({ fields }: Ast.TableConstructorExpression): void {
     const last = fields.at(-1);
     const isOpen = last?.type === 'TableValue' && this.isOpen(last.value);

@@ -18,7 +18,7 @@ export const mostValues = 8000;
 /** The nesting of JSON and MessagePack. */
 export const deepestData = 1000;
 
-/** Ends the run: `pcall` does not catch it. */
+/** The error that ends a script's run: `pcall` does not catch it. */
 export class Halt extends Error {
   readonly reason: 'steps' | 'memory' | 'left out';
   constructor(reason: Halt['reason'], message: string) {
@@ -36,7 +36,10 @@ export class Meter {
     this.limits = limits;
   }
 
-  /** The limits hold during a run, and not for what the host does between runs. */
+  /**
+   * Resets the counts, and turns the limits on or off. They hold during a run, and not for what the host does
+   * between runs.
+   */
   reset(isOn: boolean): void {
     [this.steps, this.bytes, this.isOn] = [0, 0, isOn];
   }
@@ -52,7 +55,7 @@ export class Meter {
     this.step(Math.floor(bytes / 16));
   }
 
-  /** Call it before the memory is taken. */
+  /** Counts memory, and halts the script beyond the limit. Call it before the memory is taken. */
   allocate(bytes: number): void {
     this.bytes += bytes;
     if (this.bytes > this.limits.bytes && this.isOn)

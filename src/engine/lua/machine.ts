@@ -49,7 +49,7 @@ export class Native extends Callable {
   }
 }
 
-/** As a number of results: as many as there are. */
+/** The number of wanted results that means "as many as there are". */
 export const all = -1;
 
 export class Frame {
@@ -168,7 +168,7 @@ export class Machine {
     this.frame.push(results, frame.wanted);
   }
 
-  /** Long lists of values cost memory; short ones are bounded by the depth. */
+  /** Counts the steps and memory of a long list of values. Short ones are bounded by the depth. */
   countValues(count: number): void {
     if (count <= 32) return;
     this.meter.step(count);
@@ -189,7 +189,10 @@ export class Machine {
     return frame?.position();
   }
 
-  /** Level 0 is the running function, 1 its caller. A tail call leaves a level without a function. */
+  /**
+   * Returns the call at a level: 0 is the running function, 1 its caller. A tail call leaves a level without
+   * a function.
+   */
   frameAt(level: number): Frame | undefined {
     let frame: Frame | undefined = this.frame;
     for (let left = level; frame && left > 0; left--) {
@@ -200,7 +203,7 @@ export class Machine {
     return frame;
   }
 
-  /** `chunk:line: `, or nothing if no Lua function runs at the level. */
+  /** Returns the prefix `chunk:line: ` for an error, or nothing if no Lua function runs at the level. */
   where(level: number): string {
     return prefix(this.frameAt(level)?.position());
   }
@@ -211,7 +214,7 @@ export class Machine {
     throw new LuaError(value);
   }
 
-  /** Library functions blame level 1, their caller. */
+  /** Raises an error with the position of a level. Library functions blame level 1, their caller. */
   fail(message: string, level = 0): never {
     this.raise(this.where(level) + message);
   }
@@ -242,7 +245,7 @@ export class Machine {
     return printNumber(value);
   }
 
-  /** As `tostring` does without a metamethod. It is not counted. */
+  /** Prints a value as `tostring` does without a metamethod. It is not counted. */
   print(value: Value): string {
     if (typeof value === 'object') return `${typeOf(value)}: ${this.addressOf(value)}`;
     return typeof value === 'number' ? printNumber(value) : String(value ?? 'nil');

@@ -57,12 +57,12 @@ export function printMagnitude(value: number, style: string, precision: number, 
   return `${trim(digits)}e${power < 0 ? '-' : '+'}${String(Math.abs(power)).padStart(2, '0')}`;
 }
 
-/** NaN counts as negative, since 0/0 prints as -nan on x86-64. */
+/** Whether a number prints with a minus. NaN does, since 0/0 prints as -nan on x86-64. */
 export const isNegative = (value: number): boolean => !(value > 0 || Object.is(value, 0));
 
 export const isShort = (value: number): boolean => Number.isInteger(value) && Math.abs(value) < 1e14;
 
-/** %.14g, or with another number of digits. */
+/** Prints a number as %.14g does, or with another number of digits. */
 export function printNumber(value: number, digits = 14): string {
   if (digits >= 14 && value !== 0 && isShort(value)) return String(value);
   return (isNegative(value) ? '-' : '') + printMagnitude(value, 'g', digits);
@@ -76,7 +76,7 @@ export function trimSpace(text: string): string {
   return text.slice(from, to);
 }
 
-/** What strtod reads, with space around it. */
+/** Parses a number as strtod does, with space around it. Returns undefined for anything else. */
 export function parseNumber(source: string): number | undefined {
   const text = trimSpace(source.split('\0', 1)[0] ?? '');
   if (/^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text)) return Number(text);

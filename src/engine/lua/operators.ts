@@ -124,7 +124,7 @@ export const binary: Readonly<Record<string, Operator>> = {
   '>=': (machine, a, b) => isLess(machine, b, a, true),
 };
 
-/** Each gets its operand twice. */
+/** The unary operators. Each gets its operand twice. */
 export const unary: Readonly<Record<string, Operator>> = {
   '-': arithmetic('__unm', (a) => -a),
   not: (_, a) => !isTrue(a),

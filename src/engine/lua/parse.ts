@@ -26,14 +26,19 @@ export const endOf = (node: Node): number => (node as { range?: number[] }).rang
 const options = { luaVersion: '5.1', encodingMode: 'pseudo-latin1', comments: false } as const;
 const opening = /^(?:[({[]|function|do|if|repeat)$/;
 const closing = /^(?:[)}\]]|end|until)$/;
-/** The parser descends for these, until the expression ends or a weaker operator comes. */
+/**
+ * Matches the operators for which the parser descends, until the expression ends or a weaker operator comes.
+ */
 const descending = /^(?:\.\.|\^|not|#|-)$/;
 const weaker = /^(?:[,;]|[=~<>]=?|and|or|then|else|elseif|return|while|local|for)$/;
 const endOfText = 1;
 const textToken = 2;
 const numberToken = 16;
 
-/** Not empty, which luaparse would take for a comma. */
+/**
+ * Returns a blank string literal in place of this one. It is not empty, which luaparse would take for a
+ * comma.
+ */
 const blank = (raw: string) => (raw.length < 3 ? raw : `${raw.slice(2, -1).replace(/[^\n\r]/g, ' ')}" "`);
 
 function longString(raw: string): string {
@@ -44,7 +49,10 @@ function longString(raw: string): string {
     .replace(/^\n/, '');
 }
 
-/** luaparse takes the string 'end' for the keyword, so it gets a text whose strings are blank, in the same places. */
+/**
+ * Scans a source for strings, parentheses and nesting, and returns it with blank strings in the same places.
+ * luaparse would take the string 'end' for the keyword.
+ */
 function scan(source: string): Omit<Tree, 'body'> & { readonly blanked: string } {
   const lexer = luaparse.parse(source, { ...options, wait: true });
   const closers = new Map<number, number>();

@@ -58,7 +58,7 @@ export class Unit {
     return this.locals.length - 1;
   }
 
-  /** Nothing for a global. */
+  /** Finds the local variable or upvalue with that name. Returns undefined for a global. */
   find(name: string): Variable | undefined {
     const slot = this.locals.lastIndexOf(name);
     if (slot >= 0) return { kind: 'local', cellIn: (frame) => frame.cells[slot] as Cell };

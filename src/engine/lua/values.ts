@@ -7,7 +7,7 @@ export abstract class Callable {
   abstract readonly kind: 'Lua' | 'native';
 }
 
-/** The only userdata is cjson's null pointer. */
+/** A userdata value. The only one is cjson's null pointer. */
 export class Userdata {
   readonly address = '(nil)';
 }
@@ -37,7 +37,9 @@ export function typeOf(value: Value): string {
   return value instanceof Callable ? 'function' : 'userdata';
 }
 
-/** Traversal gives the list 1, 2, … first, and then the other keys in the order of their arrival. */
+/**
+ * A Lua table. Traversal gives the list 1, 2, … first, and then the other keys in the order of their arrival.
+ */
 export class Table {
   metatable: Table | undefined;
   /** Scripts cannot change it. The host still can, with `set`. */
@@ -61,7 +63,7 @@ export class Table {
     return place === undefined ? undefined : this.values[place];
   }
 
-  /** The key is neither nil nor NaN. */
+  /** Sets or removes an entry. The key must be neither nil nor NaN. */
   set(key: Value, value: Value): void {
     if (typeof key === 'number' && this.isListed(key)) {
       this.list[key - 1] = value;
@@ -79,7 +81,7 @@ export class Table {
     }
   }
 
-  /** The items of a constructor, where a nil takes a place too. */
+  /** Stores the items of a constructor, where a nil takes a place too. */
   fill(items: readonly Value[]): void {
     this.meter.allocate(16 * items.length);
     items.forEach((item, at) => {

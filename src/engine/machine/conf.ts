@@ -72,7 +72,7 @@ export const valueIn = (
   name: string,
 ): string => unsimulatedValue(name, parameters, version) ?? '';
 
-/** A line of redis.conf may begin with this word. */
+/** Whether a line of redis.conf may begin with this word. */
 export const isDirective = (name: string, version: Version): boolean =>
   ['include', 'user', 'loadmodule', 'rename-command'].includes(name) || hasParameter(version, name);
 
@@ -168,7 +168,10 @@ function include(reading: Reading, path: string): Failure | string | null {
   return typeof text === 'string' ? readText(reading, text) : text;
 }
 
-/** Lines of `save` add up; `save ""` starts over. */
+/**
+ * Applies one line of redis.conf, and returns its error or null. Lines of `save` add up; `save ""` starts
+ * over.
+ */
 function readParameter(reading: Reading, given: string, text: string): string | null {
   const { parameters } = reading;
   const name = parameterNamed(given, reading.version);

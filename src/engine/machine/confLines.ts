@@ -21,7 +21,7 @@ export function fatal(server: { readonly version: Version }, why: string, line?:
   return { lines: ['', `*** FATAL CONFIG FILE ERROR (${nameInConfError} ${release}) ***`, ...place, why] };
 }
 
-/** L8. */
+/** L8. Returns the failure of a server whose configuration has a line for a module that is not loaded. */
 export const unresolved = (words: readonly string[]): Failure => ({
   entries: [
     '# Unresolved Configuration(s) Detected:',
@@ -36,7 +36,7 @@ export const confLinesOf = (text: string): ConfLine[] =>
     .map((line, at) => ({ number: at + 1, text: line.trim() }))
     .filter((line) => line.text !== '' && !line.text.startsWith('#'));
 
-/** `shown` is the path as the error has it. */
+/** Reads a config file, or returns the failure. `shown` is the path as the error has it. */
 export function readConfFile(files: Files, path: string, shown = path): string | Failure {
   const read = readFile(files, path);
   return 'text' in read

@@ -5,14 +5,14 @@ import type { Version } from '../versions';
 import { stockFilesOf } from './stockFiles';
 
 export const HOME = '/home/user';
-/** Files and directories together. */
+/** The most files and directories together. */
 export const MAX_FILES = 500;
-/** Characters in one file, in all files, and in a path. */
+/** The most characters in one file, in all files, and in a path. */
 export const MAX_FILE_SIZE = 200_000;
 export const MAX_TOTAL_SIZE = 2_000_000;
 export const MAX_PATH = 255;
 
-/** As strerror says it. */
+/** The error of a file operation, as strerror says it. */
 export type FileError =
   | 'No such file or directory'
   | 'Not a directory'
@@ -113,7 +113,7 @@ function whyMissing(files: Files, path: string): FileError {
   return above === 'file' ? 'Not a directory' : 'No such file or directory';
 }
 
-/** Null if the path is a directory, as `cd` needs it. */
+/** Returns why `cd` cannot enter a path, or null if it is a directory. */
 export function whyNoDirectory(files: Files, path: string): FileError | null {
   const kind = kindOf(files, path);
   return kind === 'directory' ? null : kind === 'file' ? 'Not a directory' : whyMissing(files, path);
@@ -172,7 +172,7 @@ export function listDirectory(
   };
 }
 
-/** `parents` is mkdir's -p. */
+/** Makes a directory, or returns the error. `parents` is mkdir's -p. */
 export function makeDirectory(files: Files, path: string, parents = false): FileError | null {
   const kind = kindOf(files, path);
   if (kind !== null) return parents && kind === 'directory' ? null : 'File exists';
@@ -181,7 +181,10 @@ export function makeDirectory(files: Files, path: string, parents = false): File
   return (isOrphan ? makeDirectory(files, parentOf(path), true) : null) ?? put(files, path, DIRECTORY);
 }
 
-/** `recursive` is rm's -r. What the machine began with stays. */
+/**
+ * Removes a file or directory, or returns the error. `recursive` is rm's -r. What the machine began with
+ * stays.
+ */
 export function remove(files: Files, path: string, recursive = false): FileError | null {
   const kind = kindOf(files, path);
   if (kind === null) return whyMissing(files, path);
@@ -193,7 +196,7 @@ export function remove(files: Files, path: string, recursive = false): FileError
 
 export const copyOfFile = ({ openedBy: _, ...file }: File): File => file;
 
-/** As cp does it: into `to` if that is a directory. `recursive` is its -r. */
+/** Copies as cp does: into `to` if that is a directory. `recursive` is its -r. */
 export const copyPath = (files: Files, from: string, to: string, recursive = false): FileError | null =>
   transfer(files, from, to, recursive ? 'copyTree' : 'copyFile');
 

@@ -4,7 +4,7 @@ const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec';
 const DAY = 86_400_000;
 const padded = (number: number, length = 2): string => String(Math.floor(number)).padStart(length, '0');
 
-/** `26 Dec 2026 10:31:16.133`. Source: Howard Hinnant's civil_from_days. */
+/** Formats a time as the log does: `26 Dec 2026 10:31:16.133`. Source: Howard Hinnant's civil_from_days. */
 export function timeText(unixMs: number): string {
   const days = Math.floor(unixMs / DAY) + 719_468;
   const ofEra = days % 146_097;
@@ -20,9 +20,9 @@ export function timeText(unixMs: number): string {
   return `${padded(day)} ${months.split(' ')[(fromMarch + 2) % 12]} ${fullYear} ${clock}.${padded(ms % 1000, 3)}`;
 }
 
-/** C: it has not begun to serve · M: master · S: replica · X: sentinel. */
+/** The role in a log line. C: it has not begun to serve · M: master · S: replica · X: sentinel. */
 export type LogRole = 'C' | 'M' | 'S' | 'X';
 
-/** `entry` begins with its level: `*` notice, `#` warning. */
+/** Formats a whole log line. `entry` begins with its level: `*` notice, `#` warning. */
 export const logLine = (pid: number, role: LogRole, unixMs: number, entry: string): string =>
   `${pid}:${role} ${timeText(unixMs)} ${entry}`;

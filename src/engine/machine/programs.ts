@@ -4,7 +4,10 @@ import type { Traits, Version } from '../versions';
 
 export type Program = `${Traits['programPrefix']}-${'server' | 'sentinel'}`;
 
-/** Valkey installs redis-server and redis-cli as links to its own programs. So redis-… is always the world's version. */
+/**
+ * Returns the version that a program's name starts. Valkey installs redis-server and redis-cli as links to
+ * its own programs, so redis-… is always the world's version.
+ */
 export function versionOfProgram(name: string, installed: Version): Version {
   const isNamed = (version: Version): boolean => name.startsWith(`${traitsOf({ version }).programPrefix}-`);
   return name.startsWith('redis-') ? installed : (versions.findLast(isNamed) ?? installed);

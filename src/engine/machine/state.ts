@@ -6,7 +6,7 @@ import { createFiles } from './files';
 import type { Files } from './files';
 import type { Launch, Signal } from './system';
 
-/** Servers and sentinels in one deployment, and processes of any kind in the whole run. */
+/** The most servers and sentinels in one deployment, and processes of any kind in the whole run. */
 export const MAX_SERVERS = 100;
 export const MAX_PROCESSES = 2000;
 
@@ -27,7 +27,7 @@ export interface AofFiles {
 
 /** A server or sentinel in its latest life. */
 export interface Instance {
-  /** Of its process in the run. */
+  /** The index of its process in the run. */
   readonly index: number;
   readonly pid: number;
   readonly launch: Launch;
@@ -49,7 +49,7 @@ export interface Instance {
 
 export interface Machine {
   readonly files: Files;
-  /** Of the present deployment. */
+  /** The servers and sentinels of the present deployment. */
   instances: Instance[];
   /** L11. The latest settings of each server without a cluster, by its port. They outlast its deployment. */
   readonly plainServers: Map<number, Settings>;
@@ -66,9 +66,9 @@ export const createMachine = (config: Config): Machine => ({
   followed: { immutable: true, config },
 });
 
-/** Null in every world but the lab. */
+/** Returns the lab's machine, or null in any other world. */
 export const machineOf = (run: RunState): Machine | null => run.machine as Machine | null;
 
-/** L4. What holds at this instant of a run that began with `config`. */
+/** L4. Returns the present configuration of a run that began with `config`. */
 export const configNow = (run: RunState, config: Config): Config =>
   machineOf(run)?.followed.config ?? (run.changed?.config as Config | undefined) ?? config;

@@ -10,14 +10,14 @@ import type { Files } from './files';
 import type { Program } from './programs';
 import type { Version } from '../versions';
 
-/** By their numbers on Linux. */
+/** The signals that can be sent, with their numbers on Linux. */
 export const signals = { HUP: 1, INT: 2, KILL: 9, SEGV: 11, TERM: 15, CONT: 18, STOP: 19 } as const;
 export type Signal = keyof typeof signals;
 
 export interface Launch {
   readonly program: Program;
   readonly version: Version;
-  /** Without the program's name. */
+  /** The arguments, without the program's name. */
   readonly argv: readonly string[];
   readonly cwd: string;
   /** The note of the typed line. */
@@ -31,7 +31,10 @@ export interface IgnoredSnapshot {
   readonly file: string;
 }
 
-/** `lines` is what the program has printed so far. `peers` are the lines of its configuration that may name other servers. */
+/**
+ * The result of starting a program. `lines` is what it has printed so far. `peers` are the lines of its
+ * configuration that may name other servers.
+ */
 export type Launched = {
   readonly lines: readonly string[];
   readonly peers?: readonly string[];
@@ -45,7 +48,7 @@ export type Launched = {
     | { readonly type: 'running'; readonly pid: number }
   );
 
-/** For the process that started the child. */
+/** A notice of a child's output or end, for the process that started it. */
 export type ChildNotice = { readonly type: 'child'; readonly pid: number } & (
   | { readonly event: 'printed'; readonly lines: readonly string[] }
   /** `status` is as `$?` has it: 128 plus the number of the signal, if one ended the child. */
@@ -81,7 +84,10 @@ export interface PlainServer {
 }
 
 export interface System {
-  /** For the functions of files.ts, with what the servers have saved up to now. Ask again for each command; never keep it. */
+  /**
+   * Returns the files, with what the servers have saved up to now. Ask again for each command; never keep the
+   * result.
+   */
   files(): Files;
   /** L7. True if the start has to wait for servers that are shutting down. */
   mustWait(launch: Launch): boolean;
@@ -92,7 +98,7 @@ export interface System {
   plainServer(port: number): PlainServer | null;
   /** The machine's clock. */
   unixMs(): number;
-  /** False if there is no such process. */
+  /** Sends a signal. Returns false if there is no such process. */
   signal(pid: number, signal: Signal, cause: NoteNumber): boolean;
 }
 

@@ -52,7 +52,10 @@ export function* improveAffinity(input: Programs['improveAffinity']['input']): P
   return nodes;
 }
 
-/** Two replicas change masters unless that makes it worse; false when nothing is left to improve. */
+/**
+ * Swaps the masters of two replicas unless that makes the score worse. Returns false when nothing is left to
+ * improve.
+ */
 function trySwap(nodes: FoundNode[], chance: (below: number) => number): boolean {
   const before = score(nodes);
   if (before.sum === 0 || before.offenders.length === 0) return false;
@@ -71,7 +74,10 @@ function trySwap(nodes: FoundNode[], chance: (below: number) => number): boolean
   return true;
 }
 
-/** Many draws from one of the operator's stream (redis-cli seeds its own generator likewise): a linear congruence is enough. */
+/**
+ * Returns a generator for many draws from one of the operator's stream (redis-cli seeds its own likewise). A
+ * linear congruence is enough.
+ */
 function chanceFrom(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {

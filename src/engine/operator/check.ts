@@ -53,7 +53,7 @@ export function* check(found: Found, options: Options, quiet = false): Program<C
   return { ok, errors: !consistent || open.length > 0 || uncovered.length > 0 };
 }
 
-/** Returns them in the order in which redis-cli fixes them. */
+/** Prints the open slots, and returns them in the order in which redis-cli fixes them. */
 function* reportOpenSlots(nodes: readonly FoundNode[], { version }: Options): Program<number[]> {
   yield* say('>>> Check for open slots...\n');
   const keys: string[] = [];
@@ -71,7 +71,9 @@ function* reportOpenSlots(nodes: readonly FoundNode[], { version }: Options): Pr
   return open.map(Number);
 }
 
-/** While a master cannot be asked, what it has looks as if nobody had it: redis-cli ends here. */
+/**
+ * Ends redis-cli instead of fixing if a master is unreachable: its slots would look as if they had no owner.
+ */
 function* refuseIfDangerous(what: string, { unreachableMasters }: Found, options: Options): Program<void> {
   if (unreachableMasters === 0 || options.fixWithUnreachableMasters) return;
   const { masters } = rolesOf(options);

@@ -6,7 +6,7 @@ import { closeSlot, nodeWithMostKeys, setSlot, takeSlot } from './owner';
 import { confirm, draw, expectReply, run, say } from './program';
 import type { Fixed, Held, Program, Programs } from './program';
 
-/** Whether any slot has an owner now that had none. */
+/** Gives uncovered slots an owner. Returns whether any has one now. */
 export function* fixCoverage(
   uncovered: readonly number[],
   nodes: readonly FoundNode[],
@@ -40,7 +40,10 @@ export function* fixCoverage(
   return fixed;
 }
 
-/** A program is run again over its outcomes for every new one: so long work is done in batches. */
+/**
+ * The size of a batch. A program is run again over its outcomes for every new one, so long work is done in
+ * batches.
+ */
 const BATCH = 64;
 
 export function* batches<T>(all: readonly T[]): Generator<readonly T[]> {

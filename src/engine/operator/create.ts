@@ -13,7 +13,7 @@ import type { Program } from './program';
 import { rolesOf } from './words';
 import { traitsOf } from '../versions';
 
-/** Redis's own condition: fewer could never agree on a failure. */
+/** The fewest masters that redis-cli accepts: fewer could never agree on a failure. */
 const FEWEST_MASTERS = 3;
 
 export function* create(options: Options): Program<boolean> {
@@ -62,7 +62,7 @@ function* emptyNodes(options: Options): Program<FoundNode[] | null> {
   return nodes;
 }
 
-/** Hosts take turns, so that masters of one host do not stand together. */
+/** Orders nodes so that hosts take turns, and masters of one host are not neighbours. */
 function interleaved(nodes: readonly FoundNode[]): FoundNode[] {
   const hosts = [...new Set(nodes.map(({ ip }) => ip))].map((ip) => nodes.filter((node) => node.ip === ip));
   const longest = Math.max(...hosts.map(({ length }) => length));
@@ -96,7 +96,7 @@ function* plan(found: readonly FoundNode[], count: number, options: Options): Pr
 
 const roundAway = (x: number): number => Math.floor(x + 0.5);
 
-/** Each master takes its replicas, from another host where there is one; what is left goes round once more. */
+/** Pairs masters with replicas, from another host where there is one. What is left goes round once more. */
 function* deal(
   masters: readonly FoundNode[],
   unused: FoundNode[],
@@ -153,7 +153,10 @@ function* carryOut(nodes: readonly FoundNode[], options: Options): Program<boole
   return true;
 }
 
-/** How CLUSTER MEET names a node: by IP address, and with the port of its bus where that is not the usual one. */
+/**
+ * Returns the arguments of CLUSTER MEET for a node: its IP address and port, and the port of its bus where
+ * that is not the usual one.
+ */
 export function* meeting({ ip, port, busPort }: FoundNode): Program<string[]> {
   const address = (yield { type: 'resolve', host: ip }) as string;
   return [address, String(port), ...(busPort === 0 || busPort === port + 10_000 ? [] : [String(busPort)])];

@@ -19,7 +19,7 @@ export function* call({ nodes }: Found, options: Options, argv: readonly string[
   return true;
 }
 
-/** As redis-cli prints where nobody looks: no quotes, no types. */
+/** Formats a reply as redis-cli does without a terminal: no quotes, no types. */
 function rawText(reply: Reply): string {
   switch (reply.type) {
     case 'simple':

@@ -1,4 +1,5 @@
-// Closing one open slot: who has it, who is migrating, who importing, and where its keys had best go.
+// Fixes one open slot: finds its owner and the nodes that migrate or import it, and decides where its keys
+// go.
 // Source: clusterManagerFixOpenSlot and its cases. Boundary: one slot; the list of them is check.ts's.
 import { hasSlot, isMaster, nameOf } from './nodes';
 import type { FoundNode, SlotChange } from './nodes';
@@ -30,7 +31,10 @@ export function* fixOpenSlot(fix: FixSlot): Program<Fixed> {
   return { ok: open !== null && (yield* closeByCase(open)), changes };
 }
 
-/** Afterwards the slot has one owner, and everybody else who has keys of it is importing. */
+/**
+ * Examines an open slot before it is fixed. Afterwards it has one owner, and every other node with keys of it
+ * is importing.
+ */
 function* prepare(fix: FixSlot, changes: SlotChange[]): Program<OpenSlot | null> {
   const { slot, nodes } = fix;
   const masters = nodes.filter(isMaster);
@@ -62,7 +66,10 @@ function* prepare(fix: FixSlot, changes: SlotChange[]): Program<OpenSlot | null>
   return { ...fix, masters, owner, migrating, importing, found, changes };
 }
 
-/** Who says that it is importing, and whoever has keys without being the owner; null when one does not answer. */
+/**
+ * Returns the masters that are importing a slot, or have keys of it without being its owner. Null when one
+ * does not answer.
+ */
 function* importers(
   slot: number,
   masters: readonly FoundNode[],
@@ -121,7 +128,7 @@ function* closeByCase(open: OpenSlot): Program<boolean> {
   return yield* closeMigrating(open);
 }
 
-/** Case 1: one gives, one takes. */
+/** Case 1: one node migrates and one imports, so the move is completed. */
 function* moveOn(open: OpenSlot, source: FoundNode): Program<boolean> {
   const { slot, changes } = open;
   const target = open.importing[0] as FoundNode;
@@ -136,7 +143,7 @@ function* move(open: OpenSlot, source: FoundNode, target: FoundNode, cold: boole
   return (yield* run('moveSlot', { source, target, slot, masters, options, verbose: true, cold })) === true;
 }
 
-/** Case 2: nobody gives: keys that others have go to the owner. */
+/** Case 2: no node migrates, so the keys that others have go to the owner. */
 function* collectKeys(open: OpenSlot): Program<boolean> {
   const { slot, owner, importing, masters } = open;
   yield* say(`>>> Case 2: Moving all the ${slot} slot keys to its owner ${nameOf(owner)}\n`);
@@ -149,7 +156,10 @@ function* collectKeys(open: OpenSlot): Program<boolean> {
   return true;
 }
 
-/** Case 3: several say that they take it, none has a key yet: the one that the giver means, or nobody. */
+/**
+ * Case 3: several nodes import, and none has a key yet. The slot moves to the one that the source names, or
+ * is closed.
+ */
 function* findTarget(open: OpenSlot, source: FoundNode): Program<boolean> {
   const { slot, importing } = open;
   for (const node of importing) if (((yield* countKeys(node, slot)) ?? 0) > 0) return yield* giveUp(open);
@@ -168,7 +178,7 @@ function* findTarget(open: OpenSlot, source: FoundNode): Program<boolean> {
   return true;
 }
 
-/** Case 4: one gives and nobody takes: a reshard that was interrupted. */
+/** Case 4: one node migrates and none imports, as after an interrupted reshard. The slot is closed. */
 function* closeMigrating(open: OpenSlot): Program<boolean> {
   const { slot, owner, migrating, importing } = open;
   const [source] = migrating;

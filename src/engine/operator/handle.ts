@@ -29,7 +29,7 @@ type Order =
 
 const SLEEP = 'sleep';
 const CONNECTING = 'connecting';
-/** When Linux gives a connect up that nobody answers: after the last of six more tries. */
+/** How long an unanswered connect takes to fail: Linux gives up after the last of six more tries. */
 const PATIENCE = seconds(127);
 
 export const operator: Behaviour<OperatorState> = { handle, crash: () => createOperator() };
@@ -72,7 +72,10 @@ function onOrder(state: OperatorState, order: Order, cause: NoteNumber, out: Out
   proceed(state, out);
 }
 
-/** Ctrl-C: what has been asked stays asked. */
+/**
+ * Closes the operator's connections and resets it, as Ctrl-C does. Commands that have been sent are not taken
+ * back.
+ */
 function stop(state: OperatorState, out: Outbox): void {
   for (const { id } of state.connections.values()) out.close(id);
   out.cancelTimer(SLEEP, 0);
@@ -176,7 +179,10 @@ function draw(state: OperatorState, out: Outbox): number {
   return state.drawn.value;
 }
 
-/** What a question leaves of a line answers the next one. */
+/**
+ * Reads at most so many characters of the typed answers. What one question leaves of a line answers the next
+ * one.
+ */
 function readLine(state: OperatorState, most: number): { readonly outcome: unknown } | 'wait' {
   if (state.unread === '') {
     const line = state.answers.shift();
@@ -188,7 +194,7 @@ function readLine(state: OperatorState, most: number): { readonly outcome: unkno
   return { outcome };
 }
 
-/** What stands on the line so far is the question. */
+/** Turns the unfinished line of output into a question, and waits for the person's answer. */
 function putQuestion(state: OperatorState): 'wait' {
   state.asks = true;
   state.question = state.line;
@@ -228,7 +234,7 @@ function print(state: OperatorState, text: string, out: Outbox): void {
   for (const line of lines) note(out, { type: 'operatorSaid', causes: [state.cause], text: line });
 }
 
-/** The process ends, and its connections with it. */
+/** Ends the operator's command, closes its connections, and notes how it went. */
 function finish(state: OperatorState, ending: Ending, out: Outbox): void {
   if (state.line !== '') print(state, '\n', out);
   const { cause } = state;

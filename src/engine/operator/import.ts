@@ -10,7 +10,10 @@ import { ask, say } from './program';
 import type { Program } from './program';
 import { couldNotConnect } from './words';
 
-/** Every server that can be reached is a node of a cluster, and those are refused: no key is ever copied. */
+/**
+ * Runs `import`. Every server that can be reached is a node of a cluster, and those are refused, so no key is
+ * ever copied.
+ */
 export function* importKeys(options: Options): Program<boolean> {
   const { args, from } = options;
   const at = readHost(args);

@@ -6,7 +6,7 @@ import { ask, run, sleep } from './program';
 import type { MigrateRanges, Program, Programs } from './program';
 import { POLLS, POLL_SECONDS, fieldOf } from './ranges';
 
-/** true, or why it failed. */
+/** Has the target import slot ranges, and waits for the end. Returns true, or why it failed. */
 export function* importRanges({ target, text }: MigrateRanges): Program<string | true> {
   const reply = yield* ask(target, 'CLUSTER', 'MIGRATION', 'IMPORT', ...text.split(/[ -]/));
   if (reply === null) return `The connection to ${nameOf(target)} is lost.`;
@@ -17,7 +17,10 @@ export function* importRanges({ target, text }: MigrateRanges): Program<string |
   }
 }
 
-/** null while it goes on. An import that has failed is cancelled, or the target would try again every second. */
+/**
+ * Polls an import for a while. Returns true, why it failed, or null while it goes on. A failed import is
+ * cancelled, or the target would try again every second.
+ */
 export function* watchImport({
   target,
   id,

@@ -30,7 +30,7 @@ export function* awaitJoin({ nodes, version }: Programs['awaitJoin']['input']): 
   return false;
 }
 
-/** Whom which node has no connection to, as far as the nodes answer. */
+/** Prints which nodes have no connection to which others, as far as the nodes answer. */
 function* reportLinks(nodes: readonly Address[], version: Version): Program<void> {
   const without = new Map<string, string[]>();
   for (const node of nodes)

@@ -42,7 +42,10 @@ export function textOf(reply: Reply | null): string {
   }
 }
 
-/** What is lost later stays lost: redis-cli connects to a node once. */
+/**
+ * Connects to a node and authenticates. Returns whether that worked. redis-cli connects only once, so a lost
+ * connection stays lost.
+ */
 export function* connect(at: Address, options: Options): Program<boolean> {
   const { login } = options;
   const trouble = (yield { type: 'connect', to: { ip: at.ip, port: at.port } }) as string;
@@ -78,7 +81,7 @@ function* isClusterNode(at: Address): Program<boolean> {
 const NOT_EMPTY =
   'is not empty. Either the node already knows other nodes (check with CLUSTER NODES) or contains some key in database 0.';
 
-/** A node may join only while it has no key and knows nobody. */
+/** Whether a node has no key and knows no other node, as it must to join. Prints the error if not. */
 function* isEmpty(at: Address): Program<boolean> {
   let reply = yield* ask(at, 'INFO');
   const hasKeys = textOf(reply).includes('db0:');
@@ -90,7 +93,10 @@ function* isEmpty(at: Address): Program<boolean> {
   return false;
 }
 
-/** With `connected` the first node is asked over the connection that there is. */
+/**
+ * Reads the cluster's nodes, beginning at one address. With `connected` the first node is asked over the
+ * existing connection.
+ */
 export function* loadCluster(at: Address, options: Options, connected = false): Program<Found | null> {
   if (!connected && !(yield* connect(at, options))) return null;
   const loaded = yield* run('loadNode', { at: { ip: at.ip, port: at.port }, as: 'first' });
@@ -141,7 +147,7 @@ export function* isConsistent(nodes: readonly Address[]): Program<boolean> {
   return true;
 }
 
-/** A line for each master, then the sum. */
+/** Prints what `info` shows: a line for each master, then the sum. */
 export function* showInfo(nodes: readonly FoundNode[], options: Options): Program<void> {
   const roles = rolesOf(options);
   const masters = nodes.filter(isMaster);

@@ -13,7 +13,7 @@ import type { Ending, Program } from './program';
 import { rebalance } from './rebalance';
 import { reshard } from './reshard';
 
-/** Only these take the host and the port as two words. */
+/** The subcommands that take the host and the port as two words. */
 const onOneCluster: ReadonlySet<string> = new Set(['check', 'info', 'fix', 'reshard', 'rebalance']);
 
 export function* main(line: CommandLine): Program<Ending> {

@@ -17,7 +17,7 @@ import { ECHO } from './state';
 
 type Range = FoundNode['slots'][number];
 
-/** As `--cluster create` deals them. */
+/** The slots of three masters, as `--cluster create` deals them. */
 const thirds: readonly Range[] = [
   [0, 5460],
   [5461, 10_922],
@@ -54,7 +54,10 @@ function* connectAll(all: readonly Address[], version: Version): Program<void> {
   for (const at of all) if (!(yield* connect(at, defaultOptions(version)))) yield* exit();
 }
 
-/** The sentinels end first, or they would replace the master. A separate SAVE would miss later writes. */
+/**
+ * Shuts the old processes down, and starts the servers as nodes. The sentinels end first, or they would
+ * replace the master. A separate SAVE would miss later writes.
+ */
 function* restart({ master, others, sentinels }: OldDeployment, version: Version): Program<ShardPlan> {
   yield* report('stopping');
   yield* connectAll([master, ...others, ...sentinels], version);
@@ -90,7 +93,7 @@ function* load(plan: ShardPlan): Program<LoadedNode[][]> {
   return shards;
 }
 
-/** A replica may have taken over since an earlier attempt. */
+/** Returns the present master of each shard. A replica may have taken over since an earlier attempt. */
 function* mastersOf(shards: readonly (readonly LoadedNode[])[]): Program<FoundNode[]> {
   const found = shards.flatMap((members) => {
     const masters = members.map(({ node }) => node).filter(isMaster);
@@ -100,7 +103,10 @@ function* mastersOf(shards: readonly (readonly LoadedNode[])[]): Program<FoundNo
   return found;
 }
 
-/** S26. The old master has taken the slots of its keys. Without atomic migration, each other slot goes straight to its last owner. */
+/**
+ * S26. Assigns the slots that have no owner; the old master has taken those of its keys. Without atomic
+ * migration, each goes straight to its last owner.
+ */
 function* assignSlots(
   masters: readonly FoundNode[],
   known: readonly FoundNode[],
@@ -142,7 +148,10 @@ export function* joinNodes({ plan, version }: Programs['joinNodes']['input']): P
   return null;
 }
 
-/** `replace`: an earlier attempt may have left a key at both ends. */
+/**
+ * Moves slots until each master has its third. `replace`: an earlier attempt may have left a key at both
+ * ends.
+ */
 function* spreadSlots(plan: ShardPlan, version: Version, replace: boolean): Program<void> {
   const shards = yield* load(plan);
   const targets = yield* mastersOf(shards);
@@ -180,7 +189,10 @@ function* spreadSlots(plan: ShardPlan, version: Version, replace: boolean): Prog
   yield* tryCommand(version, source, 'BGSAVE', 'SCHEDULE');
 }
 
-/** An interruption leaves a slot open, and so does a restart with keys that have moved since (S26). */
+/**
+ * Closes all open slots. An interruption leaves one open, and so does a restart with keys that have moved
+ * since (S26).
+ */
 export function* closeSlots({ plan, version }: Programs['closeSlots']['input']): Program<null> {
   for (const master of yield* mastersOf(yield* load(plan)))
     for (const { slot } of [...master.migrating, ...master.importing])

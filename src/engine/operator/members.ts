@@ -47,7 +47,10 @@ export function* addNode(options: Options): Program<boolean> {
   return true;
 }
 
-/** A replica would get them from its master. A node that has functions of its own is not added. */
+/**
+ * Copies the cluster's functions to a new master; a replica would get them from its master. A node that has
+ * functions of its own is not added.
+ */
 function* copyFunctions(known: Address, at: Address, options: Options): Program<boolean> {
   yield* say('>>> Getting functions from cluster\n');
   const dump = yield* ask(known, 'FUNCTION', 'DUMP');
@@ -120,8 +123,9 @@ export function* deleteNode(at: Address, options: Options): Program<boolean> {
 }
 
 /**
- * A replica of the node that goes needs another master first. redis-cli looks for the one with the fewest replicas among all that
- * it has read, the node that goes included; and it spells the id as the person did, where a server wants small letters.
+ * Has one node forget the node that is deleted. A replica of that node needs another master first. redis-cli
+ * looks for the one with the fewest replicas among all that it has read, the deleted node included; and it
+ * spells the id as the person did, where a server wants small letters.
  */
 function* forget(other: FoundNode, gone: string, { nodes, silent }: Found): Program<boolean> {
   if (silent.includes(other.id)) {

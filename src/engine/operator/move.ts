@@ -10,13 +10,16 @@ import { moveAtomically } from './ranges';
 import { traitsOf } from '../versions';
 import type { Reply } from '../server/reply';
 
-/** It failed, and redis-cli has no reason to print for the move as a whole. */
+/** The result of a failed move for which redis-cli prints no reason. */
 const UNSAID = '';
 
-/** `fix` prints the error of each command; the others print the last one when they end. */
+/**
+ * Whether errors are printed at once. `fix` prints that of each command; the others print the last one when
+ * they end.
+ */
 const saysAtOnce = ({ options }: MoveSlot): boolean => options.subcommand === 'fix';
 
-/** true, or the error of the node that refused. */
+/** Moves one slot with its keys. Returns true, or the error of the node that refused. */
 export function* moveSlot(move: MoveSlot): Program<string | true> {
   const { source, target, slot, verbose, cold } = move;
   const colon = traitsOf(move.options).movesRanges ? '' : ': ';
@@ -31,7 +34,7 @@ export function* moveSlot(move: MoveSlot): Program<string | true> {
   return moved === true && !cold ? yield* handOver(move) : moved;
 }
 
-/** null, or why the node refused. */
+/** Sends CLUSTER SETSLOT to one node. Returns null, or why it refused. */
 function* mark(
   move: MoveSlot,
   at: FoundNode,
@@ -45,7 +48,10 @@ function* mark(
   return reply.text;
 }
 
-/** The target first: were it to die before it knows, the slot would have no owner. */
+/**
+ * Tells all masters the slot's new owner. The target comes first: were it to die before it knows, the slot
+ * would have no owner.
+ */
 function* handOver(move: MoveSlot): Program<string | true> {
   const { source, target, masters } = move;
   const owned = yield* mark(move, target, 'node', target);
@@ -79,7 +85,10 @@ function* moveKeys(move: MoveSlot): Program<string | true> {
   }
 }
 
-/** Whether they are gone: redis-cli tries again when the source has hung up. Or why the move ends. */
+/**
+ * Sends MIGRATE for some keys. Returns whether they are gone (redis-cli tries again when the source has hung
+ * up), or why the move ends.
+ */
 function* migrate(move: MoveSlot, keys: readonly string[]): Program<string | boolean> {
   const { source, target, slot, masters, options } = move;
   const { login } = options;
@@ -113,7 +122,10 @@ function* migrate(move: MoveSlot, keys: readonly string[]): Program<string | boo
   return reply.text;
 }
 
-/** A key that is at both ends is overwritten where that was allowed, or where both values are equal. */
+/**
+ * Whether keys that are at both ends may be overwritten: where that was allowed, or where both values are
+ * equal.
+ */
 function* mayReplace({ source, target, options }: MoveSlot, keys: readonly string[]): Program<boolean> {
   yield* say('\n*** Target key exists\n');
   if (!options.replace) {
@@ -157,10 +169,13 @@ function adviceOn(replies: readonly (Reply | null)[]): string {
   return errors.length > 0 ? `DEBUG DIGEST-VALUE command is not supported.\nYou can ${relaunch}` : '';
 }
 
-/** A program is run again over its outcomes for every new one: so long work is done in batches. */
+/**
+ * The size of a batch. A program is run again over its outcomes for every new one, so long work is done in
+ * batches.
+ */
 const BATCH = 64;
 
-/** Returns how many slots have moved: all, unless one has failed. */
+/** Moves slots to one target. Returns how many have moved: all, unless one has failed. */
 export function* moveSlots(move: MoveSlots): Program<number> {
   const moved = move.options.atomic ? yield* moveAtomically(move) : yield* moveInBatches(move);
   if (move.marks && moved === move.items.length) yield* say('\n');

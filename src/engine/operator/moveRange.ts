@@ -9,7 +9,7 @@ import type { CommandLine } from './options';
 import { say } from './program';
 import type { Program } from './program';
 
-/** `move-slots n1 100-690,700 --cluster-from n1 --cluster-to n2`, with the options of reshard. */
+/** Runs `move-slots n1 100-690,700 --cluster-from n1 --cluster-to n2`, with the options of reshard. */
 export function* moveRange({ argv, version }: CommandLine): Program<boolean> {
   const options = parseOptions({ argv: ['reshard', ...argv.slice(1)], version });
   if ('said' in options) {

@@ -12,7 +12,10 @@ import { ask, expectReply, run, say, sleep } from './program';
 import type { LoadedNode, Program, Programs, ScaleOutPlan, SlotMove } from './program';
 import { planShares } from './shares';
 
-/** Null if it cannot work, which has been said. Nothing is changed before all checks have passed. */
+/**
+ * Checks a scale-out and returns its plan, or prints why it cannot work and returns null. Nothing is changed
+ * before all checks have passed.
+ */
 export function* planScaleOut({
   at,
   entry,
@@ -73,7 +76,10 @@ function* objectionToTarget(
   return size?.type === 'integer' && size.value > 0 ? `${nameOf(node)} has keys, but no slots.` : null;
 }
 
-/** Every node is met, since gossip would take seconds. Functions are copied as `add-node` copies them. */
+/**
+ * Has the new node meet every other one, since gossip would take seconds. Functions are copied as `add-node`
+ * copies them.
+ */
 function* introduce({ node, friends }: LoadedNode, others: readonly FoundNode[]): Program<boolean> {
   const [first] = others;
   const unknown = others.filter(({ id }) => !nodeById(friends, id));
@@ -95,10 +101,13 @@ export function* versionOf(node: Address): Program<Version | undefined> {
 }
 
 const POLL_SECONDS = 0.1;
-/** 15 s: three times the longest delay of S10. */
+/** How often the wait for a new master polls: for 15 s, three times the longest delay of S10. */
 const POLLS = 150;
 
-/** A node that does not know the target cannot redirect to it. A target whose state is not ok would refuse its slots (S9, S10). */
+/**
+ * Waits until all nodes know the new master and its state is ok. Returns true, or why not. A node that does
+ * not know it cannot redirect to it, and in another state it would refuse its slots (S9, S10).
+ */
 export function* awaitNewMaster({ target, others }: ScaleOutPlan): Program<string | true> {
   const conditions = [
     ...others.map((node) => ({

@@ -49,7 +49,7 @@ export function* slotsOf({ slots }: FoundNode): Generator<number> {
   for (const [first, last] of slots) for (let slot = first; slot <= last; slot++) yield slot;
 }
 
-/** The lines of CLUSTER NODES; the one about the node that answered comes first. */
+/** Parses the text of CLUSTER NODES. The node that answered comes first. */
 export function parseNodes(text: string): FoundNode[] {
   const lines = text.split('\n').filter((line) => line !== '');
   const nodes = lines.map(parseLine);
@@ -120,7 +120,7 @@ export function nodeText(node: FoundNode, nodes: readonly FoundNode[], indent = 
 export const replicasOf = ({ id }: FoundNode, nodes: readonly FoundNode[]): FoundNode[] =>
   nodes.filter(({ replicates }) => replicates === id);
 
-/** By its id, in capitals or not. */
+/** Finds a node by its id, ignoring case. */
 export const nodeById = (nodes: readonly FoundNode[], id: string): FoundNode | undefined =>
   nodes.find((node) => node.id === id.toLowerCase());
 
@@ -166,7 +166,7 @@ export function afterChanges(nodes: readonly FoundNode[], changes: readonly Slot
   });
 }
 
-/** Which slots somebody has, by each node's own view. */
+/** Returns a flag for each slot that has an owner, by each node's own view. */
 export function coveredSlots(nodes: readonly FoundNode[]): Uint8Array {
   const covered = new Uint8Array(SLOTS);
   for (const { slots } of nodes) for (const [first, last] of slots) covered.fill(1, first, last + 1);

@@ -9,14 +9,14 @@ import type { Version } from '../versions';
 
 export interface CommandLine {
   readonly argv: readonly string[];
-  /** What stood before --cluster. */
+  /** The arguments before --cluster. */
   readonly ahead?: readonly string[];
-  /** Of the client. */
+  /** The version of the client. */
   readonly version: Version;
 }
 
 export interface Options {
-  /** Of the client. */
+  /** The version of the client. */
   readonly version: Version;
   readonly subcommand: string;
   readonly args: readonly string[];
@@ -79,7 +79,10 @@ const flags: Readonly<Record<string, readonly [keyof Options, Value]>> = {
   '--verbose': ['verbose', 'flag'],
 };
 
-/** A client with other words for the roles takes these too. */
+/**
+ * Returns the option that a word sets, and its kind of value. A client with other words for the roles takes
+ * these too.
+ */
 function flagOf(word: string, version: Version): readonly [keyof Options, Value] | undefined {
   if (word === '--cluster-use-atomic-slot-migration' && traitsOf({ version }).movesRanges)
     return ['atomic', 'flag'];
@@ -192,7 +195,9 @@ export function parseOptions({ argv, ahead = [], version }: CommandLine): Option
 const UNSAFE_PASSWORD =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
-/** Goes through the words from the left; null unless redis-cli ends there. */
+/**
+ * Reads the words of a command line from the left. Returns null, or what redis-cli prints if it ends there.
+ */
 function readWords(read: Reading, words: readonly string[]): Said | null {
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
@@ -214,7 +219,7 @@ function readWords(read: Reading, words: readonly string[]): Said | null {
   return null;
 }
 
-/** Returns how many of the following words belong to the option. */
+/** Reads one option, and returns how many of the following words belong to it. */
 function readOption(read: Reading, word: string, following: readonly string[]): number | Said {
   const [value] = following;
   const [name, kind] = flagOf(word, read.version) ?? [];
@@ -246,7 +251,7 @@ function readWeights({ options }: Reading, following: readonly string[]): number
   return weights.length;
 }
 
-/** Only the login counts: redis://[[user:]password@]… */
+/** Reads the login from a URI, redis://[[user:]password@]…, and ignores the rest. */
 function readUri(read: Reading, uri: string): 1 | Said {
   if (schemeOf(read, uri.toLowerCase()) === null) return fails('Invalid URI scheme\n');
   const login = /^\w+:\/\/([^@]*)@/.exec(uri)?.[1];
@@ -260,14 +265,17 @@ function readUri(read: Reading, uri: string): 1 | Said {
 export const INVALID_HOST =
   '[ERR] Invalid arguments: you need to pass either a valid address (ie. 120.0.0.1:7000) or space separated IP and port (ie. 120.0.0.1 7000)\n';
 
-/** One word is "ip:port"; of several, the first is the ip and the second the port. Null unless there is a port. */
+/**
+ * Parses an address from one word "ip:port", or from an ip and a port as two words. Returns null without a
+ * port.
+ */
 export function readHost(words: readonly string[]): Address | null {
   const [first = '', second] = words;
   const address = second === undefined ? readAddress(first) : { ip: first, port: toInt(second) };
   return address === null || address.port === 0 ? null : address;
 }
 
-/** "ip:port", with or without the port of the bus behind an @; null when there is no colon. */
+/** Parses "ip:port", with or without the port of the bus after an @. Returns null when there is no colon. */
 export function readAddress(text: string): Address | null {
   const address = withoutBus(text);
   const colon = address.lastIndexOf(':');

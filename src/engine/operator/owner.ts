@@ -7,7 +7,7 @@ import type { FoundNode } from './nodes';
 import { ask, expectReply, sayError } from './program';
 import type { Program } from './program';
 
-/** SETSLOT at one node about another; false after saying what went wrong. */
+/** Sends SETSLOT to one node about another. Returns false after printing what went wrong. */
 export function* setSlot(
   at: Address,
   slot: number,
@@ -43,7 +43,10 @@ export function* deleteSlot(at: Address, slot: number, masters: readonly FoundNo
   return false;
 }
 
-/** One transaction, so that no moment is without an owner; a new config epoch makes the others believe it. */
+/**
+ * Gives a slot to a node in one transaction, so that it is never without an owner. A new config epoch makes
+ * the others believe it.
+ */
 export function* takeSlot(
   owner: FoundNode,
   slot: number,
@@ -63,7 +66,7 @@ export function* takeSlot(
   return added?.type !== 'error';
 }
 
-/** null after saying why, where the node gave a reason. */
+/** Counts a node's keys in a slot. Returns null after printing the error, if the node gave one. */
 export function* countKeys(node: Address, slot: number): Program<number | null> {
   const reply = yield* expectReply(node, 'CLUSTER', 'COUNTKEYSINSLOT', String(slot));
   return reply?.type === 'integer' ? reply.value : null;

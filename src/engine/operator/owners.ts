@@ -9,7 +9,10 @@ import { countKeys, deleteSlot, nodeWithMostKeys, setSlot, takeSlot } from './ow
 import { run, say } from './program';
 import type { OwnersFound, Program, Programs } from './program';
 
-/** Returns whether the check as a whole went well; `ok` is whether it did so far. */
+/**
+ * Checks for slots with several owners. Returns whether the check as a whole went well; `ok` is whether it
+ * did so far.
+ */
 export function* checkOwners(nodes: readonly FoundNode[], options: Options, ok: boolean): Program<boolean> {
   yield* say('>>> Check for multiple slot owners...\n');
   const masters = nodes.filter(isMaster);
@@ -45,7 +48,7 @@ export function* searchOwners(input: Programs['searchOwners']['input']): Program
   return { several, fixed, failed: false };
 }
 
-/** The one with most keys keeps the slot, and the keys of the others go there. */
+/** Fixes a slot with several owners: the one with most keys keeps it, and the keys of the others go there. */
 function* leaveOneOwner(
   slot: number,
   owners: readonly FoundNode[],

@@ -9,7 +9,7 @@ import type { CommandLine, Options } from './options';
 import type { Share } from './shares';
 import type { Version } from '../versions';
 
-/** A wish. Its outcome is named behind it. */
+/** An effect that a program yields. Its outcome is named after the arrow. */
 export type Step =
   /** A new connection to the node there → '' when it is open, or why it is not. */
   | { readonly type: 'connect'; readonly to: Address }
@@ -147,7 +147,10 @@ export interface LoadedNode {
   readonly friends: readonly FoundNode[];
 }
 
-/** Whether it went well, and what redis-cli knows to have changed since it read the nodes. */
+/**
+ * The result of a fix: whether it went well, and what redis-cli knows to have changed since it read the
+ * nodes.
+ */
 export interface Fixed {
   readonly ok: boolean;
   readonly changes: readonly SlotChange[];
@@ -229,7 +232,7 @@ export function* run<N extends ProgramName>(
   return (yield { type: 'run', program, input }) as Programs[N]['result'];
 }
 
-/** The reply when it is no error; errors are said as redis-cli says them. */
+/** Sends a command and returns its reply. An error is printed as redis-cli prints it, and gives null. */
 export function* expectReply(to: Address, ...argv: readonly string[]): Program<Reply | null> {
   const reply = yield* ask(to, ...argv);
   if (reply?.type !== 'error') return reply;
@@ -240,7 +243,10 @@ export function* expectReply(to: Address, ...argv: readonly string[]): Program<R
 export const sayError = ({ ip, port }: Address, text: string): Program<void> =>
   say(`Node ${ip}:${port} replied with error:\n${text}\n`);
 
-/** A question to which only a line that begins with `yes` is consent: redis-cli reads four characters and looks at three. */
+/**
+ * Asks for consent, which only a line that begins with `yes` gives: redis-cli reads four characters and looks
+ * at three.
+ */
 export function* confirm(question: string): Program<boolean> {
   yield* say(`${question} (type 'yes' to accept): `);
   return (yield* read(4))?.slice(0, 3) === 'yes';

@@ -23,10 +23,13 @@ export function rangesBySource(all: readonly ReshardItem[]): SlotRanges[] {
 }
 
 export const POLL_SECONDS = 0.1;
-/** A program is run again over its outcomes for every new one: so a long wait is several short ones. */
+/**
+ * How often one wait polls. A program is run again over its outcomes for every new one, so a long wait is
+ * several short ones.
+ */
 export const POLLS = 64;
 
-/** Returns how many slots have moved. */
+/** Moves slots by atomic migration, source after source. Returns how many have moved. */
 export function* moveAtomically({ items, target, marks }: MoveSlots): Program<number> {
   let moved = 0;
   for (const ranges of rangesBySource(items)) {
@@ -49,7 +52,7 @@ export function* moveAtomically({ items, target, marks }: MoveSlots): Program<nu
 
 type Migration = Programs['migrateRanges']['input'];
 
-/** true, or why it failed. */
+/** Has the source migrate slot ranges, and waits for the end. Returns true, or why it failed. */
 export function* migrateRanges(migration: Migration): Program<string | true> {
   const { source, target, text } = migration;
   const words = ['SLOTSRANGE', ...text.split(/[ -]/), 'NODE', target.id];
@@ -67,7 +70,10 @@ export function fieldOf(entry: Reply, name: string): string {
   return words.find((_, at) => at % 2 === 1 && words[at - 1] === name) ?? '';
 }
 
-/** null while it goes on. The source lists its latest migration first. */
+/**
+ * Polls a migration for a while. Returns true, why it failed, or null while it goes on. The source lists its
+ * latest migration first.
+ */
 export function* watchMigration({ source, text, dots }: Migration): Program<string | true | null> {
   for (let polls = 0; polls < POLLS; polls++) {
     if (dots) yield* say('.');

@@ -46,7 +46,9 @@ export function* rebalance(found: Found, options: Options): Program<Ending> {
   return yield* move(sorted, nodes.filter(isMaster), options);
 }
 
-/** `id=weight`, where the beginning of the id is enough. */
+/**
+ * Parses the weights, each `id=weight`, where the beginning of the id is enough. Returns null after an error.
+ */
 function* readWeights(
   nodes: readonly FoundNode[],
   options: Options,
@@ -68,10 +70,13 @@ function* readWeights(
   return weights;
 }
 
-/** As a C int on the usual machines: what does not fit, such as a share of no weight at all, is the smallest. */
+/**
+ * Casts to a C int as the usual machines do: what does not fit, such as a share of no weight at all, becomes
+ * the smallest int.
+ */
 const toInt = (value: number): number => (Math.abs(value) < 2 ** 31 ? Math.trunc(value) : -(2 ** 31));
 
-/** Sets every balance; whether one is over the threshold. */
+/** Sets the balance of every master, and returns whether one is over the threshold. */
 function weigh(shares: readonly Share[], total: number, threshold: number): boolean {
   let over = false;
   for (const share of shares) {
@@ -84,7 +89,7 @@ function weigh(shares: readonly Share[], total: number, threshold: number): bool
   return over;
 }
 
-/** What rounding has left over goes to those that give nothing; false when all give. */
+/** Gives what rounding has left over to the masters that give nothing. Returns false when all give. */
 function settleRounding(shares: readonly Share[]): boolean {
   let left = shares.reduce((sum, { balance }) => (sum + balance) | 0, 0);
   if (left > 0 && shares.every(({ balance }) => balance > 0)) return false;
@@ -98,7 +103,7 @@ function settleRounding(shares: readonly Share[]): boolean {
   return true;
 }
 
-/** Whoever lacks most takes from whoever has most too many. */
+/** Moves slots from the master with the greatest surplus to the one that lacks most, until all are even. */
 function* move(sorted: readonly Share[], masters: readonly FoundNode[], options: Options): Program<Ending> {
   let taker = 0;
   let giver = sorted.length - 1;

@@ -51,7 +51,10 @@ export function* reshard(found: Found, options: Options): Program<Ending> {
   return moved === items.length || (movesRanges && 'failedWithZero');
 }
 
-/** What the person says to it; null when there is nobody (any more): redis-cli would ask on and on. */
+/**
+ * Asks the person a question and returns the answer, or null when there is no more input: redis-cli would ask
+ * on and on.
+ */
 function* asked(question: string, most: number): Program<string | null> {
   yield* say(question);
   const line = yield* read(most);
@@ -112,7 +115,10 @@ function* masterNamed(nodes: readonly FoundNode[], id: string, options: Options)
   return null;
 }
 
-/** Ids with commas between them, or `all` for every other master. Only behind the last comma there may be nothing. */
+/**
+ * Parses the sources of a reshard: ids with commas between them, or `all` for every other master. Only the
+ * last item may be empty.
+ */
 function* sourcesOf(
   nodes: readonly FoundNode[],
   target: FoundNode,

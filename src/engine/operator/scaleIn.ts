@@ -12,7 +12,7 @@ import { echoMove, fail, moveShare } from './scaleOut';
 import { awaitAll, command, shutDown } from './script';
 import { planReturns } from './shares';
 
-/** `scale-in MASTER`, with the options of redis-cli. */
+/** Runs `scale-in MASTER`, with the options of redis-cli. */
 export function* scaleIn({ argv, version }: CommandLine): Program<boolean> {
   const options = parseOptions({ argv: ['rebalance', ...argv.slice(1)], version });
   if ('said' in options) return yield* fail(options.said.trimEnd());
@@ -51,7 +51,10 @@ export function* planScaleIn({
   return { leaving, staying, moves };
 }
 
-/** Clients get a second to hear of the new owners. */
+/**
+ * Has all nodes forget the leaving ones, and shuts those down. Clients first get a second to hear of the new
+ * owners.
+ */
 export function* removeNodes({
   plan: { leaving, staying },
   version,

@@ -12,7 +12,10 @@ import { echo } from './script';
 import { sizeOf } from './shares';
 import { ECHO } from './state';
 
-/** `scale-out NEW EXISTING`, with the options of redis-cli. An address is empty if the run has no such node. */
+/**
+ * Runs `scale-out NEW EXISTING`, with the options of redis-cli. An address is empty if the run has no such
+ * node.
+ */
 export function* scaleOut({ argv, version }: CommandLine): Program<boolean> {
   const options = parseOptions({ argv: ['add-node', ...argv.slice(1)], version });
   if ('said' in options) return yield* fail(options.said.trimEnd());

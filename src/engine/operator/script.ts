@@ -33,14 +33,17 @@ export function* tryCommand(
   return yield* ask(at, ...argv);
 }
 
-/** An error ends the program. */
+/** Echoes and sends a command. An error ends the program. */
 export function* command(version: Version, at: Address, ...argv: readonly string[]): Program<void> {
   const reply = yield* tryCommand(version, at, ...argv);
   if (reply === null) yield* abort(lostConnection(at));
   else if (reply.type === 'error') yield* abort(`${nameOf(at)} replied: ${reply.text}`);
 }
 
-/** A server that shuts down closes the connection without a reply. */
+/**
+ * Sends SHUTDOWN, and ends the program if there is a reply: a server that shuts down just closes the
+ * connection.
+ */
 export function* shutDown(version: Version, at: Address, ...words: readonly string[]): Program<void> {
   const reply = yield* tryCommand(version, at, 'SHUTDOWN', ...words);
   if (reply !== null) yield* abort(`${nameOf(at)} replied: ${textOf(reply)}`);

@@ -11,7 +11,10 @@ export interface Share {
 
 export const sizeOf = ([first, last]: Range): number => last - first + 1;
 
-/** The sources in the order of their slots. One that would be left with fewer slots than the target gives none. */
+/**
+ * Returns the slots that each source gives to a new master, in the order of their slots. One that would be
+ * left with fewer slots than the target gives none.
+ */
 export function planShares(sources: readonly FoundNode[], target: FoundNode): Share[] {
   const kept = slotsKept(sources.map(slotCount), slotCount(target));
   const taken = [...target.slots];
@@ -32,7 +35,10 @@ function slotsKept(counts: readonly number[], own: number): number {
   return giving.length === counts.length ? level : slotsKept(giving, own);
 }
 
-/** To leave few ranges, it takes 1) whole ranges, 2) an end next to the target's slots, 3) an upper end, which the next source can continue. */
+/**
+ * Chooses `count` of a source's slots. To leave few ranges, it takes 1) whole ranges, 2) an end next to the
+ * target's slots, 3) an upper end, which the next source can continue.
+ */
 function cut(owned: readonly Range[], count: number, taken: readonly Range[]): Range[] {
   const ranges: Range[] = [];
   const larger: Range[] = [];
@@ -51,7 +57,10 @@ function cut(owned: readonly Range[], count: number, taken: readonly Range[]): R
   return ranges.toSorted(([a], [b]) => a - b);
 }
 
-/** O18. The source's slots go, in order, to the masters that are below the new average. That undoes a scale-out. */
+/**
+ * O18. Returns the slots that each master gets from a leaving one. They go, in order, to those below the new
+ * average, which undoes a scale-out.
+ */
 export function planReturns(
   source: FoundNode,
   targets: readonly FoundNode[],

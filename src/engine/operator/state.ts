@@ -3,16 +3,16 @@ import type { Address, ConnectionId, NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import type { ProgramName } from './program';
 
-/** O10. The word with which a line for it begins. */
+/** O10. The first word of the operator's command that moves chosen slots. */
 export const MOVE_SLOTS = 'move-slots';
-/** O16. */
+/** O16. The first word of the command that adds a master. */
 export const SCALE_OUT = 'scale-out';
 
-/** O17. */
+/** O17. The first word of the command that turns a deployment into a cluster. */
 export const MAKE_CLUSTER = 'make-cluster';
-/** O18. */
+/** O18. The first word of the command that removes a master. */
 export const SCALE_IN = 'scale-in';
-/** A printed line that begins so is a command, as a person would type it. */
+/** The prefix of a printed line that is a command, as a person would type it. */
 export const ECHO = '$ ';
 
 const ownPrograms: ReadonlyMap<string | undefined, ProgramName> = new Map([

@@ -52,7 +52,7 @@ export function tableOrder(keys: readonly string[], ownBucketFirst = false): str
   return [...table.buckets, ...(larger?.buckets ?? [])].flat().map(({ key }) => key);
 }
 
-/** Returns the bucket that is next. */
+/** Rehashes one bucket into the larger table, and returns the index of the next. */
 function moveBucket(from: Table, to: Table, at: number): number {
   for (let visits = 0; from.buckets[at]?.length === 0; at++) if (++visits === EMPTY_VISITS) return at + 1;
   for (const entry of from.buckets[at] ?? []) insert(to, entry);

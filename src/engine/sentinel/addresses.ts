@@ -10,14 +10,19 @@ export interface Resolver {
   readonly out: Pick<Outbox, 'resolve'>;
 }
 
-/** Q16. Looks up names only if sentinel.conf has resolve-hostnames. */
+/**
+ * Q16. Returns the ip of a host, or null. Names are looked up only if sentinel.conf has resolve-hostnames.
+ */
 export const resolveHost = ({ sentinel, out }: Resolver, host: string): string | null =>
   numericHost(host) ?? (sentinel.resolveHostnames ? out.resolve(host) : null);
 
-/** Q16. Why nobody can be there. */
+/** Q16. The error for an address that cannot be used. */
 export type Nowhere = 'Invalid port number.' | "Can't resolve instance hostname.";
 
-/** Q16. Somebody whose name may lead somewhere later can be watched all the same. */
+/**
+ * Q16. Resolves an address, or returns the error. With resolve-hostnames, a name that does not resolve yet is
+ * accepted with an empty ip.
+ */
 export function readPlace(resolver: Resolver, { ip: host, port }: Address): HostAddress | Nowhere {
   if (port < 0 || port > 65_535) return 'Invalid port number.';
   const ip = resolveHost(resolver, host);
@@ -25,13 +30,13 @@ export function readPlace(resolver: Resolver, { ip: host, port }: Address): Host
   return { host, ip: ip ?? '', port };
 }
 
-/** Q16. Null when nobody can be there. */
+/** Q16. Resolves an address, or returns null if it cannot be used. The ip may be empty. */
 export function placeOrNowhere(resolver: Resolver, address: Address): HostAddress | null {
   const place = readPlace(resolver, address);
   return typeof place === 'string' ? null : place;
 }
 
-/** Q16. Null as well when the name leads nowhere yet. */
+/** Q16. Resolves an address, or returns null if it cannot be used or its name does not resolve yet. */
 export function placeOf(resolver: Resolver, address: Address): HostAddress | null {
   const place = placeOrNowhere(resolver, address);
   return place?.ip === '' ? null : place;
@@ -51,7 +56,7 @@ export const asGiven = ({ host, port }: HostAddress): Address => ({ ip: host, po
 export const samePlace = (a: HostAddress, b: HostAddress): boolean =>
   a.port === b.port && (a.ip === b.ip || a.host.toLowerCase() === b.host.toLowerCase());
 
-/** Q16. Whether what somebody has said leads there. A name that leads nowhere is compared as it is. */
+/** Q16. Whether a reported address means this instance. A name that does not resolve is compared as it is. */
 export function leadsTo(resolver: Resolver, said: Address, { host, ip, port }: HostAddress): boolean {
   if (said.port !== port) return false;
   const there = resolveHost(resolver, said.ip);

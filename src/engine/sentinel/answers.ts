@@ -15,7 +15,10 @@ import { votesFor, votesNeeded } from './vote';
 
 type LinkInput = Extract<Input, { readonly connection: ConnectionId }>;
 
-/** Returns false if another process has opened the connection. */
+/**
+ * Handles input on one of the sentinel's own links. Returns false if another process has opened the
+ * connection.
+ */
 export function onLinkInput(turn: Turn, input: LinkInput): boolean {
   const { links, wires } = turn.sentinel;
   const wire = wires.get(input.connection);
@@ -57,7 +60,7 @@ function onAnswerAbout(
   if (what === 'down' && about.role === 'sentinel') onVerdict(turn, about, reply, cause);
 }
 
-/** Q2. LOADING and MASTERDOWN also show that the instance is there. */
+/** Q2. Handles the reply to a PING. LOADING and MASTERDOWN also show that the instance is there. */
 function onPong({ now }: Turn, link: Link, about: AnyInstance, reply: Reply): void {
   const text = reply.type === 'simple' || reply.type === 'error' ? reply.text : '';
   if (/^(PONG|LOADING|MASTERDOWN)/.test(text)) {
@@ -68,7 +71,7 @@ function onPong({ now }: Turn, link: Link, about: AnyInstance, reply: Reply): vo
   link.pongAt = now;
 }
 
-/** Q6, Q7. Another sentinel's reply: whether it holds the master down, and its vote. */
+/** Q6, Q7. Handles another sentinel's reply: whether it holds the master down, and its vote. */
 function onVerdict(turn: Turn, peer: Peer, reply: Reply, cause: NoteNumber): void {
   const [down, leader, epoch, ...more] = reply.type === 'array' ? (reply.items ?? []) : [];
   if (down?.type !== 'integer' || leader?.type !== 'bulk' || epoch?.type !== 'integer') return;
@@ -100,7 +103,10 @@ function noteVote(turn: Turn, peer: Peer, leader: string, cause: NoteNumber): vo
   peer.voteNote = out.note({ type: 'leaderVoteReceived', ...note, causes: [cause] });
 }
 
-/** Q4. A sentinel also gets its own hello back, which shows that the connection works. */
+/**
+ * Q4. Handles a message on the hello channel. A sentinel also gets its own hello back, which shows that the
+ * connection works.
+ */
 function onHeard(turn: Turn, link: Link, { reply, aside: { cause } }: ReplyMessage | PushMessage): void {
   if (link.introducing > 0) {
     link.introducing -= 1; // the answer to AUTH or CLIENT SETNAME

@@ -14,7 +14,7 @@ import type { Turn } from './turn';
 import { traitsOf } from '../versions';
 import type { Traits } from '../versions';
 
-/** Q17. Everything as it is now, whatever the change was that asked for it. */
+/** Q17. Rewrites sentinel.conf with the whole present state, whatever has changed. */
 export function flushConf({ sentinel, server }: SentinelProcess): void {
   const traits = traitsOf(server);
   const { file, loglevel } = sentinel;
@@ -29,15 +29,18 @@ export function flushConf({ sentinel, server }: SentinelProcess): void {
 
 const hasControlCharacter = (text: string): boolean => /[^ -~\x80-\xff]/.test(text);
 
-/** Q20. */
+/** Q20. Whether this version refuses a text for sentinel.conf because it has a control character. */
 export const isRefusedText = ({ process }: Turn, text: string): boolean =>
   traitsOf(process.server).guardsSentinelConf && hasControlCharacter(text);
 
-/** Q17, Q20. A word as it stands in the file. */
+/** Q17, Q20. Returns a word as it is written in the file, in quotes if needed. */
 const wordOf = (text: string, { guardsSentinelConf }: Traits): string =>
   guardsSentinelConf && /[^!-~]|["'\\]/.test(text) ? represent(text) : text;
 
-/** What differs from the defaults of a server, or is written by any. */
+/**
+ * Returns the server's own lines in sentinel.conf: what differs from a server's defaults, or is always
+ * written.
+ */
 const ofServer = ({ dir = unsimulatedValue('dir') }: ConfFile, traits: Traits): readonly Setting[] =>
   [
     'protected-mode no',
@@ -69,13 +72,13 @@ function ofSentinel(sentinel: SentinelState, traits: Traits): Setting[] {
   ];
 }
 
-/** Lines of groups that are no more go, too. */
+/** The options of a group in sentinel.conf. The lines of groups that no longer exist are removed, too. */
 const aboutMasters: readonly string[] =
   `monitor down-after-milliseconds failover-timeout parallel-syncs notification-script client-reconfig-script auth-pass auth-user
   master-reboot-down-after-period primary-reboot-down-after-period
   config-epoch leader-epoch known-replica known-sentinel rename-command`.split(/\s+/);
 
-/** Q17. */
+/** Q17. Returns the lines of one group in sentinel.conf. */
 function ofMaster(sentinel: SentinelState, master: Master, traits: Traits): Setting[] {
   const { defaultDownAfter, defaultFailoverTimeout } = sentinel.periods;
   const { name, quorum, downAfter, failoverTimeout, parallelSyncs, authPass, authUser } = master;
@@ -111,8 +114,7 @@ function ofMaster(sentinel: SentinelState, master: Master, traits: Traits): Sett
   ];
 }
 
-/** The sentinel.conf that a person writes before the first start. */
-/** N19. Whoever moves a sentinel changes the port in its file. */
+/** N19. Changes the port in a sentinel's file, as a person who moves it would. */
 export function setPort(sentinel: SentinelState, port: number): void {
   const text = sentinel.file.text.replace(/^port \d+$/m, `port ${port}`);
   if (text !== sentinel.file.text) sentinel.file = { ...sentinel.file, text };
@@ -130,6 +132,7 @@ export interface FirstConf {
 
 export const GROUP = 'mymaster';
 
+/** The sentinel.conf that a person writes before the first start. */
 export function firstConf(given: FirstConf): ConfFile {
   const { port, master, quorum, downAfter, failoverTimeout, parallelSyncs, authPass } = given;
   const lines = [

@@ -8,7 +8,7 @@ import type { AnyInstance, Link, Master } from './state';
 import { isFailingOver } from './state';
 import type { Turn } from './turn';
 
-/** Q5. */
+/** Q5. Sets or clears SDOWN for an instance, by its silence and its reported role. */
 export function checkSubjectivelyDown(turn: Turn, instance: AnyInstance): void {
   const { now, sentinel } = turn;
   const link = linkOf(sentinel, instance);
@@ -36,7 +36,7 @@ export function checkSubjectivelyDown(turn: Turn, instance: AnyInstance): void {
 const silenceOf = ({ waitingSince, disconnected, availableAt }: Link, now: number): number =>
   waitingSince !== 0 ? now - waitingSince : disconnected ? now - availableAt : 0;
 
-/** Q5. The master has long said that it is a replica, or has restarted and does not answer. */
+/** Q5. Whether a master has long said that it is a replica, or has restarted and does not answer. */
 function isWrongMaster({ now, sentinel }: Turn, instance: AnyInstance): boolean {
   if (instance.role !== 'master') return false;
   const { downAfter, roleReported, roleReportedAt, rebooting, rebootedAt, rebootDownAfter } = instance;
@@ -62,7 +62,7 @@ function dropDeadWires(turn: Turn, { downAfter }: AnyInstance, link: Link): void
 export const countDown = ({ sdown, sentinels }: Master): number =>
   sdown ? 1 + [...sentinels.values()].filter(({ masterDown }) => masterDown).length : 0;
 
-/** Q6. */
+/** Q6. Sets or clears ODOWN for a master, by whether a quorum of sentinels holds it down. */
 export function checkObjectivelyDown(turn: Turn, master: Master): void {
   const count = countDown(master);
   const { quorum } = master;

@@ -12,7 +12,9 @@ const LONGEST = 1023; // LOG_MAX_LEN
 export const addressText = ({ ip, port }: { readonly ip: string; readonly port: number }): string =>
   `${ip} ${port}`;
 
-/** Q12. `slave 127.0.0.1:7001 127.0.0.1 7001 @ mymaster 127.0.0.1 7000` */
+/**
+ * Q12. Describes an instance as events do: `slave 127.0.0.1:7001 127.0.0.1 7001 @ mymaster 127.0.0.1 7000`.
+ */
 export function describe(sentinel: SentinelState, instance: AnyInstance): string {
   const at = ({ address }: AnyInstance): string => addressText(announced(sentinel, address));
   const own = `${instance.role} ${instance.name} ${at(instance)}`;
@@ -20,7 +22,7 @@ export function describe(sentinel: SentinelState, instance: AnyInstance): string
   return master === undefined ? own : `${own} @ ${master.name} ${at(master)}`;
 }
 
-/** Q12. An event that is not about an instance, or has its own text. */
+/** Q12. Notes and publishes an event that is not about an instance, or has its own text. */
 export function tell(turn: Turn, note: SentinelNote, payload: string): NoteNumber {
   turn.sentinel.eventText = payload.slice(0, LONGEST);
   const cause = turn.out.note(note);
@@ -38,7 +40,7 @@ export function publishEvent(
   deliver(process.server, { channel: type, message, sharded: false, cause }, out);
 }
 
-/** Q12. An event about an instance. `more` is added to its description. */
+/** Q12. Notes and publishes an event about an instance. `more` is added to its description. */
 export const tellOf = (turn: Turn, instance: AnyInstance, note: SentinelNote, more = ''): NoteNumber =>
   tell(turn, note, describe(turn.sentinel, instance) + more);
 

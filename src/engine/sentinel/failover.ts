@@ -34,7 +34,10 @@ export function startFailover(turn: Turn, master: Master, causes: readonly NoteN
   master.failoverChangedAt = now;
 }
 
-/** Q7. Only if the master is ODOWN, and at the earliest twice failover-timeout after the last attempt. */
+/**
+ * Q7. Starts a failover if the master is ODOWN, at the earliest twice failover-timeout after the last
+ * attempt. Returns whether it did.
+ */
 export function startFailoverIfNeeded(turn: Turn, master: Master): boolean {
   if (!master.odown || isFailingOver(master)) return false;
   if (turn.now - master.failoverStartAt < Number(master.failoverTimeout) * 2) return false;
@@ -42,7 +45,7 @@ export function startFailoverIfNeeded(turn: Turn, master: Master): boolean {
   return true;
 }
 
-/** Q9. */
+/** Q9. Takes the next step of a failover, by its state. */
 export function stepFailover(turn: Turn, master: Master): void {
   switch (master.failover) {
     case 'wait_start':
@@ -88,7 +91,7 @@ function waitStart(turn: Turn, master: Master): void {
   tellOf(turn, master, { type: '+failover-state-select-slave', about, causes: [master.failoverNote] });
 }
 
-/** Q8, Q9. */
+/** Q8, Q9. Chooses the replica to promote, or aborts the failover if there is none. */
 function select(turn: Turn, master: Master): void {
   const replica = selectReplica(turn.sentinel, master, turn.now);
   if (replica === null) return abort(turn, master, '-failover-abort-no-good-slave');
@@ -104,7 +107,9 @@ function select(turn: Turn, master: Master): void {
   tellOf(turn, replica, { type: '+failover-state-send-slaveof-noone', about, causes: [master.failoverNote] });
 }
 
-/** Q9. Tries again at every tick until failover-timeout is over. */
+/**
+ * Q9. Sends SLAVEOF NO ONE to the chosen replica. Tries again at every tick until failover-timeout is over.
+ */
 function sendNoOne(turn: Turn, master: Master): void {
   const replica = promotedOf(master);
   if (replica === null || linkOf(turn.sentinel, replica).disconnected) return abortIfLate(turn, master);
@@ -114,7 +119,7 @@ function sendNoOne(turn: Turn, master: Master): void {
 
 const LEAST_FOR_HANDOVER = 1000; // ms
 
-/** Q19. The master gets what is left of failover-timeout. */
+/** Q19. Tells the master to hand over to the chosen replica, within what is left of failover-timeout. */
 function sendHandover(turn: Turn, master: Master): void {
   const replica = promotedOf(master);
   const left = Number(master.failoverTimeout) - (turn.now - master.failoverChangedAt);
@@ -147,6 +152,6 @@ function abort(turn: Turn, master: Master, type: Abort): void {
   Object.assign(master, NO_FAILOVER, { failoverNote: NO_NOTE, failoverChangedAt: turn.now });
 }
 
-/** Q14. SENTINEL SIMULATE-FAILURE ends the process here. */
+/** Q14. Ends the sentinel's process, for SENTINEL SIMULATE-FAILURE. */
 export const crash = ({ out }: Turn, cause: NoteNumber): void =>
   out.exit(out.note({ type: 'simulatedFailure', causes: [cause] }));

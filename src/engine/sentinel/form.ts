@@ -103,7 +103,10 @@ function settle(
   flushConf(process);
 }
 
-/** The ages of all events are drawn, so that the sentinels do not act at the same time. */
+/**
+ * Makes a link look as if it had been up for a while. The ages of its events are drawn, so that the sentinels
+ * do not act at the same time.
+ */
 function settleLink(
   { sentinel }: SentinelProcess,
   instance: AnyInstance,

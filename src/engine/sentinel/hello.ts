@@ -79,7 +79,10 @@ function knownPeer(turn: Turn, { sentinels }: Master, { from, runId }: Hello): P
   return peer !== undefined && place !== null && samePlace(peer.address, place) ? peer : null;
 }
 
-/** Q4. A new sentinel, or one at a new address. If another sentinel had that address, it is forgotten. */
+/**
+ * Q4. Adds a sentinel that is new, or at a new address. If another sentinel had that address, it is
+ * forgotten.
+ */
 function meet(turn: Turn, master: Master, { from, runId, cause }: Hello): Peer | null {
   const { sentinel, out } = turn;
   const moved = master.sentinels.get(runId);
@@ -144,7 +147,10 @@ export function followEpoch(turn: Turn, master: Master, epoch: Long, cause: Note
   tell(turn, { type: '+new-epoch', epoch: Number(epoch), causes }, String(epoch));
 }
 
-/** Q4. A configuration with a higher config epoch wins, whichever sentinel sends it. */
+/**
+ * Q4. Adopts a hello's configuration, which has a higher config epoch. That wins, whichever sentinel sends
+ * it.
+ */
 function adopt(turn: Turn, master: Master, peer: Peer, { master: newer, configEpoch, cause }: Hello): void {
   master.configEpoch = configEpoch;
   if (leadsTo(turn, newer, master.address)) return;

@@ -12,7 +12,10 @@ import type { Instance, Master, Replica, ReportedRole } from './state';
 import type { Turn } from './turn';
 import { traitsOf } from '../versions';
 
-/** Line by line: what stands behind the role of a replica counts, and what stands before it does not. */
+/**
+ * Reads a server's INFO line by line, and acts on it. A replica's fields count only after the line with its
+ * role.
+ */
 export function onInfo(turn: Turn, server: Master | Replica, info: string): void {
   const { now, sentinel } = turn;
   server.info = info;
@@ -37,7 +40,7 @@ export function onInfo(turn: Turn, server: Master | Replica, info: string): void
   if (role === 'slave') onReplica(turn, master, server);
 }
 
-/** Q3. Another run id means that the server has restarted. */
+/** Q3. Records a server's run id. Another one means that it has restarted. */
 function followRunId(turn: Turn, server: Master | Replica, runId: string): void {
   if (runId.length < 40) return;
   if (server.runId !== null && server.runId !== runId) {
@@ -89,7 +92,7 @@ function readReplica(replica: Replica, field: string, value: string, now: number
   }
 }
 
-/** Q3. */
+/** Q3. Records the role that a server reports, and publishes a change. */
 function followRole(turn: Turn, server: Master | Replica, role: ReportedRole): void {
   if (role === server.roleReported) return;
   server.roleReported = role;
@@ -100,7 +103,10 @@ function followRole(turn: Turn, server: Master | Replica, role: ReportedRole): v
   tellOf(turn, server, { type, about: nameOf(turn, server), role: said }, ` new reported role is ${said}`);
 }
 
-/** Q9. Either the awaited promotion, or a replica that says it is a master, as an old master does when it comes back. */
+/**
+ * Q9. Handles a replica that says it is a master: either the awaited promotion, or an old master that has
+ * come back.
+ */
 function onReplicaIsMaster(turn: Turn, master: Master, replica: Replica): void {
   if (replica.promoted && master.failover === 'wait_promotion') return onPromotion(turn, master, replica);
   const { now, sentinel } = turn;
@@ -140,7 +146,10 @@ function onPromotion(turn: Turn, master: Master, replica: Replica): void {
   forceHello(turn, master);
 }
 
-/** Q10. A replica of another server is corrected. One that was told to copy the new master is followed through its steps. */
+/**
+ * Q10. Handles a replica's INFO. A replica of another server is corrected. One that was told to copy the new
+ * master is followed through its steps.
+ */
 function onReplica(turn: Turn, master: Master, replica: Replica): void {
   const { now } = turn;
   const copies = { ip: replica.masterHost ?? '', port: replica.masterPort };
@@ -171,7 +180,7 @@ function onReplica(turn: Turn, master: Master, replica: Replica): void {
   }
 }
 
-/** Q10. The master says that it is one, has said so lately, and is not held down. */
+/** Q10. Whether the master says that it is one, has said so lately, and is not held down. */
 const looksSane = ({ now, sentinel }: Turn, master: Master): boolean =>
   master.roleReported === 'master' &&
   !master.sdown &&

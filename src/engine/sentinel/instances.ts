@@ -48,7 +48,7 @@ const unread = (now: number): Pick<Server, 'infoAt' | 'info' | 'roleReportedAt'>
   roleReportedAt: now,
 });
 
-/** Q3. A group to watch, or why not. */
+/** Q3. Adds a group to watch. Returns its master, or the error. */
 export function addMaster(
   clock: Clock,
   name: string,
@@ -92,7 +92,7 @@ export function addMaster(
   return master;
 }
 
-/** Q3. It goes by what it is called to others. Or why it is not watched. */
+/** Q3. Adds a replica to a group, under its announced address. Returns it, or the error. */
 export function addReplica(
   clock: Clock,
   master: Master,
@@ -125,7 +125,7 @@ export function addReplica(
   return replica;
 }
 
-/** Q3. A sentinel goes by its id. Or why it is not watched. */
+/** Q3. Adds another sentinel to a group, under its id. Returns it, or the error. */
 export function addPeer(
   clock: Clock,
   master: Master,

@@ -9,7 +9,7 @@ import type { Turn } from './turn';
 
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
-/** Q1. A new link has heard nothing yet. Its silence counts from now. */
+/** Q1. Creates a link. It has heard nothing yet, and its silence counts from now. */
 export function createLink(sentinel: SentinelState, now: number): Link {
   const id = sentinel.nextId++ as LinkId;
   const link: Link = {
@@ -161,7 +161,10 @@ function openPubsub(turn: Turn, instance: AnyInstance, link: Link): void {
 export const clientName = ({ myId }: SentinelState, use: 'cmd' | 'pubsub'): string =>
   `sentinel-${myId.slice(0, 8)}-${use}`;
 
-/** Q1. Servers have the password of their group, other sentinels have sentinel-pass or else this sentinel's requirepass. */
+/**
+ * Q1. Returns the AUTH command for an instance, or null. Servers have the password of their group, other
+ * sentinels have sentinel-pass or else this sentinel's requirepass.
+ */
 function passwordFor({ process, sentinel }: Turn, { role, group }: AnyInstance): readonly string[] | null {
   const { authPass = '', authUser = '' } = role === 'sentinel' ? {} : (sentinel.masters.get(group) ?? {});
   const ours = sentinel.pass === '' ? process.server.parameters.requirepass : sentinel.pass;

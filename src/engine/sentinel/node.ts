@@ -47,7 +47,10 @@ const deployment: Deployment<SentinelProcess> = {
   handleBus: onBoot,
 };
 
-/** Q11. Reads sentinel.conf at the start. A settled sentinel has its groups in memory already and publishes nothing. */
+/**
+ * Q11. Reads sentinel.conf at the start. A settled sentinel has its groups in memory already and publishes
+ * nothing.
+ */
 function onBoot(process: SentinelProcess, input: Input, out: Outbox): void {
   const turn = turnOf(process, out);
   if (input.type !== 'boot') return;

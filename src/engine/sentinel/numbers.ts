@@ -12,14 +12,14 @@ export function fit(value: bigint): Long {
   return Number.isSafeInteger(near) ? near : value;
 }
 
-/** As `%llu` prints it. */
+/** Casts to an unsigned 64-bit integer, as `%llu` prints it. */
 export const unsigned = (value: Long): Long => fit(BigInt.asUintN(64, BigInt(value)));
-/** As a reply has it. */
+/** Casts to a signed 64-bit integer, as a reply has it. */
 export const signed = (value: Long): bigint => BigInt.asIntN(64, BigInt(value));
-/** What an int keeps of it. */
+/** Casts to a C int, which keeps the low 32 bits. */
 export const int = (value: Long): number => Number(BigInt.asIntN(32, BigInt(value)));
 
-/** Blanks, a sign and digits; whatever follows is not looked at. */
+/** Parses the integer at the beginning of a text: blanks, a sign and digits. The rest is ignored. */
 const beginning = (text: string): bigint => BigInt(/^[\t-\r ]*([+-]?\d+)/.exec(text)?.[1] ?? 0);
 
 export function strtoll(text: string): bigint {

@@ -3,7 +3,10 @@
 /** The address in its usual form; null when the text is a name, or nothing. */
 export const numericHost = (host: string): string | null => (host.includes(':') ? ipv6 : ipv4)(host);
 
-/** Up to four numbers, each of them decimal, octal or hexadecimal; the last one stands for all bytes that are left. */
+/**
+ * Parses an IPv4 address of up to four numbers, each decimal, octal or hexadecimal. The last one fills all
+ * bytes that are left.
+ */
 function ipv4(host: string): string | null {
   const parts = host.split('.');
   if (parts.length > 4 || !parts.every((part) => /^(?:0x[\da-f]+|0[0-7]*|[1-9]\d*)$/i.test(part)))
@@ -15,7 +18,10 @@ function ipv4(host: string): string | null {
   return [...numbers, ...bytes.slice(numbers.length)].join('.');
 }
 
-/** The longest row of zeros is left out. Zones (`fe80::1%lo`) do not exist here. */
+/**
+ * Returns an IPv6 address in its usual form, without its longest row of zeros. Zones (`fe80::1%lo`) do not
+ * exist here.
+ */
 function ipv6(given: string): string | null {
   const host = given.toLowerCase();
   if (/^::ffff:\d+\.\d+\.\d+\.\d+$/.test(host)) {

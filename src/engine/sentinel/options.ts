@@ -2,7 +2,7 @@
 import { traitsOf } from '../versions';
 import type { Turn } from './turn';
 
-/** In lower case, and under the name that it has in 7.0. */
+/** Returns an option's name in lower case, and as 7.0 calls it. */
 export function optionNamed({ process }: Turn, word: string): string {
   const name = word.toLowerCase();
   return name === traitsOf(process.server).rebootOption ? 'master-reboot-down-after-period' : name;

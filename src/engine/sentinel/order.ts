@@ -6,8 +6,9 @@ import type { HostAddress, Master, Replica } from './state';
 import type { Turn } from './turn';
 
 /**
- * Q9. One transaction: SLAVEOF, CONFIG REWRITE, and the end of all clients' connections, so that they ask the sentinels again.
- * `master` null means NO ONE. Returns false if there is no connection.
+ * Q9. Tells a server which master to copy, in one transaction: SLAVEOF, CONFIG REWRITE, and the end of all
+ * clients' connections, so that they ask the sentinels again. `master` null means NO ONE. Returns false if
+ * there is no connection.
  */
 export function order(
   turn: Turn,
@@ -37,7 +38,10 @@ const transact = (
   cause: NoteNumber,
 ): boolean => [['MULTI'], ...commands, ['EXEC']].every((argv) => sendTo(turn, server, argv, { cause }));
 
-/** Q19. The master hands over by itself. Its clients stay paused afterwards, until the sentinel has seen the promotion. */
+/**
+ * Q19. Tells the master to hand over by itself. Its clients stay paused afterwards, until the sentinel has
+ * seen the promotion.
+ */
 export function orderHandover(turn: Turn, master: Master, heir: Replica, ms: number): boolean {
   const { ip, port } = announced(turn.sentinel, heir.address);
   const commands = [
@@ -47,7 +51,7 @@ export function orderHandover(turn: Turn, master: Master, heir: Replica, ms: num
   return transact(turn, master, commands, master.failoverNote);
 }
 
-/** Q19. */
+/** Q19. Completes a coordinated failover at both servers, and ends the pause of their clients. */
 export function endHandover(turn: Turn, master: Master, heir: Replica): void {
   for (const server of [master, heir])
     transact(turn, server, [...AFTER_NEW_ROLE, ['CLIENT', 'UNPAUSE']], master.failoverNote);

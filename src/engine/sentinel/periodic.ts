@@ -22,12 +22,15 @@ export function sendPeriodic(turn: Turn, instance: AnyInstance): void {
   if (now - instance.helloAt > periods.publish && !isHandingOver(instance)) sendHello(turn, instance);
 }
 
-/** Q19. Its pause would hold back a PUBLISH, and behind that the CLIENT UNPAUSE or FAILOVER ABORT. */
+/**
+ * Q19. Whether a server is in a coordinated failover. Its pause would hold back a PUBLISH, and after that the
+ * CLIENT UNPAUSE or FAILOVER ABORT.
+ */
 const isHandingOver = (instance: AnyInstance): boolean =>
   (instance.role !== 'sentinel' && Boolean(instance.failingOverSince)) ||
   (instance.role === 'master' && instance.coordinated && instance.failover === 'wait_promotion');
 
-/** Q2. A replica whose master is ODOWN, being replaced, or out of its reach. */
+/** Q2. Whether an instance is a replica whose master is ODOWN, being replaced, or out of its reach. */
 function isWatchedClosely({ sentinel }: Turn, instance: AnyInstance): boolean {
   if (instance.role !== 'slave') return false;
   const master = masterOf(sentinel, instance);

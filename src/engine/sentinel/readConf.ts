@@ -46,11 +46,14 @@ const textsIn = ({ text }: ConfFile): string[] =>
     .map(trimmed)
     .filter((line) => line !== '' && !line.startsWith('#'));
 
-/** Whatever stands where: first the sentinel itself, then the groups, then the rest. */
+/**
+ * Returns the pass in which a line is read, wherever it is in the file: first the sentinel itself, then the
+ * groups, then the rest.
+ */
 const turnOf = ({ words: [word = ''] }: Line): number =>
   word.toLowerCase() === 'monitor' ? 1 : Object.hasOwn(ofItself, word.toLowerCase()) ? 0 : 2;
 
-/** Null when all is well. */
+/** Applies one `sentinel` line. Returns its error, or null. */
 function readLine(turn: Turn, [word = '', ...values]: readonly string[]): string | null {
   const name = optionNamed(turn, word);
   const [first = ''] = values;
@@ -192,7 +195,7 @@ const ofMaster: Readonly<Record<string, About>> = {
   },
 };
 
-/** down-after-milliseconds holds for all instances of the group. */
+/** Sets down-after-milliseconds for all instances of a group. */
 export function setDownAfter(master: Master, downAfter: Long): void {
   master.downAfter = downAfter;
   for (const replica of master.replicas.values()) replica.downAfter = downAfter;

@@ -12,7 +12,9 @@ import type { Turn } from './turn';
 
 const isUnderWay = ({ reconf }: Replica): boolean => reconf !== 'none';
 
-/** Q10. At most parallel-syncs replicas copy at the same time. */
+/**
+ * Q10. Tells further replicas to copy the new master. At most parallel-syncs of them copy at the same time.
+ */
 export function reconfigureNext(turn: Turn, master: Master): void {
   const { now, sentinel } = turn;
   let underWay = [...master.replicas.values()].filter(isUnderWay).length;
@@ -71,7 +73,9 @@ function orderTheRest(turn: Turn, master: Master): void {
   }
 }
 
-/** Q10. Called at the end of the tick in which the failover has ended. */
+/**
+ * Q10. Makes the promoted replica the group's master, at the end of the tick in which the failover has ended.
+ */
 export function switchToPromoted(turn: Turn, master: Master): void {
   const { address } = promotedOf(master) ?? master;
   master.configNote = switchTo(turn, master, announced(turn.sentinel, address), master.failoverNote);

@@ -56,10 +56,13 @@ export function reportOf(sentinel: SentinelState, names: Names): SentinelReport 
   };
 }
 
-/** A younger ping may just be on its way, ms. */
+/** How long a ping must wait to count as unanswered, ms. A younger one may just be on its way. */
 const PATIENCE = 250;
 
-/** As of its last tick, and about the server that it names as the master. A closed connection alone is no sign: a promotion closes them all. */
+/**
+ * Whether the server that a sentinel names as the master had left a ping unanswered at its last tick. A
+ * closed connection alone is no sign: a promotion closes them all.
+ */
 function isUnanswered(sentinel: SentinelState, master: Master): boolean {
   const followed = currentAddress(master) === master.address ? master : (promotedOf(master) ?? master);
   const { waitingSince } = linkOf(sentinel, followed);

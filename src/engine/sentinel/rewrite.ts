@@ -20,8 +20,9 @@ export const isDirective = (name: string, version: Version): boolean =>
   beside.includes(name) || hasParameter(version, name);
 
 /**
- * A line of an option takes the place of the first one left; further ones stand at the end, and what is left over is blank.
- * Lines that `version` does not know become comments. A sentinel needs none, since it has read all of its text.
+ * Returns a config file's text with these settings. A line of an option replaces the first one left; further
+ * ones go at the end, and what is left over is blank. Lines that `version` does not know become comments. A
+ * sentinel needs no version, since it has read all of its text.
  */
 export function rewritten(text: string, settings: readonly Setting[], version?: Version): string {
   const lines: string[] = [];
@@ -52,7 +53,10 @@ export function rewritten(text: string, settings: readonly Setting[], version?: 
 
 export const trimmed = (line: string): string => line.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, '');
 
-/** Null for a line that nobody can read; it becomes a comment. Comments and empty lines are options that nobody has. */
+/**
+ * Returns the option that a line sets, '' for a comment or an empty line, or null for an unreadable line,
+ * which becomes a comment.
+ */
 function optionOf(line: string, version?: Version): string | null {
   if (line === '' || line.startsWith('#')) return '';
   const words = splitArguments(line);

@@ -159,7 +159,7 @@ export interface Master extends Server {
   /** When the last attempt began: this sentinel's own, or that of a sentinel that it voted for. */
   failoverStartAt: number;
   forced: boolean;
-  /** Q19. */
+  /** Q19. Whether the failover is a coordinated one, in which the master hands over by itself. */
   coordinated: boolean;
   /** Q7. SENTINEL FAILOVER has marked it down until the next tick. Observers are not told, since it says nothing about the master. */
   markedDown: boolean;

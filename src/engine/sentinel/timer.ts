@@ -31,7 +31,10 @@ export function nextTick({ out, sentinel }: Turn): Duration {
   return milliseconds(Math.floor(1000 / sentinel.hz));
 }
 
-/** Q13. Too much time has passed since the last tick, as after a freeze. For a while the sentinel must not trust what it sees. */
+/**
+ * Q13. Enters TILT if too much time has passed since the last tick, as after a freeze. For a while the
+ * sentinel must not trust what it sees.
+ */
 function checkTilt(turn: Turn): void {
   const { now, out, process, sentinel } = turn;
   const passed = now - sentinel.previousAt;

@@ -24,7 +24,10 @@ import { closeOverfull } from './replication/outputLimits';
 import { loadArrivedCopy } from './replication/receive';
 import { takeSample } from './diagnosis/usage';
 
-/** R1. Replication runs once a second, or ten times while a failover is under way. Then comes the deployment's cron. */
+/**
+ * R1. Runs one tick of a server's periodic work. Replication runs once a second, or ten times while a
+ * failover is under way. Then comes the deployment's cron.
+ */
 export function serverCron<P extends ServerProcess>(
   process: P,
   out: Outbox,
@@ -58,7 +61,10 @@ const tickOf = ({ parameters }: ServerState): number => Math.floor(1000 / parame
 const isDue = (server: ServerState, period: number): boolean =>
   period <= tickOf(server) || server.cronLoops % Math.floor(period / tickOf(server)) === 0;
 
-/** C89. Source: clientsCronHandleTimeout. */
+/**
+ * C89. Closes the connections that have been idle for longer than `timeout`. Source:
+ * clientsCronHandleTimeout.
+ */
 function closeIdleClients(server: ServerState, out: Outbox): void {
   const { timeout } = server.parameters;
   if (timeout === 0) return;

@@ -81,7 +81,10 @@ function beforeSleep<P extends ServerProcess>(process: P, out: Outbox, deploymen
   if (server.caches.changed.size > 0) broadcastChanges(server, out);
 }
 
-/** D9, D10. While a server reads a data set, clients are handled now and then, and almost all other input waits. */
+/**
+ * D9, D10. Handles an input while the server reads a data set. Clients are handled now and then, and almost
+ * all other input waits.
+ */
 function handleWhileLoading<P extends ServerProcess>(
   process: P,
   input: Input,
@@ -103,7 +106,7 @@ function handleWhileLoading<P extends ServerProcess>(
   if (!holdBack(loading, input, isLink)) handleInput(process, input, out, deployment);
 }
 
-/** D9. Everything is in memory. Input and timers that had to wait are handled now. */
+/** D9. Ends loading once everything is in memory, and handles the input and timers that had to wait. */
 function finishLoading<P extends ServerProcess>(process: P, out: Outbox, deployment: Deployment<P>): void {
   const { server } = process;
   const { loading } = server.persistence;
@@ -188,7 +191,10 @@ function handleClient<P extends ServerProcess>(
   }
 }
 
-/** C89. The connections of the bus count as well. Source: acceptCommonHandler. */
+/**
+ * C89. Accepts a client, or refuses it beyond maxclients. The connections of the bus count as well. Source:
+ * acceptCommonHandler.
+ */
 function accept<P extends ServerProcess>(
   process: P,
   { connection, from }: Extract<Input, { readonly type: 'accepted' }>,

@@ -15,7 +15,7 @@ export function identityOf(server: ServerState): { readonly product: string; rea
 export const loadingError = (server: ServerState): Reply =>
   error(`LOADING ${identityOf(server).product} is loading the dataset in memory`);
 
-/** For HELLO and MODULE LIST. */
+/** Returns the list of modules, for HELLO and MODULE LIST. */
 export function modulesOf(server: ServerState): Reply {
   const { builtInModule } = traitsOf(server);
   if (builtInModule === null) return array([]);

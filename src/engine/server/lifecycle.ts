@@ -150,7 +150,7 @@ export function attachClient(
   for (const channel of channels) subscribe(server, client, 'channels', channel);
 }
 
-/** The replica's end of a settled link: its own connection to its master's client port. */
+/** Sets up the replica's end of a settled link: its own connection to its master's client port. */
 export function attachMaster(replica: ServerState, connection: ConnectionId): void {
   if (replica.master === null) throw new Error('a master has no master link');
   replica.master.connection = connection;
@@ -158,7 +158,7 @@ export function attachMaster(replica: ServerState, connection: ConnectionId): vo
   keepFirstCopy(replica);
 }
 
-/** N18. A replica that has lost its link `since` seconds before time 0. Its cron connects again. */
+/** N18. Sets a replica up as having lost its link `since` seconds before time 0. Its cron connects again. */
 export function leaveUnlinked(replica: ServerState, since: number | 'never'): void {
   if (replica.master === null) throw new Error('a master has no master link');
   replica.master.state = 'connect';
@@ -168,14 +168,17 @@ export function leaveUnlinked(replica: ServerState, since: number | 'never'): vo
   keepFirstCopy(replica);
 }
 
-/** D1. The copy that a replica got when it joined is on its disk. R39. One that was read from the socket counts as a change. */
+/**
+ * D1. Puts the copy that a replica got when it joined on its disk. R39. One that was read from the socket
+ * counts as a change instead.
+ */
 function keepFirstCopy(replica: ServerState): void {
   const { replid, offset, parameters } = replica;
   if (parameters['repl-diskless-load'] !== 'disabled') replica.dirty += 1;
   else replaceRdb(replica, takeRdb(replica, { replid, offset, db: 0 }), ZERO);
 }
 
-/** The master's end of a settled link. `from` is the replica's own address on the client port. */
+/** Sets up the master's end of a settled link. `from` is the replica's own address on the client port. */
 export function attachReplica(
   master: ServerState,
   connection: ConnectionId,
@@ -238,7 +241,10 @@ export function createLink(address: Address, now: Instant, cause: NoteNumber): M
 export const freshServer = (options: FreshServerOptions): ServerState =>
   settledServer({ ...options, runId: '', replid: '', offset: 0, master: null });
 
-/** R2. A crash leaves the configuration file and what persistence has written to the disk. */
+/**
+ * R2. Returns a server's state after a crash, which leaves the configuration file and what persistence has
+ * written to the disk.
+ */
 export function crashServer(server: ServerState, now: Instant, how: Ending): ServerState {
   const { address, version, serviceTime, startTimeMs } = server;
   const { parameters } = server.configFile;
@@ -254,7 +260,7 @@ export function crashServer(server: ServerState, now: Instant, how: Ending): Ser
   return master === null ? fresh : { ...fresh, master: createLink(master, now, NO_NOTE) };
 }
 
-/** U2. A server that has ended starts as another version, with the same files. */
+/** U2. Makes a server that has ended start as another version, with the same files. */
 export function installVersion(server: ServerState, version: Version): void {
   const parameters = readAs(server, version);
   server.configFile = { ...server.configFile, parameters };
@@ -275,7 +281,7 @@ function masterIn(parameters: Readonly<Parameters>): Address | null {
 
 export const randomId = (out: Outbox): string => drawId((below) => out.random('id', below));
 
-/** 40 hex digits; `random` gives a uniform integer in [0, below). */
+/** Draws an id of 40 hex digits. `random` gives a uniform integer in [0, below). */
 export function drawId(random: (below: number) => number): string {
   let id = '';
   while (id.length < 40) id += random(0x1_0000).toString(16).padStart(4, '0');
@@ -283,8 +289,9 @@ export function drawId(random: (below: number) => number): string {
 }
 
 /**
- * R1. The next cron is due 100 ms after this one, and comes up to a millisecond later: the event loop sleeps whole
- * milliseconds, rounded up (aeApiPoll; an idle 7.0.15 was seen to take 100.5 ms). No timeout is a multiple of a tick.
+ * R1. Sets the timer for the next cron. It is due 100 ms after this one, and comes up to a millisecond later:
+ * the event loop sleeps whole milliseconds, rounded up (aeApiPoll; an idle 7.0.15 was seen to take 100.5 ms).
+ * No timeout is a multiple of a tick.
  */
 export function rearmCron(out: Outbox, wait: Duration = CRON): void {
   out.setTimer('cron', 0, after(out.now, (wait + out.random('cron', 1000)) as Duration));

@@ -44,7 +44,10 @@ export function textsOf<T>(
   return lazily(type, { length, bytes: bytesOf(part(0, FIRST), length), part });
 }
 
-/** `long` does not belong to the reply's data: a copy has only the items. */
+/**
+ * Returns a reply whose items are made when they are first read. `long` does not belong to the reply's data:
+ * a copy has only the items.
+ */
 export function lazily(type: Kind, long: LongList): Texts {
   let made: readonly Text[] | null = null;
   const reply: Texts = {
@@ -56,7 +59,10 @@ export function lazily(type: Kind, long: LongList): Texts {
   return Object.defineProperty(reply, 'long', { value: long, enumerable: false });
 }
 
-/** `$`, the length, the text and two line ends for each. */
+/**
+ * Estimates a long reply's size on the wire from its first texts: `$`, the length, the text and two line ends
+ * for each.
+ */
 function bytesOf(first: readonly Text[], length: number): number {
   const bytes = first.reduce((sum, { value }) => sum + value.length + String(value.length).length + 5, 0);
   return Math.round((bytes * length) / FIRST) + String(length).length + 3;

@@ -33,7 +33,7 @@ interface Word {
   readonly end: number;
 }
 
-/** Quotes may open anywhere in a word, but the word ends at the closing quote. */
+/** Reads one word of a line. Quotes may open anywhere in it, but it ends at the closing quote. */
 function readWord(line: string, start: number): Word | null {
   let text = '';
   for (let at = start; at < line.length; at++) {
@@ -71,13 +71,13 @@ function readSingleQuoted(line: string, start: number): Word | null {
   return null;
 }
 
-/** Always in double quotes. */
+/** Returns bytes in double quotes, with escapes. */
 export const represent = (bytes: string): string =>
   `"${bytes.replace(/[^ !#-[\]-~]/gu, (character) => escaped[character.charCodeAt(0)] ?? inHex(character))}"`;
 
 const inHex = (character: string): string => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
-/** By the code of a byte. */
+/** How each byte is written inside quotes, by its code. */
 const escaped = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code)).map(
   (character) => escapes[character] ?? inHex(character),
 );
@@ -87,7 +87,7 @@ export function quoteArgument(bytes: string): string {
   return bytes === '' || /[^!#-&(-[\]-~]/.test(bytes) ? represent(bytes) : bytes;
 }
 
-/** At most so many bytes. A letter of UTF-8 is not cut in two. */
+/** Cuts a byte string to at most so many bytes. A letter of UTF-8 is not cut in two. */
 export function cutAtLetter(bytes: string, most: number): string {
   let end = most;
   while (end > most - 3 && (bytes.charCodeAt(end) & 0xc0) === 0x80) end -= 1;

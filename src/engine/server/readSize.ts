@@ -4,7 +4,10 @@ import type { Message } from '../kernel/process';
 import { traitsOf } from '../versions';
 import type { ServerProcess } from './state';
 
-/** PROTO_IOBUF_LEN is 16 KiB, but a read fills all the room that the allocator has given the query buffer. */
+/**
+ * The bytes of one read. PROTO_IOBUF_LEN is 16 KiB, but a read fills all the room that the allocator has
+ * given the query buffer.
+ */
 const QUERY_BUFFER = 20_474;
 
 export function readSize({ server }: ServerProcess, { kind }: Message): number {

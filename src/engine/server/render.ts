@@ -12,7 +12,7 @@ const down = {
   readOnlyState: 'CLUSTERDOWN The cluster is down and only accepts read commands',
 } as const;
 
-/** C4. */
+/** C4. Returns the error reply for a routing verdict, such as MOVED, ASK or CLUSTERDOWN. */
 export function renderVerdict(verdict: Refusal): Reply {
   switch (verdict.type) {
     case 'moved':
@@ -44,13 +44,19 @@ export const SAME_OBJECT = error('ERR source and destination objects are the sam
 
 export const WRONGTYPE = error('WRONGTYPE Operation against a key holding the wrong kind of value');
 
-/** C3. `name` is the command's full name: `get`, `cluster|keyslot`. */
+/**
+ * C3. Returns the error for a wrong number of arguments. `name` is the command's full name: `get`,
+ * `cluster|keyslot`.
+ */
 export const wrongArity = (name: string): Reply =>
   error(`ERR wrong number of arguments for '${name}' command`);
 
 const SHOWN = 128; // characters of the command, and of all arguments together
 
-/** C3. The first arguments, quoted, each followed by a blank. The limit cuts the last one short. */
+/**
+ * C3. Returns the error for an unknown command. It quotes the first arguments, each followed by a blank. The
+ * limit cuts the last one short.
+ */
 export function unknownCommand(argv: readonly string[], omitsNoArguments = false): Reply {
   let beginning = '';
   for (let i = 1; i < argv.length && beginning.length < SHOWN; i++) {
@@ -70,12 +76,12 @@ export const unknownSubcommand = (argv: readonly string[]): Reply =>
 export const refusal = (parts: TemplateStringsArray, ...given: readonly (string | undefined)[]): Reply =>
   error(oneLine(String.raw({ raw: parts }, ...given.map((text) => shown(text))).replace(/[\r\n]+$/, '')));
 
-/** C62. For something that Redis does and that is not simulated. */
+/** C62. Returns the error for something that Redis does and that is not simulated. */
 export const notSimulated = (name: string, reason?: string): Reply =>
   error(`ERR '${name}' is not simulated${reason === undefined ? '' : ` (${reason})`}`);
 
 /** A text as C prints it: it ends at the first zero byte. */
 const shown = (argument = '', length = Infinity): string => argument.slice(0, length).split('\0', 1)[0] ?? '';
 
-/** An error is one line on the wire. */
+/** Replaces line ends with blanks, since an error is one line on the wire. */
 const oneLine = (text: string): string => text.replaceAll(/[\r\n]/g, ' ');

@@ -56,7 +56,10 @@ export const set = (items: readonly Reply[]): Reply => ({ type: 'set', items });
 export const double = (text: string): Reply => ({ type: 'double', text });
 export const boolean = (value: boolean): Reply => ({ type: 'boolean', value });
 export const verbatim = (text: string): Reply => ({ type: 'verbatim', format: 'txt', text });
-/** For a RESP3 client, like all replies before `inResp2`. */
+/**
+ * Returns the reply of COMMAND DOCS for these commands. It is for a RESP3 client, like all replies before
+ * `inResp2`.
+ */
 export const documents = (names: readonly string[]): Reply => ({ type: 'documents', names, resp3: true });
 export const push = (items: readonly Reply[]): Reply => ({ type: 'push', items });
 
@@ -71,7 +74,7 @@ function converted(items: readonly Reply[], convert: (item: Reply) => Reply): re
   return copy ?? items;
 }
 
-/** The same reply for a client that has not sent HELLO 3. */
+/** Converts a reply for a client that has not sent HELLO 3. */
 export function inResp2(reply: Reply): Reply {
   switch (reply.type) {
     case 'simple':
@@ -104,7 +107,7 @@ export function inResp2(reply: Reply): Reply {
   }
 }
 
-/** The same reply for a client that has sent HELLO 3. RESP3 has only one kind of nil. */
+/** Converts a reply for a client that has sent HELLO 3. RESP3 has only one kind of nil. */
 export function inResp3(reply: Reply): Reply {
   switch (reply.type) {
     case 'bulk':

@@ -18,7 +18,7 @@ import { commitEach } from './replication/stream';
 import type { ServerState } from './state';
 import { readsFormat, traitsOf } from '../versions';
 
-/** R30. A server ends at once if it cannot read the file that it would load. Returns whether it has. */
+/** R30. Ends a starting server if it cannot read the file that it would load. Returns whether it has. */
 export function refusesFile(server: ServerState, cause: NoteNumber, out: Outbox): boolean {
   const file = fileToLoad(server, out.now);
   if (server.runId !== '' || file === null || readsFormat(server, file.format)) return false;
@@ -26,7 +26,10 @@ export function refusesFile(server: ServerState, cause: NoteNumber, out: Outbox)
   return true;
 }
 
-/** R2. Every life has its own run id and replication id. A settled server begins with both, and with its data. */
+/**
+ * R2. Starts a server: draws a new run id and replication id, and begins to load its file. A settled server
+ * has both ids and its data already.
+ */
 export function startServer(server: ServerState, asReplica: boolean, out: Outbox): void {
   const { persistence, parameters } = server;
   server.lruClock = unixTime(server, out.now);
@@ -48,7 +51,7 @@ export function startServer(server: ServerState, asReplica: boolean, out: Outbox
   startLoading(server, { source, file }, out);
 }
 
-/** D6. A settled replica has begun its file after it had copied its master. */
+/** D6. Sets a settled replica's append-only file up as if it had begun after the copy from its master. */
 function countCopyAsRewrite(server: ServerState): void {
   const { persistence } = server;
   const { aof, disk } = persistence;
@@ -59,7 +62,7 @@ function countCopyAsRewrite(server: ServerState): void {
   persistence.lastRewriteTook = 0;
 }
 
-/** D9. Everything is in memory, and the server goes on from there. */
+/** D9. Completes a start once everything is in memory, and makes the server ready. */
 export function finishStart(
   server: ServerState,
   loading: Loading | null,
@@ -84,7 +87,10 @@ export function finishStart(
   getReady(server, out);
 }
 
-/** D6, R38. The history is a new one in any case, so no replica can continue. */
+/**
+ * D6, R38. Restores the counters from an append-only file. The history is a new one in any case, so no
+ * replica can continue.
+ */
 function restoreCounts(server: ServerState, { changes, countedOffset, endOffset }: AppendOnlyFile): void {
   server.dirty = changes;
   if (traitsOf(server).keepsOffsetInAof) server.offset = endOffset ?? countedOffset;
@@ -95,8 +101,9 @@ function getReady(server: ServerState, out: Outbox): void {
 }
 
 /**
- * D2. The history of the file goes on. A replica continues at its old offset. A master keeps the file's history as its
- * second one. Keys that have expired since are deleted, for its replicas as well.
+ * D2. Restores the replication history from an RDB file. A replica continues at its old offset. A master
+ * keeps the file's history as its second one. Keys that have expired since are deleted, for its replicas as
+ * well.
  */
 function restoreHistory(server: ServerState, { history }: RdbFile, asReplica: boolean, out: Outbox): void {
   if (history !== null && asReplica) {

@@ -45,13 +45,19 @@ import type { Running, Session } from './state';
 
 const WAITS: Wait = { for: 'redis-cli' };
 
-/** These leave their input to the next command, as in `while read`. */
+/**
+ * Matches the --cluster subcommands that ask no question. They leave their input to the next command, as in
+ * `while read`.
+ */
 const ASKS_NOTHING = /^(?:check|info|call|add-node|del-node)$/;
 
 export const programOf = ({ terminal, job }: Context): Running | undefined =>
   terminal.programs.find(({ owner }) => owner === job.id);
 
-/** T1, T10. */
+/**
+ * T1, T10. Starts redis-cli: a session, or an operator for --cluster. Returns the exit status, or what the
+ * job waits for.
+ */
 export function startCli(call: Call): number | Wait {
   const { terminal, job, streams } = call;
   const version = versionOfProgram(call.name, terminal.version);
@@ -116,7 +122,7 @@ export function outboxOf(context: Context): Outbox {
   };
 }
 
-/** T15. */
+/** T15. Prints the lab's hint on a command or on its error, if there is one. */
 function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type: 'answered' }>): void {
   const onPeer = !isBefore(6, context.job) && hintOnPeer(argv.slice(0, 5).join(' '));
   if (onPeer && systemOf(context.out)) say(context, onPeer);
@@ -127,7 +133,7 @@ function addHint(context: Context, { argv, reply }: Extract<TerminalNote, { type
   if (hint) say(context, hint);
 }
 
-/** T15. */
+/** T15. Prints a hint if redis-cli could not connect because of the address or the default port. */
 function addAddressHint(context: Context, body: { readonly type: string; readonly text: string }): void {
   const { errors, output } = context.job.streams;
   const hint = systemOf(context.out)

@@ -5,7 +5,10 @@ import { formatAs, formatRaw, toldElsewhere } from './outputs';
 import type { Output } from './outputs';
 import type { Reply } from '../server/reply';
 
-/** If the command is known, the reports that redis-cli prints as plain text are printed so, in every mode. */
+/**
+ * Formats a reply as redis-cli prints it. If the command is known, the reports that it prints as plain text
+ * are printed so, in every mode.
+ */
 export function formatReply(
   reply: Reply,
   argv: readonly string[] | null = null,
@@ -63,7 +66,9 @@ function format(reply: Reply, indent: string): string {
   }
 }
 
-/** Numbers are right-aligned. A nested array begins on the line of its number. */
+/**
+ * Formats the items of an array with right-aligned numbers. A nested array begins on the line of its number.
+ */
 function formatItems(items: readonly Reply[], kind: { word: string; sign: string }, indent: string): string {
   if (items.length === 0) return `(empty ${kind.word})`;
   const width = String(items.length).length;
@@ -76,7 +81,7 @@ function formatItems(items: readonly Reply[], kind: { word: string; sign: string
     .join('\n');
 }
 
-/** A value of several lines begins on a new line. */
+/** Formats the pairs of a map. A value of several lines begins on a new line. */
 function formatPairs(pairs: readonly (readonly [Reply, Reply])[], indent: string): string {
   if (pairs.length === 0) return '(empty hash)';
   const width = String(pairs.length).length;

@@ -17,13 +17,16 @@ export function hintOnError(
     : allow;
 }
 
-/** `printed` is a line of redis-cli. */
+/** Returns a hint if a line of redis-cli says that it could not connect to another machine, or null. */
 export function hintOnAddress(printed: string): string | null {
   const [, host, port] = /^Could not connect to \w+ at (\S+):(\d+): /.exec(printed) ?? [];
   return hintOnHost(host, `:${port}`);
 }
 
-/** Outside the lab, the default port of tutorials mostly has no server. */
+/**
+ * Returns a hint if redis-cli could not connect to port 6379, or null. Outside the lab, that default of
+ * tutorials mostly has no server.
+ */
 export function hintOnPort(printed: string, ports: readonly number[]): string | null {
   const isDefault = /^Could not connect to \w+ at 127\.0\.0\.1:6379: /.test(printed);
   return isDefault && ports.length > 0 && !ports.includes(6379)
@@ -31,7 +34,7 @@ export function hintOnPort(printed: string, ports: readonly number[]): string | 
     : null;
 }
 
-/** `line` is a command or a line of configuration, which may name another server. */
+/** Returns a hint if a command or a line of configuration names another machine, or null. */
 export function hintOnPeer(line: string): string | null {
   const [, host, port] =
     /^\s*(?:replicaof|slaveof|cluster meet|sentinel\s+monitor\s+\S+)\s+"?([^\s"]+)"?\s+(\d+)/i.exec(line) ??
@@ -44,7 +47,7 @@ function hintOnHost(host: string | undefined, port: string): string | null {
   return `hint: The lab is one machine. Use 127.0.0.1 instead of ${host}, as in 127.0.0.1${port}.`;
 }
 
-/** For `docker` and its like, with these arguments. */
+/** Returns what to type instead of `docker` and its like, with these arguments. */
 export function adviceOnContainers(system: System, args: readonly string[]): string {
   const why = 'The lab is one machine at 127.0.0.1, without Docker.';
   const at = args.findIndex((word) => /^(?:redis|valkey)-cli$/.test(word));
@@ -54,7 +57,10 @@ export function adviceOnContainers(system: System, args: readonly string[]): str
   return `${why} Name the server by its port: ${[cli, ...port, ...rest].join(' ')}`;
 }
 
-/** `lines` are those of a server that has not started. */
+/**
+ * Returns a hint if a server has not started because of a comment after a setting, or null. `lines` are what
+ * it has printed.
+ */
 export function hintOnComment(lines: readonly string[]): string | null {
   const quotedLine = lines.find((line) => line.startsWith(">>> '"))?.slice(5, -1) ?? '';
   const hasComment = /[ \t]#/.test(quotedLine.replaceAll(/"[^"]*"|'[^']*'/g, '_'));
@@ -64,7 +70,10 @@ export function hintOnComment(lines: readonly string[]): string | null {
 export const hintOnDaemon = (why: string): string =>
   `hint: The daemon did not start, and has no logfile to say why: ${why}`;
 
-/** NOSAVE matters: an ordinary shutdown would replace the snapshot with an empty one. */
+/**
+ * Returns the hint for a server that ignores its snapshot. NOSAVE matters: an ordinary shutdown would replace
+ * the snapshot with an empty one.
+ */
 export const hintOnIgnoredSnapshot = ({ port, file }: IgnoredSnapshot): string =>
   `hint: ${port} starts empty. With appendonly yes, it ignores the keys in ${file}. To load them, stop it with SHUTDOWN NOSAVE, start it with --appendonly no, and then run CONFIG SET appendonly yes.`;
 
@@ -99,7 +108,7 @@ function freePort(system: System, count: number): number {
 const startNode = (port: number | string): string =>
   `mkdir -p ${port}; redis-server --port ${port} --dir ${port} --cluster-enabled yes`;
 
-/** Starts one more server, of the kind that is running. */
+/** Returns the command line that starts one more server, of the kind that is running. */
 export function commandForServer(system: System): string {
   const port = freePort(system, 1);
   const isCluster = system.processes().some(({ kind }) => kind === 'node');

@@ -33,7 +33,10 @@ const dataOptions = ({ dir, fileSettings }: PlainServer, cwd: string): string[] 
 const loginOptions = (password: string): string =>
   password === '' ? '' : ` -a ${quoted(password)} --no-auth-warning`;
 
-/** Stops the running servers. The source saves last, because a replica may share its file. */
+/**
+ * Returns the lines that stop the running servers. The source saves last, because a replica may share its
+ * file.
+ */
 function stopLines({ port, version }: ImportPlan, running: readonly Listed[]): string[] {
   const source = running.find((server) => server.port === port);
   const others = running.filter((server) => server !== source).map(({ pid }) => pid);
@@ -67,7 +70,10 @@ function createLines({ version }: ImportPlan, ports: readonly number[]): string[
 const escapedForSed = (byte: string): string =>
   `${'\\'.repeat(4)}x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
-/** The source runs as a node of its own, and offers every key to every master. The others answer MOVED. */
+/**
+ * Returns the lines that copy the keys. The source runs as a node of its own, and offers every key to every
+ * master. The others answer MOVED.
+ */
 function copyLines(plan: ImportPlan, masters: readonly number[], password: string): string[] {
   const { system, cwd, port, version, replaces } = plan;
   const source = system.plainServer(port);
@@ -90,7 +96,10 @@ function copyLines(plan: ImportPlan, masters: readonly number[], password: strin
 const otherDatabases = (system: System, port: number): number[] =>
   system.plainServer(port)?.usedDatabases.filter((database) => database > 0) ?? [];
 
-/** A node does not start on keys outside database 0, so they have to be moved before the source is stopped. */
+/**
+ * Returns the advice for keys outside database 0. A node does not start on them, so they have to be moved
+ * before the source is stopped.
+ */
 function adviceOnDatabases({ system, port, version }: ImportPlan, databases: readonly number[]): string {
   const source = system.processes().find((server) => server.port === port);
   const cli = `${cliName({ version })} -p ${port}${loginOptions(source?.password ?? '')} -n $db --no-raw`;
@@ -138,7 +147,10 @@ export function refuseImport(call: Call, argv: readonly string[]): void {
   refuse(adviceFor({ system, cwd: scopeOf(call).cwd, port, version, replaces }), 1);
 }
 
-/** After a node was refused beside a plain server with keys. The same advice is shown once, since nodes start in loops. */
+/**
+ * Prints how to import keys after a node was refused beside a plain server that has some. The same advice is
+ * shown once, since nodes start in loops.
+ */
 export function adviseOnImport(call: Call, system: System): void {
   const { terminal, job } = call;
   const source = system

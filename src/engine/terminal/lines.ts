@@ -67,7 +67,9 @@ function looksLikeShell(terminal: TerminalState, line: string): boolean {
   );
 }
 
-/** T13. A line with redis-cli's prompt, pasted at the shell's: redis-cli starts, and runs it. */
+/**
+ * T13. Starts redis-cli for a line that was pasted at the shell with redis-cli's prompt, and runs the line.
+ */
 function openImplied(terminal: TerminalState, pasted: CliLine, out: Outbox): void {
   const context = { terminal, job: addJob(terminal, terminal), out };
   const to = pasted.to ?? { ip: '127.0.0.1', port: 6379 };
@@ -77,7 +79,10 @@ function openImplied(terminal: TerminalState, pasted: CliLine, out: Outbox): voi
   toSession(context, session, pasted);
 }
 
-/** T13. A pasted prompt names the server. Outside the lab, an address that no node has is ignored. */
+/**
+ * T13. Hands a line to a session, at the server that a pasted prompt names. Outside the lab, an address that
+ * no node has is ignored.
+ */
 function toSession(context: Context, session: Session, { to, command }: Omit<CliLine, 'db'>): void {
   const { terminal, out } = context;
   const isThere =
@@ -91,7 +96,10 @@ function toSession(context: Context, session: Session, { to, command }: Omit<Cli
   goOn(context, session, onCommandLine(terminal, session, command, outboxOf(context)));
 }
 
-/** T13. True if the line belongs in a file. That is said once for a block. */
+/**
+ * T13. Skips a line that belongs in a config file, and returns whether it did. The advice is printed once for
+ * a block.
+ */
 function skipConfig(terminal: TerminalState, line: string, out: Outbox): boolean {
   if (/^[ \t]*(?:#|$)/.test(line)) return false;
   const text = adviceOnConfig(line, terminal.version);

@@ -12,7 +12,7 @@ export type TerminalNote = NoteBody &
     | {
         readonly type: 'prompted';
         readonly prompt: string;
-        /** Of the client that shows the prompt, unless that is redis-cli 7.0. */
+        /** The version of the client that shows the prompt, unless that is redis-cli 7.0. */
         readonly version?: Version;
         /** Instead of a prompt: this server runs in the foreground, and so many lines wait for its end. */
         readonly server?: string;

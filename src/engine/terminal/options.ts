@@ -14,10 +14,10 @@ import type { Version } from '../versions';
 
 export interface SessionOptions extends Typed {
   readonly immutable: true;
-  /** Of the client. */
+  /** The version of the client. */
   readonly version: Version;
   readonly to: Address;
-  /** -c */
+  /** Whether it follows redirects: -c. */
   readonly follows: boolean;
   readonly resp3: boolean;
   readonly db: number;
@@ -104,7 +104,10 @@ function checkSimulated(line: CommandLine, word: string): void {
     refuse(`${cliName(line)}: ${word} is not simulated. What is: ${options}`);
 }
 
-/** `input` takes what is piped into it. Without a terminal it prints raw. */
+/**
+ * Parses the arguments of redis-cli, and says what it is to start. `input` takes what is piped into it.
+ * Without a terminal it prints raw.
+ */
 export function readOptions(line: CommandLine, input: () => string | null, isTerminal: boolean): Started {
   const { version, words } = line;
   const read: Reading = {
@@ -234,7 +237,7 @@ function readValue(read: Reading, word: string, value: string): boolean {
   }
 }
 
-/** redis://[[user:]password@]host[:port][/database] */
+/** Reads the options in a URI: redis://[[user:]password@]host[:port][/database]. */
 function readUri(read: Reading, uri: string): void {
   const [, login, host, port, db] = /^\w+:\/\/(?:([^@/]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(uri) ?? [];
   if (login !== undefined) {
@@ -278,7 +281,7 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
   return { type: 'session', options, warning: password !== null && warns ? UNSAFE_PASSWORD : null };
 }
 
-/** T10. -x adds the piped input as the last argument. */
+/** T10. Returns the command that redis-cli sends. -x adds the piped input as the last argument. */
 function commandOf(
   { scans, pattern, count }: Reading,
   words: readonly string[],

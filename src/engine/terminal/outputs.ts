@@ -18,7 +18,7 @@ export function formatAs(output: Output, reply: Reply): string {
   }
 }
 
-/** No quotes and no types; an error has a line end of its own. */
+/** Formats a reply as --raw does: no quotes and no types. An error has a line end of its own. */
 export function formatRaw(reply: Reply): string {
   switch (reply.type) {
     case 'error':
@@ -47,7 +47,10 @@ export function formatRaw(reply: Reply): string {
   }
 }
 
-/** Not Redis's text: it shows that src/runs/commandDocs has not put in the texts of this answer. */
+/**
+ * Returns a placeholder, not Redis's text, which shows that src/runs/commandDocs has not put in the texts of
+ * this answer.
+ */
 export const toldElsewhere = (reply: Extract<Reply, { type: 'documents' | 'help' }>): string =>
   reply.type === 'help' ? `(help of ${reply.command})` : `(descriptions of ${reply.names.join(', ')})`;
 
@@ -120,6 +123,6 @@ const named: Readonly<Record<string, string>> = {
   '\b': '\\b',
 };
 
-/** Bytes beyond ASCII stay as they are. */
+/** Quotes a byte string for JSON. Bytes beyond ASCII stay as they are. */
 const jsonText = (text: string): string =>
   `"${text.replaceAll(/["\\]|[^ -\u00ff]/g, (c) => named[c] ?? `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;

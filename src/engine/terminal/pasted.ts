@@ -4,7 +4,9 @@ import { isDirective } from '../machine/conf';
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
 
-/** `$ `, `user@host:~/dir$ ` and `[root@host dir]# `. A bare `# ` begins a comment. */
+/**
+ * Matches a shell's prompt: `$ `, `user@host:~/dir$ ` and `[root@host dir]# `. A bare `# ` begins a comment.
+ */
 const SHELL_PROMPT =
   /^[ \t]*(?:\$|[\w.-]{1,40}@[\w.-]{1,60}:[^ $#]{0,200} ?[$#]|\[[\w.-]{1,40}@[^\]]{1,200}\][$#])(?:[ \t]|\xc2\xa0|$)/;
 const CLI_PROMPT =
@@ -54,7 +56,10 @@ export function adviceOnConfig(line: string, version: Version): string | null {
   return `${name}: command not found. These lines belong in a file. Type vi ${file} and paste them there.`;
 }
 
-/** The first line of a loop, a condition or a function. The shell must get it, or the lines inside would run alone. */
+/**
+ * Whether a line begins a loop, a condition or a function. The shell must get it, or the lines inside would
+ * run alone.
+ */
 export const opensBlock = (line: string): boolean =>
   /^[ \t]*(?:(?:time )?(?:for (?:\w+ in |\(\()|(?:if|while|until) )|(?:case|select) \S+ in\b|(?:function )?[\w.:-]+ ?\(\)|function [\w.:-]+ *\{|[{(][ \t]*$)/.test(
     line,
@@ -62,14 +67,16 @@ export const opensBlock = (line: string): boolean =>
 
 const PIPE_INTO_CLI = /\|[ \t]*(?:redis|valkey)-cli(?:[ \t]|$)/;
 
-/** Such a line goes to the shell even at redis-cli's own prompt. */
+/** Whether a line is plainly for the shell. It goes there even at redis-cli's own prompt. */
 export const isShellLine = (line: string): boolean =>
   afterShellPrompt(line) !== null ||
   opensBlock(line) ||
   /^[ \t]*(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:cli|server|sentinel)(?:[ \t]|$)/.test(line) ||
   (/^[ \t]*(?:echo|yes)\b/.test(line) && PIPE_INTO_CLI.test(line));
 
-/** So does a line that makes load or measures it, since rules 7. */
+/**
+ * Whether a line makes load or measures it. Since rules 7, it too goes to the shell at redis-cli's prompt.
+ */
 export const isLoadLine = (line: string): boolean =>
   /^[ \t]*(?:time +(?:-p +)?)?(?:[\w.~/-]{0,200}\/)?(?:redis|valkey)-(?:benchmark|cli)(?:[ \t]|$)/.test(
     line,

@@ -44,7 +44,7 @@ const LOOKALIKE =
 const LISTS_FILES = /^(?:ls|find)\b/;
 const FILE_NAMES = /^(?:\S*\/|redis-|valkey-)\S*(?:$|\t| {2})/;
 const PRINTS_SCRIPT = /^(?:cat|head|tail|less|more) [^<>|;&]*\.sh$/;
-/** It ends with a backslash, or begins a here-document. */
+/** Matches a command that continues: it ends with a backslash, or begins a here-document. */
 const CONTINUES = /^[a-z][\w./-]* (?:.*\\$|.*<<-? ?['"]?\w)/;
 
 /** Whether a line without a prompt is plainly a command. `before` is the command whose output it could be. */
@@ -71,7 +71,10 @@ function withoutPadding(block: readonly string[]): string[] {
   });
 }
 
-/** From the first prompt on, a line without one is output, unless it continues a command or plainly is one. */
+/**
+ * Removes the output from a pasted session. From the first prompt on, a line without one is output, unless it
+ * continues a command or plainly is one.
+ */
 export function withoutOutput(pasted: readonly string[]): Pasted {
   const block = withoutPadding(pasted);
   const plain = block.map((line) => line.replaceAll('\u00A0', ' '));

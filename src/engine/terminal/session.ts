@@ -28,11 +28,11 @@ export const PAUSE = 'pause';
 export const print = (text: string, { cause }: Pick<Job, 'cause'>, out: Outbox): NoteNumber =>
   note(out, { type: 'printed', text, causes: [cause] });
 
-/** Like `print`, but to the standard output. */
+/** Prints a line like `print`, but to the standard output. */
 const printOutput = (text: string, { cause }: Job, out: Outbox): NoteNumber =>
   out.note({ type: 'output', text, causes: [cause] } as OutputLine);
 
-/** cli.ts makes a note `printed` of it, or writes it into a pipe. */
+/** A line on redis-cli's standard output. cli.ts makes a note `printed` of it, or writes it into a pipe. */
 export interface OutputLine extends NoteBody {
   readonly type: 'output';
   readonly text: string;
@@ -88,7 +88,10 @@ export function hangUp(session: Session, out: Outbox): void {
   session.unread.length = 0;
 }
 
-/** T2. A new connection begins with the password, the database and the protocol, if they are not the default. */
+/**
+ * T2. Handles a new connection, which begins with the password, the database and the protocol, if they are
+ * not the default.
+ */
 export function onConnected(session: Session, job: Job, out: Outbox): Outcome {
   session.context = 'open';
   session.failed = false;
@@ -131,7 +134,10 @@ function greeted(session: Session, job: Job, out: Outbox): Outcome {
   }
 }
 
-/** AUTH, SELECT, HELLO or ASKING was refused: the connection stays open, and the command is not sent, except without a prompt. */
+/**
+ * Handles the refusal of AUTH, SELECT, HELLO or ASKING. The connection stays open, and the command is not
+ * sent, except without a prompt.
+ */
 function notGreeted(session: Session, job: Job, text: string, out: Outbox): Outcome {
   print(text, job, out);
   if (isFirst(session)) return send(session, job, out); // without a prompt, redis-cli sends the command all the same
@@ -140,7 +146,7 @@ function notGreeted(session: Session, job: Job, text: string, out: Outbox): Outc
   return finish(session, job, out);
 }
 
-/** It was started with a command, and has not been redirected. */
+/** Whether a session was started with a command, and has not been redirected. */
 const isFirst = (session: Session): boolean =>
   !isInteractive(session) &&
   session.to.ip === session.options.to.ip &&
@@ -161,7 +167,7 @@ function send(session: Session, job: Job, out: Outbox): Outcome {
 export const whyRefused = ({ ip }: Address, out: Outbox): string =>
   out.resolve(ip) === null ? 'Name or service not known' : 'Connection refused';
 
-/** T5. The connection was refused or closed during a job. */
+/** T5. Handles a connection that was refused or closed during a job. */
 export function onLost(session: Session, job: Job, out: Outbox): Outcome {
   hangUp(session, out);
   session.failed = !session.shutdown && job.step !== 'pause';
@@ -277,7 +283,7 @@ function show(
   note(out, { type: 'answered', argv: job.argv, reply, ...(output && { output }), causes });
 }
 
-/** A push is shown while a command waits for its reply, else with the next reply. */
+/** Shows a push at once while a command waits for its reply, and else keeps it for the next reply. */
 export function onPush(session: Session, reply: Reply, out: Outbox): void {
   const { job } = session;
   const reads = job !== null && (job.step === 'reply' || job.step === 'listen' || job.step === 'monitor');
@@ -324,7 +330,7 @@ function onScanned(session: Session, job: Job, reply: Reply, out: Outbox): Outco
   return say(session, job, 'scan', [name, cursor.value ?? '0', ...rest], out, job.exchange);
 }
 
-/** T22. */
+/** T22. Sends the next pipeline of --bigkeys, --memkeys or --hotkeys. */
 function sendSearch(session: Session, job: Job, { commands }: Search, out: Outbox): Outcome {
   for (const argv of commands) if (say(session, job, 'scan', argv, out) === 'exit') return 'exit';
   return 'on';

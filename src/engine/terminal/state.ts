@@ -69,7 +69,7 @@ export interface Session {
     readonly input: { readonly immutable: true; readonly lines: readonly string[] };
     at: number;
   } | null;
-  /** Of --bigkeys, --memkeys or --hotkeys. */
+  /** The state of --bigkeys, --memkeys or --hotkeys, or null. */
   readonly search: Search | null;
   /** It was opened by a line that was pasted with redis-cli's prompt. A line for the shell ends it. */
   implied: boolean;
@@ -101,7 +101,7 @@ export interface TypedLine {
 
 export interface TerminalState {
   readonly kind: 'terminal';
-  /** T16. The world's, which redis-cli and redis-server have. */
+  /** T16. The world's version, which redis-cli and redis-server have. */
   readonly version: Version;
   open: boolean;
   /** The last one that is not in the background has the keyboard. */
@@ -114,7 +114,7 @@ export interface TerminalState {
   inConfig: boolean;
   /** Lines that nothing has read yet. */
   typed: TypedLine[];
-  /** T19. Those of the latest line that was read. */
+  /** T19. The shell rules of the latest line that was read. */
   shellRules?: number | undefined;
   /** L11. What a refused node has last given advice on: a plain server's pid, and its databases besides 0. */
   importAdviceTopic?: string;
@@ -126,7 +126,7 @@ export interface TerminalState {
   nodes: {
     readonly immutable: true;
     readonly all: readonly NamedNode[];
-    /** Of all servers on the terminal's machine. */
+    /** The ports of all servers on the terminal's machine. */
     readonly ports: readonly number[];
   };
   exchanges: number;
@@ -176,7 +176,7 @@ export const createSession = (options: SessionOptions, cause: NoteNumber): Sessi
   cause,
 });
 
-/** cliRefreshPrompt. */
+/** Returns redis-cli's prompt. Source: cliRefreshPrompt. */
 export function promptOf({ context, to, db, inMulti }: Session): string {
   if (context === 'none') return 'not connected> ';
   return `${to.ip}:${to.port}${db === 0 ? '' : `[${db}]`}${inMulti ? '(TX)' : ''}> `;

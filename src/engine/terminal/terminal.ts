@@ -25,7 +25,7 @@ type Order =
   | { readonly type: 'hangup' }
   | ChildNotice;
 
-/** A terminal is never killed, so `crash` is never called. */
+/** How a terminal handles its inputs. It is never killed, so `crash` is never called. */
 export const terminal: Behaviour<TerminalState> = { handle, crash: ({ version }) => createTerminal(version) };
 
 function handle(state: TerminalState, input: Input, out: Outbox): void {
@@ -80,7 +80,7 @@ function read(state: TerminalState, { line, shellRules }: TypedLine, out: Outbox
 
 type Prompt = Omit<Extract<TerminalNote, { type: 'prompted' }>, 'type'>;
 
-/** Null while a program runs. */
+/** Returns the prompt that a terminal shows, or null while a program runs. */
 function promptFor(state: TerminalState, out: Outbox): Prompt | null {
   const context = foreground(state, out);
   if (state.draft || !context) return { prompt: state.draft ? '> ' : '$ ' };
@@ -179,7 +179,9 @@ function unfinishedOf(program: Running): string {
   return program.asks ? program.question : program.line;
 }
 
-/** T14. If the text cannot be saved, the editor stays open with it. */
+/**
+ * T14. Saves the editor's text, and closes it. If the text cannot be saved, the editor stays open with it.
+ */
 function onSave(context: Context, text: string): void {
   const { terminal: state, job } = context;
   if (job.waits?.for !== 'editor') return;

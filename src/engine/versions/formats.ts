@@ -13,7 +13,7 @@ export function readsFormat(reader: Versioned, format: number): boolean {
   return format === rdbFormat || format <= readsRdbUpTo;
 }
 
-/** No two versions write the same format. */
+/** Returns the version that writes an RDB format. No two write the same one. */
 export function writerOf(format: number): Version {
   const writer = versions.find((version) => {
     const { rdbFormat, fallbackRdbFormat } = traitsOf({ version });
@@ -25,7 +25,10 @@ export function writerOf(format: number): Version {
 
 const FIRST_WITH_OWN_FORMAT = 9; // Valkey 9.0 brought RDB 80
 
-/** R28. `announced` is the release that the replica has named in REPLCONF version. */
+/**
+ * R28. Returns the RDB format of a master's full copy. `announced` is the release that the replica has named
+ * in REPLCONF version.
+ */
 export function copyFormat(master: Versioned, announced: string | undefined): number {
   const { rdbFormat, fallbackRdbFormat } = traitsOf(master);
   return parseInt(announced ?? '0') >= FIRST_WITH_OWN_FORMAT ? rdbFormat : (fallbackRdbFormat ?? rdbFormat);

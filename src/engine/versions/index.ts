@@ -1,3 +1,4 @@
+// What the rest of the engine uses of the versions: their names, their traits, and which formats they read.
 export { canCopy, canStartOn, copyFormat, readsFormat, writerOf } from './formats';
 export type { ChangeList } from './identity';
 export { DEFAULT_VERSION, NEWEST_VERSION, isVersion, perVersion, row, versions } from './names';

@@ -3,7 +3,7 @@
 export const versions = ['redis-7.0', 'redis-8.8', 'valkey-9.1'] as const;
 export type Version = (typeof versions)[number];
 
-/** Of a run that names none. */
+/** The version of a run that names none. */
 export const DEFAULT_VERSION: Version = 'redis-7.0';
 
 /** Where an upgrade leads, if nothing else is chosen. */

@@ -11,11 +11,14 @@ export interface Release {
   readonly number: number;
 }
 
-/** Valkey 7.2 is Redis 7.2 under another name. Both brought shard ids and the ban that spreads, which 7.0 lacks. */
+/**
+ * The release at which Valkey forked: Valkey 7.2 is Redis 7.2 under another name. Both brought shard ids and
+ * the ban that spreads, which 7.0 lacks.
+ */
 export const FORK = 702;
-/** From here on, the two have rules and heartbeats of their own. */
+/** The release from which the two have rules and heartbeats of their own. */
 const APART = 800;
-/** Redis has no such major version. */
+/** The first major version that only Valkey has. */
 const ONLY_VALKEY = 9;
 
 /** Reads `Valkey 8.1.3`, `redis-8`, `v7.2`, `valkey`. Without a minor number it is the simulated one of that major, else 0. */
@@ -49,7 +52,10 @@ export function isSimulated(release: Release): boolean {
   return product === release.product && number === release.number;
 }
 
-/** For the servers of one deployment. Beside Valkey, a release from before the two went apart gets the rules that fit any neighbour. */
+/**
+ * Returns the nearest simulated version for one server of a deployment. Beside Valkey, a release from before
+ * the two went apart gets the rules that fit any neighbour.
+ */
 export function nearestBeside(release: Release, all: readonly Release[]): Version {
   const hasValkey = all.some((other) => nearestVersion(other) === 'valkey-9.1');
   return hasValkey && release.number < APART ? 'redis-7.0' : nearestVersion(release);

@@ -33,7 +33,7 @@ const columns = Object.fromEntries(versions.map((version) => [version, columnOf(
 
 export const traitsOf = ({ version }: { readonly version: Version }): Traits => columns[version];
 
-/** For people: Valkey 9.1. */
+/** Returns a version's name for people, such as Valkey 9.1. */
 export function versionName(version: Version): string {
   const { product, release } = columns[version];
   return `${product} ${release.replace(/\.\d+$/, '')}`;
@@ -43,7 +43,7 @@ export function versionName(version: Version): string {
 export const versionsAmong = (processes: readonly { readonly version: Version }[]): readonly Version[] =>
   versions.filter((version) => processes.some((process) => process.version === version));
 
-/** For people: Redis 7.0 + Valkey 9.1. */
+/** Returns the names of these processes' versions for people, such as Redis 7.0 + Valkey 9.1. */
 export const versionNames = (processes: readonly { readonly version: Version }[]): string =>
   versionsAmong(processes).map(versionName).join(' + ');
 

@@ -111,7 +111,7 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
   return run;
 }
 
-/** C60. */
+/** C60. Returns how long commands take at the servers of a world. */
 export const serviceTimeOf = (config: Config) =>
   ({
     immutable: true,
@@ -120,7 +120,7 @@ export const serviceTimeOf = (config: Config) =>
   }) as const;
 
 interface Common {
-  /** Of every server that has no lines of its own. */
+  /** The parameters of every server that has no lines of its own. */
   readonly parameters: Parameters;
   readonly version: Version;
   readonly startTime: number;
@@ -244,7 +244,7 @@ export function clientFor(run: RunState, loop: Loop, config: Config, id: string)
   return addClient(run, loop, name, { kind: 'plain', seeds, timeout: config['client-timeout'] }, id);
 }
 
-/** Only a lab can be without one. */
+/** Whether a run has a server. Only a lab can be without one. */
 export const hasServer = (run: RunState): boolean => run.processes.some(({ kind }) => isServer(kind));
 
 /** Finds or makes w1. If the world began without a workload, w1 is created when it is first mentioned, with a rate of 0. */

@@ -15,7 +15,7 @@ import { freshServer } from '../server/lifecycle';
 import type { ServerProcess, ServerState } from '../server/state';
 import { BOOT } from './build';
 
-/** N24. It knows only its sentinel.conf. Returns its index. */
+/** N24. Adds a sentinel that knows only its sentinel.conf, and returns its index. */
 export function addSentinel(run: RunState, config: Config, master: ServerState): number {
   const number = run.processes.filter(({ kind }) => kind === 'sentinel').length;
   const { ip, version } = config;
@@ -48,11 +48,14 @@ export function addSentinel(run: RunState, config: Config, master: ServerState):
   });
 }
 
-/** A node has one database. The others are empty. */
+/** Returns a data file with only database 0, as a node has. The others are empty. */
 const withOneDatabase = <File extends { readonly dataset: Dataset }>(file: File | null): File | null =>
   file && { ...file, dataset: { databases: file.dataset.databases.slice(0, 1) } };
 
-/** O17. A server that does not run gets the master's redis.conf with `cluster-enabled yes`. Only the master keeps its files. */
+/**
+ * O17. Turns a stopped server into a cluster node, with the master's redis.conf and `cluster-enabled yes`.
+ * Only the master keeps its files.
+ */
 export function convertToNode(run: RunState, index: number, master: ServerState): void {
   const process = processAtIndex(run, index);
   const { server } = process.state as ServerProcess;

@@ -10,7 +10,10 @@ import type { Config } from '../config';
 import { processAtIndex } from '../kernel/state';
 import type { ProcessRecord, RunState } from '../kernel/state';
 
-/** Without a cluster: the first servers, the sentinels if there are any, and no slots. */
+/**
+ * Returns what a new client knows. Without a cluster that is the first servers, the sentinels if there are
+ * any, and no slots.
+ */
 export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kind'> {
   if (config.deployment === 'cluster') return knownInCluster(run, config);
   const members = config.masters * (1 + config.replicas);
@@ -42,7 +45,7 @@ export function placesInLab(run: RunState): Required<KnownNode>[] {
   );
 }
 
-/** A list of servers may begin with a replica. */
+/** Returns the servers with the master first, since a list of servers may begin with a replica. */
 export function masterFirst<T extends { readonly name: string }>(
   servers: readonly T[],
   config: Config,
@@ -71,7 +74,10 @@ function knownInCluster(run: RunState, config: Config): Omit<ClientOptions, 'kin
 
 const settingsOf = (config: Config) => ({ timeout: config['client-timeout'], readFrom: config['read-from'] });
 
-/** C74. By the places of the nodes among the seeds. */
+/**
+ * C74. Returns the replicas of each master for a client that reads from them, by their indexes among the
+ * seeds.
+ */
 function replicasIn(run: RunState, config: Config): Map<number, readonly number[]> {
   const replicas = new Map<number, readonly number[]>();
   if (config['read-from'] === 'master' || config['slot-table'] === 'empty') return replicas;
@@ -84,7 +90,7 @@ function replicasIn(run: RunState, config: Config): Map<number, readonly number[
   return replicas;
 }
 
-/** C90. */
+/** C90. Returns the options of the workload's connection pool, or undefined without one. */
 export const poolOf = (config: Config): ClientOptions['pool'] =>
   config.connections > 0 ? { size: config.connections, timeout: config['pool-timeout'] } : undefined;
 

@@ -30,7 +30,10 @@ export function preload(states: readonly State[], config: Config): void {
   }
 }
 
-/** In a cluster each master gets the keys of its slots. A slot without an owner gets none. */
+/**
+ * Returns a function that gives each master's preloaded keys. In a cluster these are the keys of its slots,
+ * and a slot without an owner gets none.
+ */
 function sharesOf([first]: readonly State[], keys: readonly string[]): (master: State) => readonly string[] {
   if (first?.kind !== 'node') return () => keys;
   const shares = new Map<number, string[]>();
@@ -48,7 +51,10 @@ function datasetOf(keys: readonly string[], value: string): Dataset {
   return dataset;
 }
 
-/** The files name no history, like those saved before a replica joined. So a restart ends in a full copy, as without them. */
+/**
+ * Puts the preloaded keys into a server's memory and files. The files name no history, like those saved
+ * before a replica joined. So a restart ends in a full copy, as without them.
+ */
 function load(server: ServerState, dataset: Dataset, config: Config): void {
   const { persistence, parameters } = server;
   server.dataset.databases[0] = databaseAt(thawDataset(dataset, config['start-time']), 0);

@@ -32,7 +32,7 @@ export interface StandaloneState extends ServerProcess {
 
 const NOT_A_CLUSTER = error('ERR This instance has cluster support disabled');
 
-/** Outside a cluster, CLUSTER and its subcommands are known, but refused. */
+/** Returns a command that is known but refused, as CLUSTER and its subcommands are outside a cluster. */
 const refused = (command: Omit<Command<never>, 'run'>): Command<StandaloneState> => ({
   ...(command as Command<StandaloneState>),
   subcommands: Object.fromEntries(

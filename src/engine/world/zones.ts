@@ -7,13 +7,18 @@ import type { PlacedServer } from '../servers';
 import type { Config } from '../config';
 import type { RunState } from '../kernel/state';
 
-/** In a cut: every process that the other side does not name. */
+/** The name that in a cut means every process that the other side does not name. */
 export const EVERYBODY = '*';
 
-/** The zone z1 of a list is z1 in an action; the zone a is zone-a, since a server may have that name. */
+/**
+ * Returns a zone's name in actions: z1 stays z1, and the zone a is zone-a, since a server may have that name.
+ */
 const idOf = (zone: string): string => (isZoneName(zone) ? zone : `zone-${zone}`);
 
-/** N10. Distributed in turn, replicas from the zone after their master's on: with enough zones no two copies share one. */
+/**
+ * N10. Returns the zone of a server or sentinel, or null. Zones are dealt in turn, and replicas from the zone
+ * after their master's on: with enough zones no two copies share one.
+ */
 export function zoneOf(config: Config, name: string): string | null {
   const { zones, servers } = config;
   const { masters = config.masters, replicas = config.replicas } = config.atStart ?? {};

@@ -43,7 +43,10 @@ function fileAt(files: Files, path: string): File | null {
 const serverOf = (run: RunState, { index }: Instance): ServerState =>
   (processAtIndex(run, index).state as ServerProcess).server;
 
-/** T19. Before rules 8, the files had fixed names, and the manifest held the data from the time when they were closed. */
+/**
+ * T19. Whether a server keeps the AOF layout from before rules 8. There the files had fixed names, and the
+ * manifest held the data from the time when they were closed.
+ */
 const usesOldLayout = ({ shellRules }: Pick<Launch, 'shellRules'>): boolean =>
   shellRules !== undefined && shellRules < 8;
 
@@ -156,7 +159,10 @@ interface ManifestLine {
   readonly type: 'b' | 'i';
 }
 
-/** Returns null if a line is neither a comment nor a file. Files that an earlier rewrite has replaced are left out. */
+/**
+ * Parses an AOF manifest. Returns null if a line is neither a comment nor a file. Files that an earlier
+ * rewrite has replaced are left out.
+ */
 function parseManifest(text: string): ManifestLine[] | null {
   const lines: ManifestLine[] = [];
   for (const line of text.split('\n')) {
@@ -171,7 +177,7 @@ function parseManifest(text: string): ManifestLine[] | null {
 export interface AofReading {
   /** The data, or null if there is no manifest or an error. */
   readonly file: AppendOnlyFile | null;
-  /** The entry of the log with which a server gives up that needs these files. */
+  /** The log entry with which a server that needs these files refuses to start, or null. */
   readonly error: string | null;
   readonly aofFiles: AofFiles;
 }

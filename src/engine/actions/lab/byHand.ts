@@ -19,7 +19,10 @@ function launchAlone(context: Context, machine: Machine, launch: Launch, keepsDi
   return why === undefined ? null : refuse('cannotStart', why);
 }
 
-/** With the command line and in the directory of its last start. Another version is another program. */
+/**
+ * Restarts a server with the command line and in the directory of its last start. For another version, it
+ * starts that version's program.
+ */
 export function restartInLab(
   context: Context,
   machine: Machine,
@@ -36,7 +39,7 @@ export function restartInLab(
   return launchAlone(context, machine, { ...launch, ...other }, keepsDisk);
 }
 
-/** A server like the last one, on the next free port, in a directory of its own. */
+/** Starts a server like the last one, on the next free port and in a directory of its own. */
 export function addInLab(context: Context, machine: Machine, wanted?: Version): Refusal {
   const servers = machine.instances.filter(({ settings }) => settings.kind !== 'sentinel');
   const last = servers.at(-1)?.settings;

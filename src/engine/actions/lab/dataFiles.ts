@@ -4,7 +4,7 @@ import type { Settings } from '../../machine/conf';
 import { put, resolvePath } from '../../machine/files';
 import type { Files } from '../../machine/files';
 
-/** Valkey's own formats begin here, and have another signature. */
+/** The first RDB format number that is Valkey's own. Such files have another signature. */
 export const FIRST_OF_VALKEY = 80;
 
 export const WRONG_SIGNATURE = '# Wrong signature trying to load DB from file';

@@ -44,7 +44,7 @@ function followedIn(run: RunState, before: Config): Followed {
   return { deployment, masters: 1, replicas: Math.max(0, servers.length - 1), ...ofSentinels(run) };
 }
 
-/** The configuration stays the same object while nothing in it changes. */
+/** Updates the lab's configuration from its servers. It stays the same object while nothing in it changes. */
 export function followServers(run: RunState, machine: Machine): void {
   const { config } = machine.followed;
   const followed = followedIn(run, config);
@@ -52,13 +52,16 @@ export function followServers(run: RunState, machine: Machine): void {
     machine.followed = { immutable: true, config: { ...config, ...followed } };
 }
 
-/** The deployment has served for the first time. */
+/** Records that the deployment has served for the first time. */
 export function markFormed(machine: Machine): void {
   const { config } = machine.followed;
   if (!config.formed) machine.followed = { immutable: true, config: { ...config, formed: true } };
 }
 
-/** The stopped servers, and the clients that knew them, leave the run. Their files stay. */
+/**
+ * Begins a new deployment: the stopped servers, and the clients that knew them, leave the run. Their files
+ * stay.
+ */
 export function beginDeployment(context: Context, machine: Machine): void {
   const { run, loop } = context;
   if (run.paths.cuts.size > 0) conditions.heal(context, { type: 'heal' });

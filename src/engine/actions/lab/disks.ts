@@ -60,7 +60,7 @@ const bare: readonly string[] = [
   'oom-score-adj-values',
 ];
 
-/** X4. CONFIG REWRITE. */
+/** X4. Writes a server's parameters into its config file, as CONFIG REWRITE does. */
 function rewriteConf(files: Files, { confPath, version }: Settings, parameters: Parameters): void {
   if (confPath === null) return;
   const lineOf = (name: string, value: string): string => {
@@ -97,7 +97,10 @@ export interface Saved {
   readonly aofFiles: AofFiles;
 }
 
-/** What a server with these settings finds, or the entry of its log with which it gives up. */
+/**
+ * Reads the data files of a server with these settings. Returns their content, or the log entry with which
+ * the server refuses to start.
+ */
 export function readSaved(
   files: Files,
   settings: Settings,
@@ -140,14 +143,17 @@ export function ignoredSnapshotOf(settings: Settings, { disk: { rdb, aof } }: Sa
     : null;
 }
 
-/** The file of a server that had another number of databases. */
+/** Adapts a data file to a server that has another number of databases. */
 function fitted<F extends RdbFile | AppendOnlyFile>(file: F | null, count: number): F | null {
   if (file === null || file.dataset.databases.length === count) return file;
   const databases = Array.from({ length: count }, (_, at) => file.dataset.databases[at] ?? createDatabase());
   return { ...file, dataset: { databases } };
 }
 
-/** D13. */
+/**
+ * D13. Deletes what a server has saved: its data files, or for a sentinel the learned lines of its config
+ * file.
+ */
 export function removeSaved(files: Files, settings: Settings): void {
   const { kind, confPath } = settings;
   if (kind !== 'sentinel') {

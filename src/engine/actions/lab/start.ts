@@ -43,7 +43,10 @@ import type { Version } from '../../versions';
 
 const IP = '127.0.0.1';
 
-/** `why` is the last word of a start that failed, also if a daemon has kept it to itself. */
+/**
+ * The result of a start. `why` is the last message of a start that failed, also if a daemon has not printed
+ * it.
+ */
 export type Started = Launched & { readonly why?: string };
 
 const failed = (lines: readonly string[]): Started => ({
@@ -53,7 +56,9 @@ const failed = (lines: readonly string[]): Started => ({
   why: lines.at(-1) ?? '',
 });
 
-/** The process that starts a server, or an action: that always means the present deployment. */
+/**
+ * What starts a server: the index of a process, or an action. An action always means the present deployment.
+ */
 export type Starter = number | 'action' | 'wipingAction';
 
 export function start(context: Context, machine: Machine, launch: Launch, by: Starter): Started {
@@ -132,7 +137,10 @@ function whyNotInLab(run: RunState, machine: Machine, settings: Settings): strin
   return isFull ? `the lab has room for ${MAX_SERVERS} servers and sentinels` : null;
 }
 
-/** Q18. A sentinel that is never started reads the lines first. */
+/**
+ * Q18. Returns the failure that a sentinel's config file would cause, or null. A throwaway sentinel reads the
+ * lines.
+ */
 function checkSentinelConf({ loop, run }: Context, machine: Machine, settings: Settings): Failure | null {
   if (settings.kind !== 'sentinel') return null;
   if (settings.confPath === null)
@@ -146,7 +154,10 @@ function checkSentinelConf({ loop, run }: Context, machine: Machine, settings: S
 const isLocal = (address: string): boolean =>
   /^(?:-.*|\*|0\.0\.0\.0|127\.0\.0\.1|localhost|::[*1]?)$/.test(address);
 
-/** The entries of the log with which it gives up. */
+/**
+ * Returns the log entries of a server that cannot listen on its ports or lock its nodes.conf, or null if it
+ * can.
+ */
 function whyNotListening(run: RunState, machine: Machine, settings: Settings): string[] | null {
   const { kind, port, busPort } = settings;
   const { product, logsRoutineAsNotice } = traitsOf(settings);
@@ -191,7 +202,10 @@ const addressesOf = ({ port, busPort }: Settings): Record<Port, Address> => ({
   bus: { ip: IP, port: busPort },
 });
 
-/** A server that is about to start, as it is after an end: its master is the one in its settings. */
+/**
+ * Creates the state of a server that is about to start, as it is after a crash: its master is the one in its
+ * settings.
+ */
 function serverFor(run: RunState, machine: Machine, settings: Settings, saved: Saved | null): ServerState {
   const { config } = machine.followed;
   const fresh = freshServer({
@@ -206,7 +220,10 @@ function serverFor(run: RunState, machine: Machine, settings: Settings, saved: S
   return crashServer(fresh, run.now as Instant, 'process');
 }
 
-/** Its lines from flags and included files get into its own file, as they do when it rewrites that. */
+/**
+ * Creates a sentinel process. Lines from flags and included files are added to its own file, as they are when
+ * it rewrites that.
+ */
 function sentinelFor({ files }: Machine, settings: Settings, server: ServerState): SentinelProcess {
   const read = readConfFile(files, settings.confPath ?? '');
   const own = typeof read === 'string' ? read : '';
@@ -243,7 +260,10 @@ function stateFor(
 
 type Life = Pick<Instance, 'pid' | 'launch' | 'settings' | 'parent'>;
 
-/** L4. With nothing running, a server that is not one of the stopped ones begins a new deployment. Actions pass no `saved`. */
+/**
+ * L4. Returns the index of the process that a starting server replaces, or null for a new one. With nothing
+ * running, a server that is not one of the stopped ones begins a new deployment. Actions pass no `saved`.
+ */
 function placeFor(
   context: Context,
   machine: Machine,
@@ -260,7 +280,10 @@ function placeFor(
   return null;
 }
 
-/** It names a version that is not the one of the server's last life, or for a new server not the lab's. */
+/**
+ * Returns the note `restarted` or `added` for a start. It names the version if that differs from the server's
+ * previous one, or for a new server from the lab's.
+ */
 function startNote(
   machine: Machine,
   { version }: Settings,

@@ -9,7 +9,9 @@ import type { ServerProcess } from '../../server';
 import { pathOf } from './dataFiles';
 import { running } from './start';
 
-/** A server that has not begun to shut down so long after its signal is stuck, or has refused. */
+/**
+ * How long a server may take to begin its shutdown after a signal. After that it is stuck, or has refused.
+ */
 const SIGNAL_GRACE_US = 1_000_000;
 
 function isStopping(run: RunState, { index, signalledAt }: Instance): boolean {

@@ -41,7 +41,7 @@ export interface Lab {
   settle(): void;
 }
 
-/** After these, the deployment or what describes it may be another. */
+/** The types of notes after which the deployment, or its description, may have changed. */
 const reshapes: ReadonlySet<string> = new Set(['becameReplica', '+monitor', '+set']);
 
 export function createLab(held: { readonly run: RunState }, host: LabHost): Lab {
@@ -94,7 +94,10 @@ function onNote(run: RunState, machine: Machine, name: string, body: NoteBody): 
   instance.ending = note.type !== 'exited' ? 'failure' : note.how === 'crash' ? 'SEGV' : 'shutdown';
 }
 
-/** Returns whether it has just ended. */
+/**
+ * Writes a server's saved files, and tells its parent process of new log lines and of its end. Returns
+ * whether it has just ended.
+ */
 function follow(run: RunState, machine: Machine, instance: Instance): boolean {
   writeSaved(run, machine.files, instance);
   if (instance.hasEnded) return false;
@@ -171,7 +174,7 @@ interface Sent {
 
 const verbs = { KILL: 'kill', STOP: 'freeze', CONT: 'thaw' } as const;
 
-/** L5. */
+/** L5. Sends a signal to a running server. Returns false if none has that pid. */
 function send(context: Context, machine: Machine, { pid, signal, cause }: Sent): boolean {
   const { run, loop } = context;
   const instance = running(run, machine).find((each) => each.pid === pid);

@@ -24,7 +24,9 @@ import { resetManualFailover } from '../attempt';
 
 const BUS_OFFSET = 10_000n;
 
-/** S15. The address is an ip and two ports, the second of them the bus port. */
+/**
+ * S15. CLUSTER MEET: begins a handshake. The address is an ip and two ports, the second of them the bus port.
+ */
 function meet({ argv, process, out, cause }: NodeCall): Reply {
   if (argv.length > 5) return wrongArguments(argv);
   const [, , host = '', portText = '', busText] = argv;
@@ -48,7 +50,10 @@ const isPort = (given: bigint): boolean => given > 0n && given <= 65_535n;
 /** A long long as C passes it to an int: the low 32 bits. */
 const asInt = (given: bigint): number => Number(BigInt.asIntN(32, given));
 
-/** S19. A node cannot forget itself, and a replica cannot forget its master. */
+/**
+ * S19. CLUSTER FORGET: removes and bans a node. A node cannot forget itself, and a replica cannot forget its
+ * master.
+ */
 function forget(call: NodeCall): Reply {
   const { argv, process, out, cause } = call;
   const { cluster, server } = process;
@@ -67,7 +72,10 @@ function forget(call: NodeCall): Reply {
   return OK;
 }
 
-/** S23. Only a master can be copied, and only by a replica or by a master without slots and keys. */
+/**
+ * S23. CLUSTER REPLICATE: makes this node a replica. Only a master can be copied, and only by a replica or by
+ * a master without slots and keys.
+ */
 function replicate(call: NodeCall): Reply | null {
   const { argv, process, out, cause } = call;
   const { cluster, server } = process;
@@ -92,7 +100,7 @@ function replicate(call: NodeCall): Reply | null {
   return becomeReplicaOf(process, master, order, out) ? OK : null;
 }
 
-/** S23. On Valkey a replica can become an empty master, and stay in the cluster. */
+/** S23. CLUSTER REPLICATE NO ONE, on Valkey: a replica becomes an empty master, and stays in the cluster. */
 function replicateNoOne({ argv, process, out, cause }: NodeCall): Reply {
   const { cluster } = process;
   if (argv.length > 4 || argv[2]?.toLowerCase() !== 'no' || argv[3]?.toLowerCase() !== 'one')
@@ -106,7 +114,7 @@ function replicateNoOne({ argv, process, out, cause }: NodeCall): Reply {
   return OK;
 }
 
-/** S21. A master must be empty; a replica becomes a master and drops what it has. */
+/** S21. CLUSTER RESET: a master must be empty; a replica becomes a master and drops what it has. */
 function reset({ argv, process, out, cause }: NodeCall): Reply {
   if (argv.length > 3) return wrongArguments(argv);
   const how = argv[2]?.toLowerCase() ?? 'soft';
@@ -117,7 +125,10 @@ function reset({ argv, process, out, cause }: NodeCall): Reply {
   return OK;
 }
 
-/** E9. Only a replica can fail over. Without FORCE or TAKEOVER, it needs a link to its master, which must not be FAIL. */
+/**
+ * E9. CLUSTER FAILOVER: begins a manual failover on a replica. Without FORCE or TAKEOVER, it needs a link to
+ * its master, which must not be FAIL.
+ */
 function failover({ argv, process, out, cause, client }: NodeCall): Reply {
   const { cluster, server } = process;
   if (argv.length > 3 && !traitsOf(server).failoverTakesOptions) return wrongArguments(argv);
@@ -146,7 +157,7 @@ function bump({ process: { cluster, server }, out, cause }: NodeCall): Reply {
   return simple(`${bumped ? 'BUMPED' : 'STILL'} ${cluster.table.configEpoch[cluster.id]}`);
 }
 
-/** S20. A person can set the first config epoch, as long as the node knows no other node. */
+/** S20. CLUSTER SET-CONFIG-EPOCH: sets the first config epoch, as long as the node knows no other node. */
 function setConfigEpoch({ argv, process: { cluster }, out, cause }: NodeCall): Reply {
   const { table, id } = cluster;
   const given = parseLong(argv[2] ?? '');

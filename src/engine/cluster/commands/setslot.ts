@@ -34,7 +34,10 @@ interface Order {
 
 const WAIT_MS = 2000; // for the replicas, unless TIMEOUT says otherwise
 
-/** M8. On Valkey the replicas carry the command out first. The master checks it before and after that. */
+/**
+ * M8. CLUSTER SETSLOT. On Valkey the replicas carry the command out first. The master checks it before and
+ * after that.
+ */
 function setSlot(call: NodeCall): Reply | null {
   const isReplicated = hasBeenReplicated(call);
   const order = readOrder(call);
@@ -55,18 +58,23 @@ function setSlot(call: NodeCall): Reply | null {
   return OK;
 }
 
-/** M8. A transaction cannot wait. The server ends before EXEC is answered. */
+/**
+ * M8. Crashes the server without a reply. A transaction cannot wait for replicas, so the server ends before
+ * EXEC is answered.
+ */
 function crashSilently(call: NodeCall): null {
   call.client.replies = 'off';
   return crash(call);
 }
 
-/** A replica that has announced no version would refuse the command. */
+/**
+ * Counts the online replicas that can carry out SETSLOT. One that has announced no version would refuse it.
+ */
 const countAbleReplicas = ({ clients }: NodeState['server']): number =>
   [...clients.values()].filter(({ replica }) => replica?.state === 'online' && replica.release !== undefined)
     .length;
 
-/** M8. Words other than TIMEOUT are passed over. */
+/** M8. Parses the TIMEOUT option into milliseconds, or returns an error. Other words are ignored. */
 function readTimeout(call: NodeCall, words: readonly string[]): number | Reply {
   let timeout: number | Reply = WAIT_MS;
   for (const [i, word] of words.entries()) {
@@ -80,7 +88,10 @@ function readTimeout(call: NodeCall, words: readonly string[]): number | Reply {
 
 const actions = ['migrating', 'importing', 'stable', 'node'] as const;
 
-/** M1, M2. Only the owner can open a slot as migrating, and only another node as importing. The other end is a known master. */
+/**
+ * M1, M2. Parses and checks the arguments of SETSLOT. Only the owner can open a slot as migrating, and only
+ * another node as importing. The other end is a known master.
+ */
 function readOrder(call: NodeCall): Order | Reply {
   const { argv, process, client } = call;
   const { cluster, server } = process;
@@ -113,7 +124,10 @@ function readOrder(call: NodeCall): Order | Reply {
   return { slot, action, peer };
 }
 
-/** M1. The mark of a replica only repeats its master's, and has no note of its own. */
+/**
+ * M1. Marks a slot as migrating or importing. The mark of a replica only repeats its master's, and has no
+ * note of its own.
+ */
 function open(
   { process: { cluster }, out, cause }: NodeCall,
   { slot, peer }: Order,

@@ -70,7 +70,10 @@ function inRange(all: readonly number[], { argv, process: { server } }: NodeCall
   );
 }
 
-/** S34. The slots with the highest figures come first, and equal ones in the order of their numbers. */
+/**
+ * S34. SLOT-STATS ORDERBY: sorts slots by a metric. By default the highest values come first, and equal ones
+ * in the order of their numbers.
+ */
 function inOrder(all: readonly number[], { argv, process: { server } }: NodeCall): Reply {
   const metric = metricsOf(server).find(({ name }) => name === argv[3]?.toLowerCase());
   if (metric === undefined) return error('ERR Unrecognized sort metric for ORDERBY.');

@@ -21,7 +21,7 @@ import { propagateChange } from '../../server/replication/stream';
 type Range = readonly [first: number, last: number];
 type Change = 'add' | 'delete';
 
-/** S22. All arguments are parsed before any slot is checked. */
+/** S22. ADDSLOTS and DELSLOTS. All arguments are parsed before any slot is checked. */
 function changeSlots(call: NodeCall, change: Change): Reply {
   const ranges: Range[] = [];
   for (const argument of call.argv.slice(2)) {
@@ -37,7 +37,7 @@ function changeSlots(call: NodeCall, change: Change): Reply {
   return carryOut(call, chosen, change);
 }
 
-/** S22. Each range is parsed and checked before the next. */
+/** S22. ADDSLOTSRANGE and DELSLOTSRANGE. Each range is parsed and checked before the next. */
 function changeRanges(call: NodeCall, change: Change): Reply {
   const { argv } = call;
   if (argv.length % 2 === 1) return wrongArity(`cluster|${argv[1]?.toLowerCase()}`);

@@ -34,7 +34,7 @@ const shown = (node: NodeState, keys: Reply | null | undefined): Reply[] =>
 
 const plain = (name: string, call: NodeCall): Reply | null => everyCommand.get(name)?.run(call) ?? null;
 
-/** Without stray keys, the command is the plain server's. */
+/** Defines a command that hides stray keys. While there are none, the plain server's command runs. */
 const hiding = (name: string, run: (call: NodeCall, strays: number) => Reply | null): NodeCommand =>
   command(name, (call: NodeCall) => {
     const strays = countStrays(call.process);

@@ -27,7 +27,7 @@ function replicas(call: NodeCall): Reply {
   return array(nodeLines(process, master, out).map(bulk));
 }
 
-/** S13. Also when nothing has changed that would have saved it. */
+/** S13. CLUSTER SAVECONFIG: has nodes.conf written, even if nothing has changed. */
 function saveConfig({ process: { cluster } }: NodeCall): Reply {
   cluster.todo.save = true;
   return OK;
@@ -40,7 +40,7 @@ function countFailureReports(call: NodeCall): Reply {
   return id === NOBODY ? unknownNode(text) : integer(failureReportsOf(process, id, out));
 }
 
-/** C23. The cause of the answer is the latest change of an owner. */
+/** C23. CLUSTER SLOTS. The cause of the answer is the latest change of an owner. */
 function slots(call: NodeCall): Reply {
   call.because = Math.max(NO_NOTE, ...call.process.cluster.why.claim.values()) as NoteNumber;
   return slotsReply(call.process, call.out);

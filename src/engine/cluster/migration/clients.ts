@@ -12,7 +12,7 @@ import type { Task } from './shapes';
 
 type Kind = Pick<MigrationClient, 'type' | 'flags' | 'isSuperuser'>;
 
-/** By the end that begins, and the end that lists the client. */
+/** How a migration's connection appears in CLIENT LIST, by the end that begins and the end that lists it. */
 const kinds: Readonly<Record<Task['end'], Readonly<Record<Task['end'], Kind>>>> = {
   target: {
     source: { type: 'replica', flags: 'gI', isSuperuser: true },
@@ -27,14 +27,17 @@ const kinds: Readonly<Record<Task['end'], Readonly<Record<Task['end'], Kind>>>> 
 export const clientOf = ({ clients }: ServerState, { connection }: Task): Connected | undefined =>
   connection === null ? undefined : clients.get(connection);
 
-/** A12. The other end has opened this connection. */
+/** A12. Marks a client as the migration's connection, which the other end has opened. */
 export function listAccepted(server: ServerState, task: Task, client: Connected): void {
   const secondId = task.end === 'source' ? server.nextClientId++ : null;
   mark(server, task, client, secondId);
   client.lastCommand = 'cluster|syncslots';
 }
 
-/** A12. This end has opened the connection, and reads commands from it from now on. */
+/**
+ * A12. Adds the connection that this end has opened to the server's clients. It reads commands from it from
+ * now on.
+ */
 export function listOwn({ cluster, server }: NodeState, task: Task, out: Outbox): void {
   if (task.connection === null) return;
   const { ip, port } = peerAddress(cluster.table, task.peer, out);
@@ -50,7 +53,10 @@ function mark(server: ServerState, task: Task, client: Connected, secondId: numb
   task.isListed = true;
 }
 
-/** A12. At the source. The second connection ends with the snapshot. */
+/**
+ * A12. Updates the output buffer that the migration's client shows at the source. The second connection ends
+ * with the snapshot.
+ */
 export function updateClient(server: ServerState, task: Task): void {
   const migration = clientOf(server, task)?.migration;
   if (migration === undefined) return;

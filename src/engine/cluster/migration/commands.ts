@@ -15,7 +15,10 @@ import { obey } from './imports';
 
 const ofMigrationClients = /^(?:snapshot-eof|request-pause|paused|request-failover|failover-granted|ack)$/i;
 
-/** The nodes' own protocol, as far as a master's stream carries it and other clients are turned away. */
+/**
+ * CLUSTER SYNCSLOTS, the nodes' own protocol. It is obeyed in a master's stream, and refused from other
+ * clients.
+ */
 function syncSlots({ argv, client, process, out }: NodeCall): Reply {
   if (client.isMaster) {
     obey(process, argv, out);

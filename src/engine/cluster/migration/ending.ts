@@ -48,7 +48,10 @@ const passing: ReadonlySet<MigrationFailure> = new Set([
   'lagging',
 ]);
 
-/** A7, A8. The source keeps its slots and takes writes again. The target drops what it has got. */
+/**
+ * A7, A8. Ends a task as failed or cancelled. The source keeps its slots and takes writes again. The target
+ * drops what it has got.
+ */
 export function fail(node: NodeState, task: Task, trouble: Trouble, out: Outbox): void {
   const { cluster, server } = node;
   const { why } = trouble;
@@ -70,7 +73,10 @@ export function fail(node: NodeState, task: Task, trouble: Trouble, out: Outbox)
   if (iAmMaster(cluster)) announceEnd(node, task, 'failed', out);
 }
 
-/** A target that tries in vain every second says so once. A source that has failed has said all. */
+/**
+ * Whether a failure gets a note. A target that retries in vain every second notes it once, and so does a
+ * source.
+ */
 function isNews(task: Task, why: MigrationFailure, stays: boolean): boolean {
   if (task.peer === NOBODY || (task.end === 'source' && task.phase === 'stalled')) return false;
   return !stays || why !== task.failure || (task.phase !== 'connecting' && task.phase !== 'opening');

@@ -70,7 +70,7 @@ function readOrder(call: NodeCall, words: readonly string[], earlier: readonly O
 
 const exportsOf = (cluster: ClusterState): Task[] => tasksOf(cluster).filter(({ end }) => end === 'source');
 
-/** A1. One command may begin several migrations, all or none. */
+/** A1. CLUSTER MIGRATESLOTS. One command may begin several migrations, all or none. */
 function migrateSlots(call: NodeCall): Reply {
   const { argv, process, out, cause } = call;
   const objection = objectionToExport(process.cluster);
@@ -86,7 +86,7 @@ function migrateSlots(call: NodeCall): Reply {
   return OK;
 }
 
-/** A8. Only the source can cancel. */
+/** A8. Cancels all migrations of which this node is the source. A target cannot cancel. */
 function cancel({ process, out, cause }: NodeCall): Reply {
   const tasks = exportsOf(process.cluster);
   for (const task of tasks) fail(process, task, { why: 'cancelled', cause }, out);
@@ -99,7 +99,7 @@ function list(call: NodeCall): Reply {
   return array(tasks.toSorted((a, b) => b.number - a.number).map((task) => reportOf(call, task)));
 }
 
-/** A9. A replica does not know the two ends. */
+/** A9. Returns a task's entry in CLUSTER GETSLOTMIGRATIONS. A replica does not know the two ends. */
 function reportOf({ process: { cluster, server }, out }: NodeCall, task: Task): Reply {
   const { end, peer } = task;
   const [source, target] = end === 'source' ? [cluster.id, peer] : [peer, cluster.id];

@@ -39,7 +39,7 @@ function readRanges(words: readonly string[]): Range[] | Reply {
   return rangesOf(slotsIn(ranges));
 }
 
-/** A1. A node has one task at a time. One that has failed gives way. */
+/** A1. CLUSTER MIGRATION IMPORT. A node has one task at a time; one that has failed is replaced. */
 function importSlots({ argv, process, out, cause }: NodeCall): Reply {
   const { cluster } = process;
   if (argv.length % 2 === 0) return WRONG_ARITY;
@@ -56,7 +56,7 @@ function importSlots({ argv, process, out, cause }: NodeCall): Reply {
   return bulk(startTask(process, { end: 'target', ranges, peer, cause }, out).id);
 }
 
-/** Those of the tasks that `ALL` or `ID id` names, or an error. */
+/** Returns the tasks that `ALL` or `ID id` names, or an error. */
 function named(argv: readonly string[], tasks: readonly Task[]): Task[] | Reply {
   const own = tasks.filter(({ phase }) => phase !== 'followed');
   const word = argv[3]?.toLowerCase();
@@ -79,7 +79,7 @@ function status(call: NodeCall): Reply {
   return Array.isArray(tasks) ? array(tasks.map((task) => statusOf(call, task))) : tasks;
 }
 
-/** A9. */
+/** A9. Returns a task's entry in CLUSTER MIGRATION STATUS. */
 function statusOf({ process: { cluster, server }, out }: NodeCall, task: Task): Reply {
   const { end, peer, phase, pause, changedAt } = task;
   const time = (at: Instant | null): Reply => integer(at === null ? -1 : unixTimeMs(server, at));

@@ -16,7 +16,7 @@ import type { Task } from './shapes';
 
 const isPulled = (server: ServerState): boolean => traitsOf(server).migrationStarter === 'target';
 
-/** A6. Redis tells the replicas of both ends when a task begins and ends. */
+/** A6. Tells this end's replicas the state of a task, as Redis does when it begins and ends. */
 function tellState({ cluster, server }: NodeState, task: Task, state: string, out: Outbox): void {
   const ends = task.end === 'source' ? [cluster.id, task.peer] : [task.peer, cluster.id];
   const names = ends.map((id) => (id === NOBODY ? UNKNOWN_NODE : out.textOf(id)));
@@ -32,7 +32,10 @@ function tellState({ cluster, server }: NodeState, task: Task, state: string, ou
 
 const UNKNOWN_NODE = '0'.repeat(40);
 
-/** A5, A6. From here on the keys of these slots are hidden at the target, and on its replicas. */
+/**
+ * A5, A6. Tells the replicas that a task has begun. From here on the keys of its slots are hidden at the
+ * target, and on its replicas.
+ */
 export function announce(node: NodeState, task: Task, out: Outbox): void {
   const { server } = node;
   if (task.end === 'target') hide(server, task);
@@ -44,7 +47,10 @@ export function announce(node: NodeState, task: Task, out: Outbox): void {
   ]);
 }
 
-/** A5 to A7. An import that has failed leaves no keys in slots that this master does not own. */
+/**
+ * A5 to A7. Tells the replicas that a task has ended, and stops hiding its keys. A failed import leaves no
+ * keys in slots that this master does not own.
+ */
 export function announceEnd(node: NodeState, task: Task, how: 'completed' | 'failed', out: Outbox): void {
   const { cluster, server } = node;
   if (isPulled(server)) tellState(node, task, how, out);
@@ -72,7 +78,7 @@ function reveal({ dataset }: ServerState, id: string): void {
   else delete dataset.imports;
 }
 
-/** Those of the slots in which the server has keys. */
+/** Returns those of the slots in which the server has keys. */
 export function filledAmong(server: ServerState, slots: SlotSet): number[] {
   const filled: number[] = [];
   eachRange(slots, (first, last) => {
@@ -95,7 +101,10 @@ export function trim({ server }: NodeState, slots: SlotSet, cause: NoteNumber, o
   note(out, { type: 'slotsTrimmed', slots: slotsText(slots), keys, causes: [cause] });
 }
 
-/** A4. The source of a migration says TRIMSLOTS even if it has no keys to drop. */
+/**
+ * A4. Drops the keys of slots that this source has handed over. It sends TRIMSLOTS even if it has no keys to
+ * drop.
+ */
 export function trimExported(node: NodeState, slots: SlotSet, cause: NoteNumber, out: Outbox): void {
   const { server } = node;
   if (filledAmong(server, slots).length > 0) trim(node, slots, cause, out);
@@ -131,7 +140,10 @@ function endImport(node: NodeState, id: string, ending: Pick<Task, 'phase' | 'er
   if (task) stopFollowing(node, task, ending, out);
 }
 
-/** A6. Each import that the data set knows of gets a task, whether it came by the stream, in a copy or from the disk. */
+/**
+ * A6. Adds a task for each import that the data set knows of, whether it came by the stream, in a copy or
+ * from the disk.
+ */
 export function followImports({ cluster, server }: NodeState, out: Outbox): void {
   for (const { id, ranges } of server.dataset.imports ?? []) {
     if (tasksOf(cluster).some((task) => task.id === id)) continue;
@@ -151,7 +163,7 @@ export function stopFollowing(
   retire(node, task, traitsOf(node.server).listsMastersImports);
 }
 
-/** A9. The task is over. The list of past ones has a limit. */
+/** A9. Moves a finished task to the list of past ones, which has a limit. */
 export function retire(node: NodeState, task: Task, isKept = true): void {
   const { migrations } = node.cluster;
   if (migrations === null) return;
@@ -160,7 +172,9 @@ export function retire(node: NodeState, task: Task, isKept = true): void {
   trimPast(node);
 }
 
-/** A6. Also called by the cron, since the limit may have been lowered. */
+/**
+ * A6. Cuts the list of past tasks to its limit. The cron calls it too, since the limit may have been lowered.
+ */
 export function trimPast({ cluster: { migrations }, server }: NodeState): void {
   if (migrations === null) return;
   const { parameters } = server;

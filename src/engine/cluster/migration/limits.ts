@@ -46,7 +46,10 @@ export function feed(server: ServerState, task: Task, bytes: number, now: Instan
   return waiting >= hardLimitOf(server) || isOver(server, flow.fullSince, seconds, now);
 }
 
-/** A11. Redis counts what the target has not carried out, and Valkey what it has not sent. */
+/**
+ * A11. Whether the target is close enough for the source to pause. Redis counts what the target has not
+ * carried out, and Valkey what it has not sent.
+ */
 export function isCloseBehind(server: ServerState, task: Task): boolean {
   const { parameters } = server;
   const { offset, acknowledged } = task.flow;
@@ -56,7 +59,7 @@ export function isCloseBehind(server: ServerState, task: Task): boolean {
   return most < 0 || waitingBytes(task) <= most;
 }
 
-/** A11. */
+/** A11. Whether the target has taken too long to catch up with the writes after the snapshot. */
 export function lagsForTooLong(server: ServerState, { phase, flow }: Task, now: Instant): boolean {
   if (phase !== 'stream' || flow.caughtUpAt === null || !traitsOf(server).acknowledgesSlotStream)
     return false;

@@ -29,8 +29,9 @@ export interface Opening extends Request {
 }
 
 /**
- * accepted · begin, keys, lastKeys: the snapshot · writes: those since · caughtUp: the target has the snapshot ·
- * paused, ready: the pause is confirmed · go: the target may take the slots · alive.
+ * The kinds of messages between the two ends of a migration.
+ * accepted · begin, keys, lastKeys: the snapshot · writes: those since · caughtUp: the target has the
+ * snapshot · paused, ready: the pause is confirmed · go: the target may take the slots · alive.
  */
 export type SyncStep =
   | 'accepted'
@@ -59,7 +60,7 @@ export interface SlotSync extends Message {
 
 const CONTROL_BYTES = 42; // CLUSTER SYNCSLOTS and one more word
 
-/** Returns the bytes that it has sent. */
+/** Sends a message to the other end of a migration, and returns its size in bytes. */
 export function tell(
   { connection, flow, why }: Task,
   step: SyncStep,
@@ -81,7 +82,7 @@ export function tell(
   return message.bytes;
 }
 
-/** A1. */
+/** A1. Connects to the client port of a task's other end. */
 export function connect({ cluster }: NodeState, task: Task, out: Outbox): void {
   const { ip, port } = peerAddress(cluster.table, task.peer, out);
   task.connection = out.connect({ ip, port }, 'client');
@@ -89,7 +90,10 @@ export function connect({ cluster }: NodeState, task: Task, out: Outbox): void {
   enter(task, 'connecting', out.now);
 }
 
-/** A1. A target authenticates by the secret of the cluster, a source by masterauth. */
+/**
+ * A1. Sends the first request of a migration. A target authenticates by the secret of the cluster, a source
+ * by masterauth.
+ */
 export function open(node: NodeState, task: Task, to: ConnectionId, out: Outbox): void {
   const { cluster, server } = node;
   const { id, end, ranges, why } = task;

@@ -55,7 +55,7 @@ export function objectionToExport(cluster: ClusterState): string | null {
   return cluster.migrating.size > 0 ? 'Slots are being manually migrated' : null;
 }
 
-/** A1. A person has told this end to begin. */
+/** A1. Creates the task for a migration that a command has begun at this end. A source connects at once. */
 export function startTask(
   node: NodeState,
   order: Pick<Task, 'end' | 'ranges' | 'peer'> & { readonly cause: NoteNumber },
@@ -72,7 +72,10 @@ export function startTask(
   return task;
 }
 
-/** A1, A7. Each attempt of a target goes to whoever owns the slots by then. It waits for the end of a pause. */
+/**
+ * A1, A7. Begins a target's attempt to import, from the node that owns the slots by then. It waits for the
+ * end of a pause.
+ */
 export function attempt(node: NodeState, task: Task, out: Outbox): void {
   const { cluster, server } = node;
   if (pausedNow(server) !== null) return;
@@ -87,13 +90,13 @@ export function attempt(node: NodeState, task: Task, out: Outbox): void {
   connect(node, task, out);
 }
 
-/** A1. A source that has begun answers with its first sign of life. */
+/** A1. Handles the other end's acceptance. A source that has begun answers with its first sign of life. */
 export function onAccepted(task: Task, out: Outbox): void {
   enter(task, 'waiting', out.now);
   if (task.end === 'source') tell(task, 'alive', out);
 }
 
-/** A1. The other end asks this one to take part. */
+/** A1. Handles the other end's request to take part in a migration: joins it, or answers with an error. */
 export function onOpening(node: NodeState, client: Connected, opening: Opening, out: Outbox): void {
   const { opens, aside } = opening;
   const isLoading = node.server.persistence.loading !== null;
@@ -112,7 +115,7 @@ export function onOpening(node: NodeState, client: Connected, opening: Opening, 
   announce(node, task, out);
 }
 
-/** A12. A target that counts as a replica makes the source keep a backlog. */
+/** A12. Prepares the source to send. A target that counts as a replica makes it keep a backlog. */
 function beginExport(server: ServerState, task: Task, room: number, out: Outbox): void {
   task.flow = createFlow(room);
   if (server.backlog !== null) return;

@@ -21,20 +21,23 @@ const ITEMS_PER_COMMAND = 64;
 
 export const syncSlots = (...words: readonly string[]): Argv => ['CLUSTER', 'SYNCSLOTS', ...words];
 
-/** A2. What comes before the first slot. The libraries of functions go first, although there are none. */
+/**
+ * A2. Returns the commands that come before the first slot. The libraries of functions go first, although
+ * there are none.
+ */
 export function preamble(server: ServerState, hasKeys: boolean): Argv[] {
   if (traitsOf(server).migrationStarter !== 'target') return [];
   return [['FUNCTION', 'RESTORE', writeFooter('', server), 'REPLACE'], ...(hasKeys ? [SELECT] : [])];
 }
 
-/** A2. What comes before the keys of a slot. */
+/** A2. Returns the command that comes before the keys of a slot. */
 export function slotHeader(server: ServerState, entries: readonly Entry[]): Argv {
   if (traitsOf(server).migrationStarter !== 'target') return SELECT;
   const expiring = entries.filter(({ expiresAt }) => expiresAt !== null).length;
   return syncSlots('CONF', 'SLOT-INFO', `${keySlot(entries[0]?.key ?? '')}:${entries.length}:${expiring}`);
 }
 
-/** A2. */
+/** A2. Returns the commands that recreate one key at the target. */
 export function commandsFor(server: ServerState, entry: Entry): Argv[] {
   const { key, value, expiresAt } = entry;
   const expiry = expiresAt === null ? [] : [['PEXPIREAT', key, String(expiresAt)]];

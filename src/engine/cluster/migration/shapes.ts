@@ -7,9 +7,11 @@ import type { MigrationFailure } from '../notes';
 import type { SlotSet } from '../slots';
 
 /**
- * new: not begun · connecting, opening: the starter waits for the other end · waiting: for a child · snapshot · stream: only
- * the writes since are left · paused: the source takes no writes · handedOver: the target may take the slots ·
- * followed: this is the import of our master · stalled: it has failed, and may be tried again.
+ * The phases of a migration that is not over.
+ * new: not begun · connecting, opening: the starter waits for the other end · waiting: for a child · snapshot
+ * · stream: only the writes since are left · paused: the source takes no writes · handedOver: the target may
+ * take the slots · followed: this is the import of our master · stalled: it has failed, and may be tried
+ * again.
  */
 type LivePhase =
   | 'new'
@@ -37,7 +39,10 @@ export interface Snapshot {
   readonly aside: Extent;
 }
 
-/** Only for the ledger: from `at` on the target has what `from` had of these keys, or of all keys in the slots. */
+/**
+ * The ledger's record that from `at` on the target has what `from` had of these keys, or of all keys in the
+ * slots.
+ */
 export interface Arrival {
   readonly immutable: true;
   readonly from: Extent;
@@ -45,7 +50,7 @@ export interface Arrival {
   readonly keys: ReadonlySet<string> | null;
 }
 
-/** Only for the ledger: the target has taken these slots, and how their keys had come. */
+/** The ledger's record that the target has taken these slots, and of how their keys had come. */
 export interface Handover {
   readonly immutable: true;
   readonly slots: SlotSet;

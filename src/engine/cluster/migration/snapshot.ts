@@ -20,7 +20,7 @@ export const SNAPSHOT_TIMER = 'slotSnapshot';
 const PART = microseconds(100_000); // this much time of the transfer is one message
 const FORK = 500; // µs until a child has begun to write (ours)
 
-/** A2. Returns the number of keys. */
+/** A2. Starts the child that writes the keys of a task's slots. Returns the number of keys. */
 export function beginSnapshot(server: ServerState, task: Task, out: Outbox): number {
   const file = takeRdb(server, null);
   const entries: Entry[] = [];
@@ -84,7 +84,10 @@ export function sendKeys(server: ServerState, task: Task, snapshot: Snapshot, ou
   return isLast;
 }
 
-/** A7. A child that is not killed ends when it finds its connection closed, at its next key. */
+/**
+ * A7. Stops a task's snapshot. A child that is not killed ends when it finds its connection closed, at its
+ * next key.
+ */
 export function stopSnapshot({ persistence }: ServerState, task: Task, out: Outbox): void {
   const { snapshot } = task;
   const { child } = persistence;

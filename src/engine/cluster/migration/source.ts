@@ -22,7 +22,7 @@ import type { Task } from './shapes';
 
 const LEAST_GRANTED = milliseconds(2000); // the target gets this long to announce the slots: CLUSTER_OPERATION_TIMEOUT
 
-/** A2. The snapshot waits until there is no other child. */
+/** A2. Begins a task's snapshot, unless another child is running. */
 export function snapshotIfPossible(node: NodeState, task: Task, out: Outbox): void {
   const { cluster, server } = node;
   if (hasChild(server) || tasksOf(cluster).some(({ snapshot }) => snapshot !== null)) return;
@@ -41,7 +41,10 @@ export function onSnapshotTimer(node: NodeState, out: Outbox): void {
   forwardWrites(node, out);
 }
 
-/** A2. Every write to one of the slots since the snapshot began follows the snapshot. */
+/**
+ * A2. Passes new writes to the migrations of their slots. Every write since the snapshot began follows the
+ * snapshot.
+ */
 export function forwardWrites(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   const { exported } = server;
@@ -58,7 +61,7 @@ export function forwardWrites(node: NodeState, out: Outbox): void {
   }
 }
 
-/** In a pause only what has not been sent yet is left. */
+/** Whether a task still forwards writes. In a pause only what has not been sent yet is left. */
 const isFed = ({ phase, flow }: Task): boolean =>
   phase === 'snapshot' || phase === 'stream' || (phase === 'paused' && flow.sent < flow.offset);
 
@@ -79,7 +82,10 @@ function sendWrites(node: NodeState, task: Task, out: Outbox): void {
   if (task.phase === 'paused') confirmPause(node, task, out);
 }
 
-/** Beyond the last slot if the command has no key. So FLUSHSLOT does not reach the target. */
+/**
+ * Returns the slot of a command's first key, or Infinity if it has none. So FLUSHSLOT does not reach the
+ * target.
+ */
 function slotOf(argv: readonly string[]): number {
   const command = everyCommand.get(argv[0]?.toLowerCase() ?? '');
   const key = command && keysOf(command, argv)[0];
@@ -99,7 +105,10 @@ export function onTargetsWord(node: NodeState, task: Task, { step, offset }: Slo
   }
 }
 
-/** A3, A11. All writes wait, also those to other slots. */
+/**
+ * A3, A11. Pauses the source's writes once the target is close behind. All writes wait, also those to other
+ * slots.
+ */
 export function pauseIfClose(node: NodeState, task: Task, out: Outbox): void {
   const { server } = node;
   const { parameters } = server;
@@ -116,7 +125,7 @@ export function pauseIfClose(node: NodeState, task: Task, out: Outbox): void {
   confirmPause(node, task, out);
 }
 
-/** A3. The word follows the last write. */
+/** A3. Tells the target of the pause, or hands over, once the last write has been sent. */
 function confirmPause(node: NodeState, task: Task, out: Outbox): void {
   if (task.held.length > 0) return;
   if (traitsOf(node.server).grantsTakeover) tell(task, 'paused', out);

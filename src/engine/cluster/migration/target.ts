@@ -59,7 +59,10 @@ export function onSourcesWord(node: NodeState, task: Task, message: SlotSync, ou
   } else if (step === 'go') takeSlots(node, task, out);
 }
 
-/** A2. The commands are obeyed like those of a master, and go to our own replicas as they came. */
+/**
+ * A2. Applies the source's commands at the target. They are obeyed like those of a master, and go to our own
+ * replicas as they came.
+ */
 function carryOut(node: NodeState, task: Task, { step, commands, aside }: SlotSync, out: Outbox): void {
   const { server } = node;
   const word = traitsOf(server).grantsTakeover ? controlWords[step] : undefined;

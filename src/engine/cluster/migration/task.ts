@@ -10,7 +10,7 @@ import type { Phase, Task } from './shapes';
 
 const NONE: readonly Task[] = [];
 
-/** The newest comes first. */
+/** Returns the migrations of a node that are not over, the newest first. */
 export const tasksOf = ({ migrations }: ClusterState): readonly Task[] => migrations?.current ?? NONE;
 
 export function addTask(

@@ -58,14 +58,17 @@ function onMessage(node: NodeState, task: Task, message: SlotSync | ReplyMessage
   else (task.end === 'source' ? onTargetsWord : onSourcesWord)(node, task, message, out);
 }
 
-/** A3. A source that has handed over cannot know whether the target has taken the slots, and stays paused. */
+/**
+ * A3. Fails a task whose connection is gone. A source that has handed over cannot know whether the target has
+ * taken the slots, and stays paused.
+ */
 function onClosed(node: NodeState, task: Task, wasRefused: boolean, out: Outbox): void {
   task.connection = null;
   if (task.phase !== 'handedOver')
     fail(node, task, { why: wasRefused ? 'unreachable' : 'connectionLost' }, out);
 }
 
-/** At the end of every turn. */
+/** Advances all migrations of a node, at the end of every turn. */
 export function stepMigrations(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   if (server.dataset.imports !== undefined) followImports(node, out);
@@ -78,7 +81,7 @@ export function stepMigrations(node: NodeState, out: Outbox): void {
   }
 }
 
-/** A12. CLIENT KILL has closed the connection. */
+/** A12. Whether CLIENT KILL has closed a task's connection. */
 const isKilled = ({ server }: NodeState, { connection, isListed }: Task): boolean =>
   connection !== null && isListed && !server.clients.has(connection);
 
@@ -97,7 +100,7 @@ function step(node: NodeState, task: Task, out: Outbox): void {
 
 const OWNER_CHANGED: Trouble = { why: 'ownerChanged', detail: 'slots configuration updated' };
 
-/** A3, A8. */
+/** A3, A8. Returns why a task cannot go on, or null: a role or an owner has changed, or the pause is over. */
 function troubleOf({ cluster, server }: NodeState, task: Task, out: Outbox): Trouble | null {
   const { cancelsMigrationEarly: isEarly } = traitsOf(server);
   if (!iAmMaster(cluster)) return { why: 'roleChanged', detail: 'switching to replica' };
@@ -109,7 +112,10 @@ function troubleOf({ cluster, server }: NodeState, task: Task, out: Outbox): Tro
   return ownersOf(cluster, task.slots).some(isOther) ? OWNER_CHANGED : null;
 }
 
-/** A6. The import of a master ends for its replica with the data, or when the replica is a master itself. */
+/**
+ * A6. Ends a replica's task for its master's import when the data is flushed, or when the replica has become
+ * a master.
+ */
 function follow(node: NodeState, task: Task, out: Outbox): void {
   const { cluster, server } = node;
   if (!isHiding(server, task))
@@ -122,7 +128,10 @@ function follow(node: NodeState, task: Task, out: Outbox): void {
   if (!traitsOf(server).listsMastersImports) cluster.migrations?.past.shift();
 }
 
-/** A7. Timeouts count whole seconds of repl-timeout. Once a second both ends show that they live, and a target tries again. */
+/**
+ * A7. Does the cron's work for migrations: timeouts, and once a second signs of life and a target's retry.
+ * Timeouts count whole seconds of repl-timeout.
+ */
 export function cronForMigrations(node: NodeState, out: Outbox): void {
   const { cluster, server } = node;
   const { acknowledgesSlotStream } = traitsOf(server);
@@ -149,14 +158,20 @@ function hasTimedOut({ server }: NodeState, { end, phase, heardAt }: Task, out: 
   return phase === 'stream' || (phase === 'snapshot' && end === 'target');
 }
 
-/** While the child writes to the connection, the source itself cannot. */
+/**
+ * Whether this end sends signs of life in its phase. While the child writes to the connection, the source
+ * itself cannot.
+ */
 const showsLife = ({ end, phase }: Task): boolean =>
   phase === 'waiting' ||
   phase === 'stream' ||
   phase === 'paused' ||
   (phase === 'snapshot' && end === 'target');
 
-/** A4. A claim has given slots of this master to another. One that is about to copy the claimer need not drop its keys. */
+/**
+ * A4. Completes the migrations whose slots a claim has given to their target. A master that is about to copy
+ * the claimer need not drop its keys.
+ */
 export function onSlotsLost(node: NodeState, claimed: NoteNumber, out: Outbox): void {
   const { cluster, server } = node;
   const stays =
@@ -169,19 +184,22 @@ export function onSlotsLost(node: NodeState, claimed: NoteNumber, out: Outbox): 
   }
 }
 
-/** A8. Before the master tells its offset, since the end of an import still adds to its stream. */
+/**
+ * A8. Cancels the migrations for a manual failover. Call it before the master tells its offset, since the end
+ * of an import still adds to its stream.
+ */
 export function onManualFailover(node: NodeState, cause: NoteNumber, out: Outbox): void {
   if (!traitsOf(node.server).cancelsMigrationEarly) return;
   const trouble: Trouble = { why: 'roleChanged', detail: 'manual failover', cause };
   for (const task of tasksOf(node.cluster)) fail(node, task, trouble, out);
 }
 
-/** A8. FLUSHALL or FLUSHDB. */
+/** A8. Fails all migrations after FLUSHALL or FLUSHDB. */
 export function onFlushed(node: NodeState, detail: string, cause: NoteNumber, out: Outbox): void {
   for (const task of tasksOf(node.cluster)) fail(node, task, { why: 'flushed', detail, cause }, out);
 }
 
-/** A9. A full copy empties the list of a node that shows its master's imports. */
+/** A9. Empties the list of migrations after a full copy, on a node that shows its master's imports. */
 export function onCopied({ cluster, server }: NodeState): void {
   if (traitsOf(server).listsMastersImports) cluster.migrations = null;
 }

@@ -6,7 +6,7 @@ import type { ServerState } from '../../server';
 import type { MigrationFailure } from '../notes';
 import type { Phase, Task } from './shapes';
 
-/** For the source and for the target. */
+/** A text for both ends, or one for the source and one for the target. */
 type ByEnd = string | readonly [source: string, target: string];
 
 const at = ({ end }: Task, words: ByEnd): string =>
@@ -52,7 +52,7 @@ export function stateText(server: ServerState, task: Task): string {
   return isAsked ? 'waiting-to-pause' : at(task, exportStates[task.phase]);
 }
 
-/** `detail` is the other end's error, or the reason for cancelling. */
+/** Why a migration has failed. `detail` is the other end's error, or the reason for cancelling. */
 export interface Trouble {
   readonly why: MigrationFailure;
   readonly detail?: string;
@@ -105,7 +105,10 @@ const channelStates: Readonly<Partial<Record<Phase, ByEnd>>> = {
   handedOver: 'completed',
 };
 
-/** A task that has failed before still has the state that its second connection had then. */
+/**
+ * Appends the states of both connections to an error text. A task that has failed before still has the state
+ * that its second connection had then.
+ */
 function withStates(task: Task, text: string, { why, detail = '' }: Trouble): string {
   const state = why === 'refused' && !isAboutAuth(detail) ? 'syncslots-reply' : importStates[task.phase];
   const before = task.phase === 'stalled' ? /([\w-]+)\)$/.exec(task.error)?.[1] : undefined;

@@ -48,7 +48,10 @@ export interface Received extends Wire {
 
 export const isUnreadable = (read: BusMessage | Unreadable): read is Unreadable => 'wrong' in read;
 
-/** `packet` is a byte string, from the signature on and as long as it says. */
+/**
+ * Decodes a packet of the bus, or says what is wrong with it. `packet` is a byte string, from the signature
+ * on and as long as it says.
+ */
 export function decode(packet: string, received: Received): BusMessage | Unreadable {
   const view = viewOf(packet);
   const wrong = wrongFrame(view, packet) ?? wrongLength(view);
@@ -73,7 +76,9 @@ function viewOf(packet: string): DataView {
 
 // ── Its length ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** G14. The signature and the length that the packet gives for itself. */
+/**
+ * G14. Checks a packet's signature and the length that it gives for itself. Returns null if both are right.
+ */
 const wrongFrame = (view: DataView, packet: string): 'frame' | null =>
   view.byteLength < HEADER_BYTES ||
   !packet.startsWith(SIGNATURE) ||
@@ -81,7 +86,7 @@ const wrongFrame = (view: DataView, packet: string): 'frame' | null =>
     ? 'frame'
     : null;
 
-/** G14. The version must be ours, and the length must be that of the type. */
+/** G14. Checks that a packet has our protocol version and the length of its type. Returns null if it has. */
 function wrongLength(view: DataView): 'version' | 'length' | null {
   if (view.getUint16(AT.version) !== VERSION) return 'version';
   const length = lengthOf(view);
@@ -113,7 +118,7 @@ function lengthOf(view: DataView): number | null {
   }
 }
 
-/** Extensions are measured. -1 if one of them is malformed. */
+/** Returns the length that a heartbeat should have with its extensions, or -1 if one of them is malformed. */
 function heartbeatLength(view: DataView): number {
   let end = HEADER_BYTES + view.getUint16(AT.entries) * GOSSIP_ENTRY_BYTES;
   if (!(view.getUint8(AT.marks) & EXTENDED)) return end;
@@ -189,7 +194,7 @@ function readHeader(found: Found): Header {
   };
 }
 
-/** Those of a heartbeat. Their lengths are known to be right. */
+/** Reads the extensions of a heartbeat. Their lengths are known to be right. */
 function readExtensions(view: DataView): Extension[] {
   const extensions: Extension[] = [];
   if (view.getUint16(AT.type) > 2 || !(view.getUint8(AT.marks) & EXTENDED)) return extensions;
@@ -206,7 +211,9 @@ function readExtensions(view: DataView): Extension[] {
 /** Whether the sender of a packet shows that it understands extensions. */
 export const showsExtensions = (packet: string): boolean => (packet.charCodeAt(AT.marks) & EXTENDED) !== 0;
 
-/** G7. Times are whole seconds since 1970 on the wire, and of the node's clock here. */
+/**
+ * G7. Reads the gossip section. Times are whole seconds since 1970 on the wire, and of the node's clock here.
+ */
 function readGossip(found: Found): Pick<Heartbeat, 'gossip' | 'addresses' | 'bans' | 'aside'> {
   const { view, received } = found;
   const gossip: number[] = [];
@@ -242,7 +249,10 @@ function readText(view: DataView, at: number, length: number): string {
   return letters.join('');
 }
 
-/** Interned, unless something is wrong already. */
+/**
+ * Checks an id or an address against a pattern, and interns it. Returns NOBODY if anything in the packet is
+ * wrong.
+ */
 function named(found: Found, text: string, fits: RegExp, wrong: 'id' | 'address'): number {
   if (!fits.test(text)) found.wrong ??= wrong;
   return found.wrong === null ? found.received.names.intern(text) : NOBODY;
@@ -251,7 +261,7 @@ function named(found: Found, text: string, fits: RegExp, wrong: 'id' | 'address'
 const readId = (found: Found, at: number): number =>
   named(found, readText(found.view, at, ID_BYTES), /^[0-9a-f]{40}$/, 'id');
 
-/** An ip that is all zeros stands for `otherwise`. */
+/** Reads and interns an address. An ip that is all zeros is replaced by `otherwise`. */
 function readAddress(
   found: Found,
   at: { readonly ip: number; readonly port: number; readonly cport: number },

@@ -114,7 +114,10 @@ function putGossip(view: DataView, { gossip, addresses }: Heartbeat, { names, cl
   }
 }
 
-/** The last bytes of the packet. A newer node shows that it understands extensions even if it sends none. */
+/**
+ * Writes a heartbeat's extensions, the last bytes of the packet. A newer node shows that it understands
+ * extensions even if it sends none.
+ */
 function putExtensions(view: DataView, message: Heartbeat, { names, isPlain }: Wire): void {
   const extensions = isPlain && message.header.shardId !== '' ? [] : extensionsOf(message, names);
   let at = HEADER_BYTES + message.gossip.length * GOSSIP_ENTRY_BYTES;
@@ -130,11 +133,11 @@ function putExtensions(view: DataView, message: Heartbeat, { names, isPlain }: W
   view.setUint32(AT.length, at);
 }
 
-/** Interned 0 stands for no address. */
+/** Returns the address behind an interned id. Interned 0 means no address. */
 const addressAt = (interned: number, names: Wire['names']): NodeAddress =>
   parseAddress(interned === 0 ? addressText({ ip: '', port: 0, cport: 0 }) : names.textOf(interned));
 
-/** The bit of slot 0 is the lowest of the first byte. */
+/** Writes a set of slots as a bitmap. The bit of slot 0 is the lowest of the first byte. */
 function putSlots(view: DataView, at: number, slots: SlotSet): void {
   eachRange(slots, (first, last) => {
     for (let slot = first; slot <= last; slot++)

@@ -40,7 +40,10 @@ export function extensionsOf({ header, bans }: Heartbeat, names: Pick<Outbox, 't
   return all.filter(([, data]) => data !== '');
 }
 
-/** Of several with one type, the last one counts. What is malformed counts as not said. */
+/**
+ * Reads the host name, shard id and profile from a heartbeat's extensions. Of several with one type, the last
+ * one counts. A malformed one counts as missing.
+ */
 export function readSaid(extensions: readonly Extension[]): Pick<Header, 'hostname' | 'shardId' | 'profile'> {
   const data = (type: number): string => extensions.findLast(([each]) => each === type)?.[1] ?? '';
   const text = (type: number, fits = /^/): string => {

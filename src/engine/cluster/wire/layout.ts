@@ -41,10 +41,10 @@ export const FORCE_ACK = 2;
 export const EXTENDED = 4;
 
 /**
- * Packets with a greater epoch are not read: the simulation counts epochs in
- * 32 bits, and goes on counting from those it is shown.
+ * The greatest epoch in a packet that is read. The simulation counts epochs in 32 bits, and goes on counting
+ * from those it is shown.
  */
 export const MAX_EPOCH = 0x3fff_ffff;
 
-/** E3. Among the flags of a header of Valkey. */
+/** E3. The flag with which a replica of Valkey shows that it has seen its master FAIL. */
 export const MY_PRIMARY_FAIL = 0x2000;

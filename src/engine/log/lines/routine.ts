@@ -2,7 +2,7 @@
 // Source: real servers, and their sources. Where only a reader needs a line, `detail` stands for the rest of it.
 import { line } from '../line';
 
-/** Lines that are only read. */
+/** Defines a line that is only read, and never written. */
 const read = <Template extends string>(first: Template, ...others: Template[]) =>
   line('---', first, { also: [first, ...others] });
 

@@ -16,7 +16,7 @@ export const leftOut =
     throw new Halt('left out', `${what} not simulated`);
   };
 
-/** `true` and the results, or `false` and the error. */
+/** Calls a function as pcall does. Returns `true` and the results, or `false` and the error. */
 export function protectedCall(machine: Machine, callee: Value, values: Value[]): Value[] {
   try {
     return [true, ...machine.call(callee, values)];

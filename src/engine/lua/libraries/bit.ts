@@ -1,7 +1,10 @@
 // LuaBitOp: operations on signed 32-bit integers.
 import type { Arguments, HostFunction, Library } from '../arguments';
 
-/** Adding 2^52 + 2^51 rounds to a whole number, which is then in the low bits of the sum. */
+/**
+ * Reads an argument as a 32-bit integer. Adding 2^52 + 2^51 rounds to a whole number, which is then in the
+ * low bits of the sum.
+ */
 function bitsOf(args: Arguments, at: number, fallback?: number): number {
   const value = args.number(at, fallback);
   if (value === (value | 0)) return value | 0;

@@ -7,7 +7,7 @@ export function writeInteger(value: bigint, size: number): string {
   return bytes;
 }
 
-/** Only the last eight bytes count. */
+/** Reads big-endian bytes as an integer. Only the last eight count. */
 export function readInteger(bytes: string, isSigned: boolean): number {
   let value = 0n;
   for (const byte of bytes) value = (value << 8n) | BigInt(byte.charCodeAt(0));

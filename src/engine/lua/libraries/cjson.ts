@@ -75,7 +75,7 @@ class JsonWriter {
     this.out.add(printNumber(value, precision), isShort(value) && precision === 14 ? 2 : 200);
   }
 
-  /** 0 for a table that is written as an object. */
+  /** Returns the length of a table that is written as an array, or 0 for one that is written as an object. */
   private lengthOf(table: Table): number {
     const { convertsSparse, sparseRatio, sparseSafe } = this.settings;
     let most = 0;

@@ -83,7 +83,7 @@ class Reader {
   }
 }
 
-/** The next offset, or -1 at the end, and then the values. */
+/** Unpacks MessagePack values. With a limit or an offset, the next offset comes first, or -1 at the end. */
 function unpack(args: Arguments, limit: number, offset: number): Value[] {
   const { length } = args.text(1);
   if (offset < 0 || limit < 0)

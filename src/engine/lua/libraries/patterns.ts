@@ -4,7 +4,7 @@ import { mostLevels } from '../limits';
 import type { Value } from '../values';
 
 export const none = -1;
-/** Lengths of captures that have none. */
+/** The special lengths of a capture that is still open, and of a position capture. */
 const unfinished = -1;
 const position = -2;
 const mostCaptures = 32;
@@ -48,7 +48,7 @@ export class Matcher {
     return this.match(at, 0);
   }
 
-  /** Capture 0 of a pattern without captures is the whole match. */
+  /** Returns a capture's text or position. Capture 0 of a pattern without captures is the whole match. */
   capture(number: number, from: number, to: number): string | number {
     const found = this.captures[number] ?? (number === 0 ? { from, length: to - from } : undefined);
     if (!found) return this.args.fail('invalid capture index');

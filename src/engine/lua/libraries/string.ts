@@ -9,7 +9,7 @@ import { leftOut } from './base';
 import { format } from './format';
 import { Matcher, none } from './patterns';
 
-/** A negative position counts from the end. */
+/** Resolves a position in a string. A negative one counts from the end. */
 const absolute = (at: number, text: string) => (at < 0 ? Math.max(0, text.length + at + 1) : at);
 const slice = (text: string, from: number, to: number) =>
   text.slice(Math.max(absolute(from, text), 1) - 1, absolute(to, text));

@@ -33,7 +33,7 @@ export function masters(call: SentinelCall): Reply {
 
 export const master = withMaster(shownInstance);
 
-/** Q14. Leaves out replicas with replica-announced no. */
+/** Q14. SENTINEL REPLICAS. It leaves out replicas with replica-announced no. */
 export const replicas = withMaster((turn, { replicas: all }) =>
   array(
     [...all.values()].filter(({ announced }) => announced).map((replica) => shownInstance(turn, replica)),
@@ -51,7 +51,10 @@ export function getMasterAddress(call: SentinelCall): Reply {
   return array([bulk(ip), bulk(String(port))]);
 }
 
-/** Q6, Q7. Another sentinel asks: do you hold that master down, and do you vote for me? */
+/**
+ * Q6, Q7. SENTINEL IS-MASTER-DOWN-BY-ADDR: tells another sentinel whether this one holds the master down, and
+ * gives its vote.
+ */
 export function isMasterDown(call: SentinelCall): Reply {
   const [, , ip = '', portText = '', epochText = '', candidate = ''] = call.argv;
   const port = parseLong(portText);
@@ -101,7 +104,10 @@ export function infoCache(call: SentinelCall): Reply {
   );
 }
 
-/** Whether there is an age at all goes by the master, for its replicas as well. */
+/**
+ * Returns a server's cached INFO with its age. Whether there is an age at all depends on the master, for its
+ * replicas as well.
+ */
 const cached =
   ({ now }: Turn, isKnown: boolean) =>
   ({ info, infoAt }: Master | Replica): Reply =>

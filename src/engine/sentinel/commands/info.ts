@@ -21,7 +21,7 @@ const itself: Lines = (call) =>
       : line;
   });
 
-/** In the order in which they are printed. */
+/** The sections of a sentinel's INFO, in the order in which they are printed. */
 const sections: readonly (readonly [title: string, lines: Lines])[] = [
   ['Server', itself],
   ['Clients', clientLines],

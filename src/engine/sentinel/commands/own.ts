@@ -32,7 +32,7 @@ const WRONG_FORM = error(
   'ERR Only SENTINEL CONFIG GET <param> [<param> <param> ...] / SET <param> <value> [<param> <value> ...] are supported.',
 );
 
-/** Q14, Q20. */
+/** Q14, Q20. SENTINEL CONFIG GET and SET. */
 export function config(call: SentinelCall): Reply {
   const [, , verb = '', ...words] = call.argv;
   const { sentinel, server } = call.process;
@@ -56,7 +56,10 @@ export function config(call: SentinelCall): Reply {
   );
 }
 
-/** Nothing is set unless everything is right. */
+/**
+ * Returns the error for the arguments of SENTINEL CONFIG SET, or null. Nothing is set unless everything is
+ * right.
+ */
 function objectionTo(turn: Turn, words: readonly string[], known: readonly string[]): Reply | null {
   const trial = { ...turn.sentinel };
   const seen = new Set<string>();
@@ -83,7 +86,7 @@ function setConfig(turn: Turn, words: readonly string[]): Reply {
   return OK;
 }
 
-/** Returns false if the value is invalid. */
+/** Sets one of the sentinel's own options. Returns false if the value is invalid. */
 function store(sentinel: SentinelState, name: string, value: string): boolean {
   switch (name) {
     case 'resolve-hostnames':
@@ -111,7 +114,7 @@ function store(sentinel: SentinelState, name: string, value: string): boolean {
   }
 }
 
-/** New credentials hold at once, because all connections to other sentinels are opened anew. */
+/** Closes all connections to other sentinels, so that new credentials hold at once. */
 function dropPeers(turn: Turn): void {
   for (const { sentinels } of turn.sentinel.masters.values())
     for (const peer of sentinels.values()) {

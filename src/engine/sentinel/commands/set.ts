@@ -32,7 +32,9 @@ const number =
     return null;
   };
 
-/** A changed password holds at once, because the connections are opened anew. */
+/**
+ * Makes the setter of a user or password. The change holds at once, because the connections are opened anew.
+ */
 const credential =
   (field: 'authPass' | 'authUser'): Setter =>
   (turn, master, [text = '']) => {
@@ -60,14 +62,14 @@ const options: Readonly<Record<string, Setter>> = {
   },
 };
 
-/** Q14, Q17. What stands before a wrong option has been set; all of it is written once, in the end. */
+/** Q14, Q17. SENTINEL SET. The options before a wrong one stay set; the file is written once, at the end. */
 export const set = withMaster((turn, master, call) => {
   const { sets, wrong } = setAll(turn, master, call);
   if (sets > 0) flushConf(turn.process);
   return wrong ?? OK;
 });
 
-/** In their order, as far as they are right. */
+/** Sets options in their order, up to the first wrong one. Returns how many were set, and the error. */
 function setAll(
   turn: Turn,
   master: Master,

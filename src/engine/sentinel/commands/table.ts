@@ -43,7 +43,7 @@ const subcommands: Readonly<Record<string, Run>> = {
   'is-primary-down-by-addr': ask.isMasterDown,
 };
 
-/** Q4, Q14. A sentinel only accepts hello messages, and reads them itself. */
+/** Q4, Q14. PUBLISH at a sentinel, which only accepts hello messages, and reads them itself. */
 const publish: Run = (call): Reply => {
   const [, channel, message = ''] = call.argv;
   if (channel !== HELLO_CHANNEL) return error('ERR Only HELLO messages are accepted by Sentinel instances.');

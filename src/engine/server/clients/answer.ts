@@ -11,7 +11,10 @@ import type { Connected } from '../state';
 export const inProtocol = ({ protocol }: Connected, reply: Reply): Reply =>
   protocol === 2 ? inResp2(reply) : inResp3(reply);
 
-/** C56. The answer to one request. A client that wants no answers is still told what it has subscribed to. */
+/**
+ * C56. Sends the answer to one request. A client that wants no answers is still told what it has subscribed
+ * to.
+ */
 export function answer(
   client: Connected,
   reply: Reply,
@@ -38,12 +41,12 @@ function send(client: Connected, message: Message, out: Outbox): void {
   out.send(client.connection, message);
 }
 
-/** An answer without a cause and without a write. */
+/** Sends an answer without a cause and without a write. */
 export function answerPlainly(client: Connected, reply: Reply, exchange: number, out: Outbox): void {
   answer(client, reply, { exchange, cause: NO_NOTE, write: null }, out);
 }
 
-/** A message that answers no request. CLIENT REPLY does not hold it back. */
+/** Sends a message that answers no request. CLIENT REPLY does not hold it back. */
 export function pushTo(client: Connected, reply: Reply, out: Outbox, cause: NoteNumber = NO_NOTE): void {
   send(client, createPush(inProtocol(client, reply), { cause }), out);
 }

@@ -34,8 +34,9 @@ interface KeysAwaited {
 }
 
 /**
- * C48. The command has found nothing and waits for one of these keys. It returns what this function returns. In a
- * transaction it does not wait. If it is carried out again and still finds nothing, the client keeps its place.
+ * C48. Blocks a client whose command has found nothing, until one of these keys is ready. The command returns
+ * what this function returns. In a transaction it does not wait. If it is carried out again and still finds
+ * nothing, the client keeps its place.
  */
 export function blockForKeys(call: Call<ServerProcess>, awaited: KeysAwaited): Reply | null {
   const { keys, timeout, added, nothing = NULL_ARRAY } = awaited;
@@ -61,7 +62,7 @@ export function blockForKeys(call: Call<ServerProcess>, awaited: KeysAwaited): R
 export const keysToTry = (call: Call<ServerProcess>, keys: readonly string[]): readonly string[] =>
   call.readyKey === null || traitsOf(call.process.server).repeatsWaitingCommand ? keys : [call.readyKey];
 
-/** C51. WAIT waits until that many replicas have acknowledged what this client has written. */
+/** C51. Blocks a client in WAIT until that many replicas have acknowledged what it has written. */
 export function blockForReplicas(
   call: Call<ServerProcess>,
   { needed, timeout }: { readonly needed: number; readonly timeout: number },
@@ -99,7 +100,10 @@ export function replicateFirst(
   return null;
 }
 
-/** M8. Whether this is the second time. Asking uses the answer up. */
+/**
+ * M8. Whether this command has been to the replicas already, and now runs the second time. Asking clears the
+ * mark.
+ */
 export function hasBeenReplicated({ process: { server }, client }: Call<ServerProcess>): boolean {
   const { blocking } = server;
   if (!blocking.replicated.includes(client.connection)) return false;
@@ -151,7 +155,10 @@ export function unblock(server: ServerState, client: Connected, out: Outbox): vo
   blocking.ended.push(connection);
 }
 
-/** C49. The time is up, or CLIENT UNBLOCK ends the waiting: the client gets the answer for the case that nothing came. */
+/**
+ * C49. Ends a client's waiting at its timeout or for CLIENT UNBLOCK. It gets the answer for the case that
+ * nothing came.
+ */
 export function endWaiting(server: ServerState, client: Connected, out: Outbox): void {
   const { blocked } = client;
   if (blocked?.type !== 'keys' && blocked?.type !== 'replicas') return;
@@ -207,13 +214,15 @@ export function answerThoseWhoWaitForReplicas(server: ServerState, out: Outbox):
   }
 }
 
-/** M7, R37. The client has sent READONLY, and waits in XREAD: only that command waits without writing. */
+/**
+ * M7, R37. Whether a client has sent READONLY and waits in XREAD: only that command waits without writing.
+ */
 export const waitsToRead = ({ readonly, blocked }: Connected): boolean =>
   readonly && blocked?.type === 'keys' && blocked.awaited === 'stream';
 
 /**
- * C50. The role has changed, so these clients may not go on waiting. The caller closes
- * their connections. Source: disconnectAllBlockedClients.
+ * C50. Unblocks these clients with an error, because the role has changed, and returns them. The caller
+ * closes their connections. Source: disconnectAllBlockedClients.
  */
 export function endAllWaiting(server: ServerState, clients: readonly Connected[], out: Outbox): Connected[] {
   const reply = error(

@@ -50,7 +50,9 @@ export function createClient(
   };
 }
 
-/** The link to our own master is a client as well. Source: the clients of struct redisServer. */
+/**
+ * Counts a server's clients, including the link to its own master. Source: the clients of struct redisServer.
+ */
 export const countClients = ({ clients, master }: ServerState): number =>
   clients.size + (master?.state === 'connected' ? 1 : 0);
 
@@ -70,14 +72,14 @@ export const listedClients = ({ clients }: ServerState): Connected[] =>
 export const countExports = (clients: Iterable<Connected>): number =>
   [...clients].filter(({ migration }) => migration?.type === 'replica').length;
 
-/** The server has opened this connection itself. */
+/** Whether the server has opened this connection itself. */
 export const isOwn = ({ isMaster, migration }: Connected): boolean => migration?.isOwn ?? isMaster;
 export const isSuperuser = ({ isMaster, migration }: Connected): boolean =>
   migration?.isSuperuser ?? isMaster;
 
 export type ClientType = 'normal' | 'master' | 'replica' | 'pubsub' | 'migration';
 
-/** Source: getClientType. */
+/** Returns a client's type, as CLIENT LIST and CLIENT KILL name it. Source: getClientType. */
 export function typeOfClient({ isMaster, replica, subscriptions, migration }: Connected): ClientType {
   if (migration) return migration.type;
   if (isMaster) return 'master';

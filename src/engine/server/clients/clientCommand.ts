@@ -46,7 +46,7 @@ function list(call: ServerCall): Reply {
   return listByIds(call, rest);
 }
 
-/** U7. */
+/** U7. CLIENT LIST with the filters of CLIENT KILL. */
 function listByFilter(call: ServerCall): Reply {
   const { server } = call.process;
   const fits = readFilter(call, { skipsMe: false });
@@ -81,7 +81,7 @@ const describe = ({ process, client: caller, argv, out }: ServerCall, client: Co
     argv: client === caller ? argv : [],
   });
 
-/** C56. */
+/** C56. CLIENT REPLY ON, OFF or SKIP. */
 function reply({ argv, client }: ServerCall): Reply | null {
   switch (argv[2]?.toLowerCase()) {
     case 'on':
@@ -107,7 +107,7 @@ const toggle =
     return OK;
   };
 
-/** U7. */
+/** U7. CLIENT SETINFO: stores the name or version of the client's library. */
 function setLibrary({ argv: [, , given = '', value = ''], client }: ServerCall): Reply {
   const option = given.toLowerCase();
   if (option !== 'lib-name' && option !== 'lib-ver') return refusal`ERR Unrecognized option '${given}'`;
@@ -117,13 +117,13 @@ function setLibrary({ argv: [, , given = '', value = ''], client }: ServerCall):
   return OK;
 }
 
-/** U7. A capability that the server does not know is no error. */
+/** U7. CLIENT CAPA. A capability that the server does not know is no error. */
 function capa({ argv, client }: ServerCall): Reply {
   client.followsRedirects ||= argv.slice(2).some((word) => word.toLowerCase() === 'redirect');
   return OK;
 }
 
-/** C53. */
+/** C53. CLIENT PAUSE: postpones all commands, or writes, for a time. */
 function pause(call: ServerCall): Reply {
   const { argv, process, out } = call;
   const { ignoresLongPauseMode } = traitsOf(process.server);
@@ -145,8 +145,8 @@ function unpause({ process, out }: ServerCall): Reply {
 }
 
 /**
- * C49. Answers 1 if that client was waiting. TIMEOUT ends a server of 7.0 if the client waits for something without a timeout:
- * the end of a pause, or of its own SHUTDOWN.
+ * C49. CLIENT UNBLOCK: answers 1 if that client was waiting. TIMEOUT ends a server of 7.0 if the client waits
+ * for something without a timeout: the end of a pause, or of its own SHUTDOWN.
  */
 function unblockOther(call: ServerCall): Reply | null {
   const { argv, process, out } = call;

@@ -20,13 +20,15 @@ import { discardTransaction } from './discard';
 
 type ServerCall = Call<ServerProcess>;
 
-/** C55. The connection ends once the answer has been sent. */
+/** C55. QUIT: the connection ends once the answer has been sent. */
 function quit({ client }: ServerCall): Reply {
   client.closing = true;
   return OK;
 }
 
-/** C55. The connection is like a new one, except for its number, its library and, on 7.0, NO-EVICT. */
+/**
+ * C55. RESET: makes the connection like a new one, except for its number, its library and, on 7.0, NO-EVICT.
+ */
 function reset({ client, process: { server } }: ServerCall): Reply {
   if (typeOfClient(client) === 'replica') return error('ERR can only reset normal client connections');
   stopMonitoring(server, client);
@@ -40,7 +42,10 @@ function reset({ client, process: { server } }: ServerCall): Reply {
   return simple('RESET');
 }
 
-/** C57. With one argument, an address, the caller's own connection counts, too. With options it does not, unless they say so. */
+/**
+ * C57. CLIENT KILL. With one argument, an address, the caller's own connection counts, too. With options it
+ * does not, unless they say so.
+ */
 export function kill(call: ServerCall): Reply {
   const { argv } = call;
   if (argv.length === 3)
@@ -49,7 +54,10 @@ export function kill(call: ServerCall): Reply {
   return typeof filter === 'function' ? integer(killAll(call, filter)) : filter;
 }
 
-/** C57. Returns how many were closed. The caller's own connection is closed after the answer. */
+/**
+ * C57. Closes the clients that fit a filter, and returns how many. The caller's own connection is closed
+ * after the answer.
+ */
 function killAll({ argv, client: caller, process: { server }, out }: ServerCall, fits: Filter): number {
   let killed = 0;
   for (const client of listedClients(server)) {

@@ -4,7 +4,7 @@ import { unwatch } from './touch';
 
 export const EXECABORT = 'EXECABORT Transaction discarded because of';
 
-/** C41. Afterwards the connection is as if MULTI and WATCH had not been sent. */
+/** C41. Ends a client's transaction, as if MULTI and WATCH had not been sent. */
 export function discardTransaction(server: ServerState, client: Connected): void {
   client.transaction = null;
   client.overtaken = false;

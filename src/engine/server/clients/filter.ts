@@ -19,7 +19,7 @@ type Reader = (value: string, call: ServerCall) => Filter | Reply;
 
 const BAD_ID = error('ERR client-id should be greater than 0');
 
-/** At least that many seconds have passed since the instant. */
+/** Makes the filter for clients with at least that many seconds since they connected, or were last active. */
 const secondsSince =
   (name: string, field: 'since' | 'lastInteraction'): Reader =>
   (value, { out }) => {
@@ -29,7 +29,7 @@ const secondsSince =
     return (client) => secondsAgo(client[field], out.now) >= least;
   };
 
-/** A text that a client has set. One that it has not set equals nothing. */
+/** Makes the filter for a text that a client has set. One that it has not set equals nothing. */
 const text =
   (field: 'name' | 'libraryName' | 'libraryVersion'): Reader =>
   (value) =>
@@ -92,7 +92,10 @@ const many: typeof six = {
 const readersOf = { six, maxage: withMaxAge, many } as const;
 const withoutNegation: readonly string[] = ['skipme', 'maxage', 'idle'];
 
-/** C57, U7. All filters from the third word on must hold. Of one that is given twice the last counts, but lists of ids add up. */
+/**
+ * C57, U7. Parses the filters from the third word on into one test, in which all must hold. Of one that is
+ * given twice the last counts, but lists of ids add up.
+ */
 export function readFilter(call: ServerCall, { skipsMe }: { readonly skipsMe: boolean }): Filter | Reply {
   const { argv, client: caller, process } = call;
   const kind = traitsOf(process.server).clientFilters;

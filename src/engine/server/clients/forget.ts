@@ -10,7 +10,7 @@ import { stopMonitoring } from './monitor';
 import { stopTracking } from './tracking';
 import { unwatch } from './touch';
 
-/** The connection is gone, or is about to be closed. */
+/** Forgets a client whose connection is gone, or is about to be closed. */
 export function forgetClient(server: ServerState, connection: ConnectionId, out: Outbox): void {
   const client = server.clients.get(connection);
   if (client === undefined) return;
@@ -24,13 +24,16 @@ export function forgetClient(server: ServerState, connection: ConnectionId, out:
   forgetReplica(server, client, out);
 }
 
-/** The server ends the connection. */
+/** Closes a client's connection from the server's side. */
 export function closeClient(server: ServerState, { connection }: Connected, out: Outbox): void {
   forgetClient(server, connection, out);
   out.close(connection);
 }
 
-/** The replicas must ask again, because the history that they follow has another name now. Source: disconnectSlaves. */
+/**
+ * Closes all replicas' connections. They must ask again, because their history has another name now. Source:
+ * disconnectSlaves.
+ */
 export function closeReplicas(server: ServerState, out: Outbox): void {
   for (const client of replicasOf(server)) closeClient(server, client, out);
 }
@@ -45,7 +48,7 @@ function forgetReplica(server: ServerState, client: Connected, out: Outbox): voi
   countGoodReplicas(server, out.now);
 }
 
-/** D15. Nobody needs the file any more for which a child was started. */
+/** D15. Kills a child that saves for replicas if its file is no longer needed. */
 function stopSaving(server: ServerState): void {
   const isAwaited = replicasOf(server).some(({ replica }) => replica.state === 'waitEnd');
   if (server.persistence.child?.target === 'disk' && !isAwaited && !hasSavePoints(server)) killSave(server);

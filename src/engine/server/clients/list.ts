@@ -20,8 +20,8 @@ export function typeNamed(word: string): ClientType | null {
 }
 
 /**
- * C39. The link to our master is listed among the clients, as a connection
- * that we have opened ourselves. Null while it is down.
+ * C39. Returns the link to our master as a client, which is listed as a connection that we have opened
+ * ourselves. Null while it is down.
  */
 export function masterAsClient({ master }: ServerState): Connected | null {
   if (master?.state !== 'connected') return null;
@@ -42,7 +42,7 @@ export function describeMaster(server: ServerState, now: Instant): string | null
 
 const OWN_PORTS = 32_768; // ephemeral ports begin there
 
-/** C39. One letter for each flag that is set. */
+/** C39. Returns a client's flags for CLIENT LIST: one letter for each that is set. */
 export function flagsOf(client: Connected): string {
   if (client.migration) return client.migration.flags;
   const isReplica = typeOfClient(client) === 'replica';
@@ -73,7 +73,10 @@ const POINTER = 8;
 
 const lengthOf = (words: readonly string[]): number => words.reduce((sum, word) => sum + word.length, 0);
 
-/** C39. Source: getClientMemoryUsage, clientsCronResizeQueryBuffer, clientsCronResizeOutputBuffer. */
+/**
+ * C39. Returns the sizes of a client's buffers for CLIENT LIST. Source: getClientMemoryUsage,
+ * clientsCronResizeQueryBuffer, clientsCronResizeOutputBuffer.
+ */
 function buffersOf(
   server: ServerState,
   client: Connected,
@@ -121,7 +124,10 @@ function queuedCount(server: ServerState, { hasTransacted, transaction }: Connec
   return transaction === null || transaction.spoilt ? 0 : transaction.queue.length;
 }
 
-/** C39. `argv` is the command that is being carried out for the client, if there is one. */
+/**
+ * C39. Returns a client's line in CLIENT LIST. `argv` is the command that is being carried out for it, if
+ * there is one.
+ */
 export function describeClient(
   server: ServerState,
   client: Connected,
@@ -168,7 +174,7 @@ const traffic = ({ bytesIn, bytesOut, requests }: Connected): Field[] => [
   ['tot-cmds', requests],
 ];
 
-/** U7. Each with the field that they follow. */
+/** U7. The fields of CLIENT LIST that newer versions add, each with the field that it follows. */
 const newerFields: Readonly<
   Record<ChangeList, (client: Connected, fields: readonly Field[]) => readonly Added[]>
 > = {

@@ -24,7 +24,7 @@ export function stopMonitoring(server: ServerState, client: Connected): void {
   server.monitors = server.monitors.filter((connection) => connection !== client.connection);
 }
 
-/** C58. One line for each command that was carried out. */
+/** C58. Sends the monitors a line about a command that was carried out. */
 export function feedMonitors(
   server: ServerState,
   { from, db }: { readonly from: Address | 'lua'; readonly db: number },

@@ -16,7 +16,7 @@ type ServerCall = Call<ServerProcess>;
 
 const WRONGPASS = error('WRONGPASS invalid username-password pair or user is disabled.');
 
-/** Null if user and password are right, else the error. */
+/** Authenticates a client. Returns null if user and password are right, else the error. */
 function authenticate({ process, client }: ServerCall, user: string, password: string): Reply | null {
   const { requirepass } = process.server.parameters;
   if (user !== 'default' || (requirepass !== '' && password !== requirepass)) {
@@ -27,7 +27,7 @@ function authenticate({ process, client }: ServerCall, user: string, password: s
   return null;
 }
 
-/** C33. */
+/** C33. AUTH, with a password, or with a user and a password. */
 function auth(call: ServerCall): Reply {
   const { argv, process } = call;
   const [, first = '', second] = argv;
@@ -41,8 +41,8 @@ function auth(call: ServerCall): Reply {
 }
 
 /**
- * C54. 1) Checks the version, 2) applies AUTH and SETNAME in their order,
- * 3) refuses a client that is not authenticated by then.
+ * C54. HELLO: 1) checks the version, 2) applies AUTH and SETNAME in their order, 3) refuses a client that is
+ * not authenticated by then.
  */
 function hello(call: ServerCall): Reply {
   const { argv, client, process } = call;

@@ -8,7 +8,7 @@ import type { Connected, ServerState } from '../state';
 import { unblock } from './blocking';
 import type { Pause, PausePurpose } from './shapes';
 
-/** C53. A second pause for the same purpose can only make the first one longer and wider. */
+/** C53. Pauses clients. A second pause for the same purpose can only make the first one longer and wider. */
 export function pauseClients(server: ServerState, purpose: PausePurpose, { until, what }: Pause): void {
   const before = server.pauses.get(purpose);
   server.pauses = put(server.pauses, purpose, {
@@ -17,7 +17,10 @@ export function pauseClients(server: ServerState, purpose: PausePurpose, { until
   });
 }
 
-/** C53. Postponed clients go on waiting while another pause holds back as much. */
+/**
+ * C53. Ends the pause for one purpose. Postponed clients go on waiting while another pause holds back as
+ * much.
+ */
 export function unpauseClients(server: ServerState, purpose: PausePurpose, out: Outbox): void {
   const before = pausedNow(server);
   server.pauses.delete(purpose);
@@ -30,7 +33,7 @@ export function pausedNow({ pauses }: ServerState): Pause['what'] | null {
   return [...pauses.values()].some(({ what }) => what === 'all') ? 'all' : 'write';
 }
 
-/** C53. The request waits, and so do all later ones of the client. */
+/** C53. Holds a request back during a pause, and with it all later ones of the client. */
 export function postpone({ blocking }: ServerState, client: Connected, request: Request): void {
   blocking.postponed += 1;
   client.blocked = { type: 'pause', request, until: null, turn: blocking.postponed };
@@ -39,8 +42,8 @@ export function postpone({ blocking }: ServerState, client: Connected, request: 
 export const isPostponed = ({ blocked }: Connected): boolean => blocked?.type === 'pause';
 
 /**
- * C53. Called at the end of every turn, also after a cron: nothing else checks the
- * time. Source: checkClientPauseTimeoutAndReturnIfPaused.
+ * C53. Ends the pauses whose time is up. It is called at the end of every turn, also after a cron: nothing
+ * else checks the time. Source: checkClientPauseTimeoutAndReturnIfPaused.
  */
 export function endPauses(server: ServerState, out: Outbox): void {
   for (const [purpose, { until }] of server.pauses) if (until < out.now) unpauseClients(server, purpose, out);
@@ -48,7 +51,10 @@ export function endPauses(server: ServerState, out: Outbox): void {
 
 const turnOf = ({ blocked }: Connected): number => (blocked?.type === 'pause' ? blocked.turn : 0);
 
-/** Every postponed client tries again, in the order of waiting. A pause of writes may postpone it once more. */
+/**
+ * Lets every postponed client try again, in the order of waiting. A pause of writes may postpone it once
+ * more.
+ */
 function resume(server: ServerState, out: Outbox): void {
   const postponed = [...server.clients.values()].filter(isPostponed);
   for (const client of postponed.toSorted((a, b) => turnOf(a) - turnOf(b))) unblock(server, client, out);

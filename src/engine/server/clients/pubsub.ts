@@ -31,7 +31,7 @@ function countFor({ subscriptions }: Connected, kind: SubscriptionKind): number 
 const confirmation = (client: Connected, word: string, kind: SubscriptionKind, name: string | null): Reply =>
   push([bulk(`${prefixes[kind]}${word}`), bulk(name), integer(countFor(client, kind))]);
 
-/** C44. Returns the confirmation, also if the client has subscribed already. */
+/** C44. Subscribes a client and returns the confirmation, also if it has subscribed already. */
 export function subscribe(
   server: ServerState,
   client: Connected,
@@ -46,7 +46,10 @@ export function subscribe(
   return confirmation(client, 'subscribe', kind, name);
 }
 
-/** C44. Returns the confirmation, also if there was no such subscription. The name is null if the client had none at all. */
+/**
+ * C44. Unsubscribes a client and returns the confirmation, also if there was no such subscription. The name
+ * is null if it had none at all.
+ */
 export function unsubscribe(
   server: ServerState,
   client: Connected,
@@ -62,7 +65,7 @@ export function unsubscribe(
   return reply;
 }
 
-/** Without confirmations: for a client that leaves or has sent RESET. */
+/** Ends all subscriptions of a client that leaves or has sent RESET, without confirmations. */
 export function unsubscribeAll(server: ServerState, client: Connected): void {
   const { subscriptions, connection } = client;
   if (subscriptions === null) return;
@@ -123,14 +126,14 @@ function send(
   return connections?.length ?? 0;
 }
 
-/** U12. Called after the answer to a client. */
+/** U12. Sends a client the messages that its own command has published to it. Called after the answer. */
 export function sendOwnMessages({ pubsub }: ServerState, client: Connected, out: Outbox): void {
   for (const { reply, cause } of pubsub.own.splice(0)) pushTo(client, reply, out, cause);
 }
 
 /**
- * C46. This node does not serve these slots any more. Subscribers of their
- * shard channels are told that the subscription is over.
+ * C46. Ends the subscriptions to shard channels in slots that this node no longer serves, and tells the
+ * subscribers.
  */
 export function leaveSlots(
   server: ServerState,

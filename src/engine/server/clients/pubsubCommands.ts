@@ -13,7 +13,7 @@ import type { SubscriptionKind } from './pubsub';
 
 type ServerCall = Call<ServerProcess>;
 
-/** C44. The first confirmation is the answer. The others are sent after it. */
+/** C44. Answers with the first confirmation, and sends the others after it. */
 function confirm(call: ServerCall, confirmations: readonly Reply[]): Reply | null {
   const [first, ...others] = confirmations;
   call.further.push(...others);
@@ -41,7 +41,10 @@ function unsubscribeFrom(call: ServerCall, kind: SubscriptionKind): Reply | null
   );
 }
 
-/** C45, C47. Delivers here first, then to the other nodes of a cluster. Without a cluster the replicas get it in the stream. */
+/**
+ * C45, C47. PUBLISH and SPUBLISH: delivers here first, then to the other nodes of a cluster. Without a
+ * cluster the replicas get it in the stream.
+ */
 function publish(call: ServerCall, sharded: boolean): Reply {
   const { argv, cause, out, process, reports } = call;
   const [, channel = '', message = ''] = argv;
@@ -73,7 +76,7 @@ const numbers =
         .flatMap((name) => [bulk(name), integer(process.server.pubsub[kind].get(name)?.length ?? 0)]),
     );
 
-/** The two that a replica carries out when they come in its master's stream. */
+/** PUBLISH and SPUBLISH, which a replica also carries out when they come in its master's stream. */
 export const publishCommands: readonly Command<ServerProcess>[] = [
   command('publish', (call) => publish(call, false)),
   command('spublish', (call) => publish(call, true)),

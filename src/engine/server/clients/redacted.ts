@@ -19,7 +19,10 @@ const sensitive: readonly string[] = [
   'requirepass',
 ];
 
-/** From lower-case words to the places of secrets, as each command finds them. A wrong option ends its search. */
+/**
+ * For each command, a function from its lower-case words to the positions of its secrets. A wrong option ends
+ * the search.
+ */
 const secrets = {
   auth: (words: readonly string[]) => (words.length > 3 ? [] : [1, 2]),
   acl: (words: readonly string[]) =>
@@ -36,7 +39,7 @@ const secrets = {
     words[1] === 'set' ? words.flatMap((word, i) => (word === 'auth-pass' ? i + 1 : [])) : [],
 } as const;
 
-/** A name from the wire is found faster in a map than among properties. */
+/** The same table as a map, in which a name from the wire is found faster than among properties. */
 const secretsByCommand: ReadonlyMap<string, (words: readonly string[]) => number[]> = new Map(
   Object.entries(secrets),
 );

@@ -7,7 +7,10 @@ import { renderVerdict } from '../render';
 import type { ServerProcess } from '../state';
 import { endWaitingWith, waitsToRead } from './blocking';
 
-/** M7. The first key decides, because all keys of a command are in one slot. */
+/**
+ * M7. Redirects the blocked clients whose slot has left this node. The first key decides, because all keys of
+ * a command are in one slot.
+ */
 export function redirectWaiting<P extends ServerProcess>(
   process: P,
   deployment: Pick<Deployment<P>, 'routeWaiting'>,

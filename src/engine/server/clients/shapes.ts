@@ -85,7 +85,7 @@ export interface Shutdown {
   readonly deadline: Instant;
   readonly save: boolean | null;
   readonly force: boolean;
-  /** E15. */
+  /** E15. Whether it was asked for with SAFE. */
   readonly safe: boolean;
   readonly failover: boolean;
   /** The note that led to the shutdown. */
@@ -182,7 +182,7 @@ export interface Statistics {
   evictedScripts: number;
   /** R23. Replicas that were closed for their output buffer. */
   overfull: number;
-  /** Of all commands that the slow log has taken. */
+  /** The totals of all commands that the slow log has taken. */
   slow: SlowCount;
 }
 

@@ -25,7 +25,7 @@ type Ending<P extends ServerProcess> = Pick<Call<P>, 'process' | 'reports' | 'ou
 const EVER = Number.MAX_SAFE_INTEGER as Instant;
 const SYNTAX_ERROR = error('ERR syntax error');
 
-/** C59. */
+/** C59. SHUTDOWN, with its options. */
 function shutdown(call: ServerCall): Reply | null {
   const words = call.argv.slice(1).map((word) => word.toLowerCase());
   const known = ['nosave', 'save', 'now', 'force', 'abort'];
@@ -66,7 +66,10 @@ export interface SignalOrder {
   readonly signal: 'TERM' | 'INT' | 'SEGV';
 }
 
-/** L5. A second SIGINT does not wait. Source: sigShutdownHandler, sigsegvHandler. */
+/**
+ * L5. Handles a signal: shuts down, or crashes. A second SIGINT does not wait. Source: sigShutdownHandler,
+ * sigsegvHandler.
+ */
 export function onSignal<P extends ServerProcess>(
   ending: Ending<P>,
   { signal }: SignalOrder,
@@ -122,9 +125,9 @@ export function cronForShutdown<P extends ServerProcess>(ending: Ending<P>, begu
 }
 
 /**
- * C59, C86. First it writes what the disk is to have: the data set if there are save points, or as was said; and what is appended.
- * While the first append-only file is being written the data would be lost, so only FORCE ends the server then.
- * E15. The same holds with SAFE for a master with slots.
+ * C59, C86. Saves and ends the process. It writes the data set if there are save points, or as was said, and
+ * what is appended. While the first append-only file is being written the data would be lost, so only FORCE
+ * ends the server then. E15. The same holds with SAFE for a master with slots.
  */
 function finishShutdown<P extends ServerProcess>(
   { process, reports, out }: Ending<P>,
@@ -149,7 +152,10 @@ function abort({ process: { server }, out }: ServerCall): Reply {
   return OK;
 }
 
-/** C59, C86. The server goes on. Source: cancelShutdown. */
+/**
+ * C59, C86. Cancels a shutdown, and answers the clients that wait for it with an error. Source:
+ * cancelShutdown.
+ */
 function cancel(server: ServerState, out: Outbox, asker: Connected | null = null): void {
   server.shutdown = null;
   for (const client of server.clients.values()) {

@@ -41,13 +41,13 @@ export function countOwnError(server: ServerState, reply: Reply): void {
   countCode(statistics, then === 'overflows' ? 'ERRORSTATS_OVERFLOW' : code);
 }
 
-/** C61. A command was refused. `name` is null if there is no such command. */
+/** C61. Counts a refused command. `name` is null if there is no such command. */
 export function countRefusal(statistics: Statistics, name: string | null, reply: Reply): void {
   if (name !== null) countOf(statistics, name).rejected += 1;
   countError(statistics, reply);
 }
 
-/** C61. A command that was carried out has ended in an error later. */
+/** C61. Counts a command that was carried out and has ended in an error later. */
 export function countFailure(statistics: Statistics, name: string, reply: Reply): void {
   countOf(statistics, name).failed += 1;
   countError(statistics, reply);
@@ -56,7 +56,7 @@ export function countFailure(statistics: Statistics, name: string, reply: Reply)
 /** C63. The upper end of a bucket in nanoseconds: powers of two, with the precision of Redis's own histograms. */
 export const reachOf = (bucket: number): number => Math.floor(1024 * 2 ** bucket * (1 + 1 / 128) - 1);
 
-/** 2⁶³ ns are 292 years. */
+/** The upper ends of all buckets, up to 2⁶³ ns, which are 292 years. */
 const reaches: readonly number[] = Array.from({ length: 54 }, (_, bucket) => reachOf(bucket));
 
 export function bucketOf(usec: number): number {

@@ -10,7 +10,10 @@ import type { WatchedKey } from './shapes';
 /** Database number and key as one text, under which the clients that watch or await the key are listed. */
 export const placeOf = (db: number, key: string): string => `${db} ${key}`;
 
-/** C40, C48, C64. Called after every write or deletion of a key. */
+/**
+ * C40, C48, C64. Signals a changed key to the clients that watch, await or cache it. Called after every write
+ * or deletion.
+ */
 export function touchKey(server: ServerState, db: number, key: string): void {
   const { byKey } = server.blocking;
   markOld(server, key);
@@ -20,18 +23,21 @@ export function touchKey(server: ServerState, db: number, key: string): void {
   markReady(server, db, key);
 }
 
-/** C48. Those who wait for this key look at it when the command has ended. */
+/** C48. Marks a key as ready, so that the clients that wait for it look at it when the command has ended. */
 export function markReady({ blocking: { byKey, ready } }: ServerState, db: number, key: string): void {
   if (byKey.has(placeOf(db, key)) && !ready.some((other) => other.db === db && other.key === key))
     ready.push({ db, key });
 }
 
-/** C64. What clients have in their caches of this key is old. Null = of all keys. */
+/** C64. Queues the invalidation of a key in clients' caches. Null means all keys. */
 export function markOld({ caches, keyEvents }: ServerState, key: string | null): void {
   if (caches.clients > 0 || caches.readers.size > 0) keyEvents.push({ event: null, key });
 }
 
-/** C40. Called before a whole database is dropped. Only watched keys that exist count as changed. */
+/**
+ * C40. Signals the watched keys of a database that is about to be dropped. Only those that exist count as
+ * changed.
+ */
 export function touchEveryKey(server: ServerState, db: number): void {
   if (server.watched.size === 0) return;
   for (const { watching } of server.clients.values())
@@ -39,7 +45,10 @@ export function touchEveryKey(server: ServerState, db: number): void {
       if (watch.db === db && isThere(server, watch)) overtake(server, watch, true);
 }
 
-/** C40. Called before two databases change places. A watched key has changed if it is alive before or after. */
+/**
+ * C40. Signals the watched keys of two databases that are about to change places. One has changed if it is
+ * alive before or after.
+ */
 export function touchSwappedKeys(
   server: ServerState,
   a: number,
@@ -58,7 +67,10 @@ export function touchSwappedKeys(
     }
 }
 
-/** C48. A database gets or loses all its keys. Those that a client waits for are ready. Source: scanDatabaseForReadyKeys. */
+/**
+ * C48. Marks the awaited keys of a database as ready when it gets or loses all its keys. Source:
+ * scanDatabaseForReadyKeys.
+ */
 export function touchAwaitedKeys(server: ServerState, db: number): void {
   const { byKey, ready } = server.blocking;
   for (const place of byKey.keys()) {
@@ -67,7 +79,7 @@ export function touchAwaitedKeys(server: ServerState, db: number): void {
   }
 }
 
-/** R39. Called after swapdb has brought in a full copy. Its keys count as changed, and are ready. */
+/** R39. Marks the keys of a full copy that swapdb has brought in as changed and ready. */
 export function touchLoadedKeys(server: ServerState): void {
   for (const db of server.dataset.databases.keys()) {
     touchEveryKey(server, db);

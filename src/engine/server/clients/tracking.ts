@@ -26,8 +26,9 @@ export function rememberKeys(
 }
 
 /**
- * C64. A key has changed, or (null) all are gone. Each client that has read it is told once, and then forgotten until it reads
- * the key again. The client that has changed it is told after its answer. Source: trackingInvalidateKey.
+ * C64. Tells the clients that have read a key that it has changed, or (null) that all are gone. Each is told
+ * once, and then forgotten until it reads the key again. The client that has changed it is told after its
+ * answer. Source: trackingInvalidateKey.
  */
 export function tellReaders(
   server: ServerState,
@@ -52,8 +53,8 @@ export function tellReaders(
 const EFFORT = 100; // keys at one go
 
 /**
- * C64. Before a command and in the cron: beyond tracking-table-max-keys, keys are forgotten at random. Their readers are told
- * as if the keys had changed. Source: trackingLimitUsedSlots.
+ * C64. Forgets tracked keys beyond tracking-table-max-keys at random, before a command and in the cron. Their
+ * readers are told as if the keys had changed. Source: trackingLimitUsedSlots.
  */
 export function limitReaders(server: ServerState, out: Outbox): void {
   const { readers } = server.caches;
@@ -70,12 +71,18 @@ export function limitReaders(server: ServerState, out: Outbox): void {
 
 const old = (key: string | null): Reply => (key === null ? bulk(null) : array([bulk(key)]));
 
-/** C64. After the answer to a client: the keys that it has read and changed itself. Source: trackingHandlePendingKeyInvalidations. */
+/**
+ * C64. Tells a client, after its answer, of the keys that it has read and changed itself. Source:
+ * trackingHandlePendingKeyInvalidations.
+ */
 export function tellOwnChanges(server: ServerState, client: Connected, out: Outbox): void {
   for (const key of server.caches.own.splice(0)) tell(server, client, old(key), out);
 }
 
-/** C64. At the end of a turn: the clients with prefixes, each key once. Source: trackingBroadcastInvalidationMessages. */
+/**
+ * C64. Tells the clients with prefixes of this turn's changed keys, each key once. Source:
+ * trackingBroadcastInvalidationMessages.
+ */
 export function broadcastChanges(server: ServerState, out: Outbox): void {
   const changed = [...server.caches.changed].toSorted(([a], [b]) => (a < b ? -1 : 1));
   server.caches.changed.clear();
@@ -91,7 +98,10 @@ export function broadcastChanges(server: ServerState, out: Outbox): void {
   }
 }
 
-/** On the client's own connection only in RESP3. On another one in RESP3 as well, or as a message to a RESP2 subscriber. */
+/**
+ * Sends an invalidation. On the client's own connection that needs RESP3. On another one it needs RESP3 as
+ * well, or a RESP2 subscriber.
+ */
 function tell(server: ServerState, client: Connected, keys: Reply, out: Outbox): void {
   const { tracking } = client;
   if (tracking === null) return;

@@ -52,7 +52,7 @@ function readOptions({ argv, process: { server } }: ServerCall): Options | Reply
   return options;
 }
 
-/** C64. Options that exclude each other, or that do not fit the current setting. */
+/** C64. Returns the error for options that exclude each other or do not fit the current setting, or null. */
 function objection(options: Options, before: Tracking | null): Reply | null {
   const { broadcast, optIn, optOut, prefixes } = options;
   if (!broadcast && prefixes.length > 0) return error('ERR PREFIX option requires BCAST mode to be enabled');
@@ -111,7 +111,7 @@ function tracking(call: ServerCall): Reply {
   return OK;
 }
 
-/** C64. Counts for the next command. */
+/** C64. CLIENT CACHING, which applies to the next command. */
 function caching({ argv, client }: ServerCall): Reply {
   const word = argv[2]?.toLowerCase();
   if (client.tracking === null)

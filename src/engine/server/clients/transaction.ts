@@ -27,8 +27,8 @@ function discard({ client, process: { server } }: ServerCall): Reply {
 }
 
 /**
- * C42. 1) Fails if a command was refused while queueing, 2) answers nil if a watched key has
- * changed or expired, 3) else runs all commands in order.
+ * C42. EXEC: 1) fails if a command was refused while queueing, 2) answers nil if a watched key has changed or
+ * expired, 3) else runs all commands in order.
  */
 function exec(call: ServerCall): Reply {
   const { client, process } = call;
@@ -56,7 +56,7 @@ function isOver({ process: { server }, out }: ServerCall, watched: Connected['wa
   return entry !== null && hasRunOut(entry, unixTimeMs(server, out.now));
 }
 
-/** C40. */
+/** C40. WATCH: remembers keys whose change makes the next EXEC fail. */
 function watch({ client, argv, process: { server }, out }: ServerCall): Reply {
   if (client.transaction !== null) return error('ERR WATCH inside MULTI is not allowed');
   if (client.overtaken) return OK;

@@ -43,7 +43,7 @@ function noFile({ process: { server } }: ServerCall): Reply {
   );
 }
 
-/** J4. The time of the simulation. Within a script it goes on with the script's work. */
+/** J4. TIME: answers the time of the simulation. Within a script it goes on with the script's work. */
 function time({ process: { server }, out, script }: ServerCall): Reply {
   const goesOn = script !== null && !traitsOf(server).hasScriptClock; // J8
   const worked = goesOn ? out.spend(0 as Duration) + Math.floor(script.meter.steps / stepsPerMicrosecond) : 0;

@@ -32,7 +32,10 @@ export function blockForSync(
   return null;
 }
 
-/** At the end of the turn, after the file was written. Returns whether a client was answered. */
+/**
+ * Answers the clients in WAITAOF whose writes are synced, at the end of the turn, after the file was written.
+ * Returns whether there was one.
+ */
 export function answerThoseWhoWaitForSync(server: ServerState, out: Outbox): boolean {
   const waiting = server.blocking.forReplicas;
   for (const connection of waiting) {

@@ -8,7 +8,7 @@ import type { SortedSet, StringSet } from '../keyspace/value';
 import type { ServerProcess } from '../state';
 
 type ServerCall = Call<ServerProcess>;
-/** Null for a key that does not exist. */
+/** A set that an operation reads, or null for a key that does not exist. */
 export type Source = SortedSet | StringSet | null;
 
 const BYTES_PER_STEP = 4;
@@ -18,7 +18,10 @@ export const sizeOfSource = (source: Source): number => (source === null ? 0 : e
 const smallestFirst = (sources: readonly Source[]): Source[] =>
   sources.toSorted((a, b) => sizeOfSource(a) - sizeOfSource(b));
 
-/** Call it before the work. An intersection looks up the members of its smallest source in the others, a difference those of its first. */
+/**
+ * Adds the work of a set operation to the call, before it is done. An intersection looks up the members of
+ * its smallest source in the others, a difference those of its first.
+ */
 export function countSources(call: ServerCall, sources: readonly Source[]): void {
   const name = call.argv[0]?.toLowerCase() ?? '';
   const [first = null] = name.includes('inter') ? smallestFirst(sources) : sources;
@@ -35,7 +38,7 @@ const has = (source: Source, member: string): boolean =>
 const memberOf = (source: Source, index: number): string =>
   source === null ? '' : source.type === 'zset' ? scoredAt(source, index)[0] : memberAt(source, index);
 
-/** SINTERCARD and ZINTERCARD. Stops at `limit` common members, unless that is 0. */
+/** Counts the common members for SINTERCARD and ZINTERCARD. Stops at `limit`, unless that is 0. */
 export function intersectionSize(call: ServerCall, sources: readonly Source[], limit: number): number {
   const [smallest = null, ...others] = smallestFirst(sources);
   let common = 0;

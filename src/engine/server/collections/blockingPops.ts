@@ -15,7 +15,7 @@ import type { End } from './zpops';
 
 type ServerCall = Call<ServerProcess>;
 
-/** `key … timeout`. */
+/** Runs a blocking pop with the arguments `key … timeout`. */
 function popOne(
   call: ServerCall,
   awaited: 'list' | 'zset',
@@ -27,7 +27,9 @@ function popOne(
   return take(keysToTry(call, keys)) ?? blockForKeys(call, { keys, awaited, timeout });
 }
 
-/** `timeout numkeys key … end [COUNT n]`: the timeout is checked last. */
+/**
+ * Runs a blocking pop with the arguments `timeout numkeys key … end [COUNT n]`. The timeout is checked last.
+ */
 function popSeveral<Where extends string>(
   call: ServerCall,
   awaited: 'list' | 'zset',
@@ -41,7 +43,7 @@ function popSeveral<Where extends string>(
   return take({ ...picking, keys: keysToTry(call, keys) }) ?? blockForKeys(call, { keys, awaited, timeout });
 }
 
-/** K54. In a transaction the answer is nil, after a timeout a list of length -1. */
+/** K54. BLMOVE and BRPOPLPUSH. In a transaction the answer is nil, after a timeout a list of length -1. */
 function move(call: ServerCall, asked: Move | null, [name, ...ends]: readonly string[]): Reply | null {
   if (asked === null) return SYNTAX_ERROR;
   const timeout = readTimeoutSeconds(call, call.argv.at(-1) ?? '');

@@ -5,7 +5,7 @@ const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 const HEXADECIMAL = /^([+-]?)0x(?=\.?[\da-f])([\da-f]*)\.?([\da-f]*)(?:p([+-]?\d+))?$/i;
 const INFINITE = /^([+-]?)inf(?:inity)?$/i;
 
-/** Null if the text is no number, or one that a double cannot hold. */
+/** Parses a double. Returns null if the text is no number, or one that a double cannot hold. */
 export function parseDouble(text: string): number | null {
   const value = strtod(text);
   if (value === null) return null;
@@ -50,7 +50,7 @@ interface ScoreBound {
   readonly exclusive: boolean;
 }
 
-/** K51. A limit of a range. It may have blanks ahead, or be empty, which a score may not. */
+/** K51. Parses a limit of a range of scores. It may have blanks ahead, or be empty, which a score may not. */
 export function parseScoreBound(text: string): ScoreBound | null {
   const exclusive = text.startsWith('(');
   const given = (exclusive ? text.slice(1) : text).split('\0', 1)[0] ?? '';
@@ -59,7 +59,7 @@ export function parseScoreBound(text: string): ScoreBound | null {
   return score === null ? null : { score, exclusive };
 }
 
-/** K49. With 17 digits, as printf("%.17g") prints a number. */
+/** K49. Formats a double with 17 digits, as printf("%.17g") does. */
 export function formatDouble(value: number): string {
   if (value === Infinity) return 'inf';
   if (value === -Infinity) return '-inf';
@@ -73,7 +73,7 @@ export function formatDouble(value: number): string {
   return withoutZeros(shifted(digits.replace('.', ''), places));
 }
 
-/** J8. With as few digits as tell the number from all others. Source: d2string of 7.2. */
+/** J8. Formats a double with as few digits as tell it from all others. Source: d2string of 7.2. */
 export function formatShortest(value: number): string {
   if (!Number.isFinite(value)) return formatDouble(value);
   if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value));
@@ -86,11 +86,17 @@ export function formatShortest(value: number): string {
   return zeros > -7 || Math.abs(places) < 4 ? shifted(digits, places) : value.toExponential();
 }
 
-/** As a listpack holds a score: a whole number as an integer, with all its digits. Source: double2ll. */
+/**
+ * Formats a score as a listpack holds it: a whole number as an integer, with all its digits. Source:
+ * double2ll.
+ */
 export const formatScore = (score: number): string =>
   Number.isInteger(score) && Math.abs(score) <= 2 ** 62 ? String(BigInt(score)) : formatDouble(score);
 
-/** `d.dddddddddddddddde±n`. In the middle between two numbers C takes the even digit, and JavaScript the greater one. */
+/**
+ * Formats a double as `d.dddddddddddddddde±n`. In the middle between two numbers C takes the even digit, and
+ * JavaScript the greater one.
+ */
 function seventeenDigits(value: number): string {
   const [exact = '', exponent = ''] = value.toExponential(17).split('e');
   const places = 17 - Number(exponent); // digits after the point, if the 18th digit is the last: only then is it in the middle

@@ -61,7 +61,10 @@ export interface Move {
   readonly to: Side;
 }
 
-/** K44. Null if there is nothing to move. `form` is the command that the replicas get. */
+/**
+ * K44. Moves an element from one list to another, or returns null if there is none. `form` is the command
+ * that the replicas get.
+ */
 export function moveElement(call: ServerCall, move: Move, form: readonly string[]): Reply | null {
   const { source, target, from, to } = move;
   const list = writeTyped(call, source, 'list');
@@ -110,7 +113,7 @@ export interface Picking<Where extends string> {
   readonly count: number;
 }
 
-/** K45. The arguments that LMPOP, ZMPOP and their blocking forms have in common. */
+/** K45. Parses the arguments that LMPOP, ZMPOP and their blocking forms have in common. */
 export function readPicking<Where extends string>(
   argv: readonly string[],
   at: number,

@@ -18,7 +18,10 @@ import { notify } from '../keyspace/events';
 
 type ServerCall = Call<ServerProcess>;
 
-/** K43. `atHead` pushes one after the other, so the last argument becomes the first element. */
+/**
+ * K43. LPUSH, RPUSH and their X forms. `atHead` pushes one after the other, so the last argument becomes the
+ * first element.
+ */
 function push(call: ServerCall, atHead: boolean, onlyExisting: boolean): Reply {
   const [, key = '', ...elements] = call.argv;
   const list = writeTyped(call, key, 'list');
@@ -92,7 +95,10 @@ function linsert(call: ServerCall): Reply {
   return integer(lengthOf(list) + 1);
 }
 
-/** A positive number of occurrences is taken from the head, a negative one from the tail, 0 means all. */
+/**
+ * LREM: removes occurrences of an element. A positive number of them is taken from the head, a negative one
+ * from the tail, 0 means all.
+ */
 function lrem(call: ServerCall): Reply {
   const [, key = '', count = '', element = ''] = call.argv;
   const wanted = readSigned(call.process.server, count);

@@ -26,7 +26,7 @@ function scan(call: ServerCall, type: 'set' | 'zset'): Reply {
   return value.type === 'set' ? scanSet(value, cursor, options) : scanSorted(value, cursor, options);
 }
 
-/** K7. A set that is not a hash table is returned at once. */
+/** K7. Returns the next page of SSCAN. A set that is not a hash table is returned at once. */
 function scanSet(set: StringSet, cursor: number, options: ScanOptions): Reply {
   if (set.encoding === 'hashtable') return scanPart(set.members, cursor, options, (member) => [member]);
   return scanReply(0, membersOf(set).filter(options.matches));

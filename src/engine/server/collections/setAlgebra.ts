@@ -15,7 +15,9 @@ import type { Call, Command } from '../commands/table';
 import { readTyped, storeResult } from '../commands/typed';
 
 type ServerCall = Call<ServerProcess>;
-/** The sets are null for keys that do not exist. */
+/**
+ * An operation on sets, which yields the members of its result. A set is null for a key that does not exist.
+ */
 type Operation = (sets: readonly (StringSet | null)[]) => Iterable<string>;
 
 function readSets(call: ServerCall, keys: readonly string[]): (StringSet | null)[] | 'wrongtype' {
@@ -28,7 +30,7 @@ function readSets(call: ServerCall, keys: readonly string[]): (StringSet | null)
   return sets;
 }
 
-/** Goes through the smallest of the sets. */
+/** Yields the members that all sets have, by going through the smallest. */
 function* intersect(sets: readonly (StringSet | null)[]): Iterable<string> {
   const [smallest, ...others] = sets.filter((set) => set !== null).toSorted((a, b) => sizeOf(a) - sizeOf(b));
   if (smallest === undefined || others.length < sets.length - 1) return;
@@ -49,7 +51,10 @@ function show(call: ServerCall, operation: Operation): Reply {
   return setReply(Array.from(operation(sets), bulk));
 }
 
-/** K48. An empty result deletes the target. The replicas get that only if there was something to delete. */
+/**
+ * K48. Stores the result of a set operation. An empty result deletes the target. The replicas get that only
+ * if there was something to delete.
+ */
 function store(call: ServerCall, operation: Operation): Reply {
   const [, target = '', ...keys] = call.argv;
   const sets = readSets(call, keys);
@@ -74,7 +79,7 @@ function sintercard(call: ServerCall): Reply {
 
 const TOO_MANY_KEYS = error("ERR Number of keys can't be greater than number of args");
 
-/** LIMIT of SINTERCARD and ZINTERCARD; 0 without one. */
+/** Parses LIMIT of SINTERCARD and ZINTERCARD. Returns 0 without one. */
 export function readLimit(argv: readonly string[], from: number): number | Reply {
   let limit = 0;
   for (let i = from; i < argv.length; i += 2) {

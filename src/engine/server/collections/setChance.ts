@@ -20,7 +20,7 @@ type ServerCall = Call<ServerProcess>;
 
 const FEW = 5; // SPOP_MOVE_STRATEGY_MUL
 
-/** K47. The replicas get the names of the members, so they draw nothing themselves. */
+/** K47. SPOP: removes random members. The replicas get their names, so they draw nothing themselves. */
 function spop(call: ServerCall): Reply {
   const { argv } = call;
   const [, key = '', count] = argv;
@@ -48,7 +48,7 @@ function popAll(call: ServerCall, key: string, set: StringSet): Reply {
   return setReply(membersOf(set).map(bulk));
 }
 
-/** K47. With a negative count a member may come several times. */
+/** K47. SRANDMEMBER: returns random members. With a negative count a member may come several times. */
 function srandmember(call: ServerCall): Reply {
   const { argv } = call;
   const [, key = '', count] = argv;

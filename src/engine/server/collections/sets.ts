@@ -46,7 +46,7 @@ function storeSet(call: ServerCall, key: string, set: StringSet, changes: number
   propagateChange(call, changes);
 }
 
-/** K46. */
+/** K46. SMOVE: moves a member from one set to another. */
 function smove(call: ServerCall): Reply {
   const [, source = '', target = '', member = ''] = call.argv;
   const from = writeTyped(call, source, 'set');

@@ -34,7 +34,7 @@ interface Options {
 
 type Operation = (sources: readonly Source[], options: Options) => Scored[];
 
-/** A member of a plain set has the score 1. */
+/** Returns the members of a source with their scores. A member of a plain set has the score 1. */
 const scoredOf = (source: Source): readonly Scored[] => {
   if (source === null) return [];
   return source.type === 'zset'
@@ -47,7 +47,7 @@ function scoreIn(source: Source, member: string): number | null {
   return source.type === 'zset' ? scoreOf(source, member) : hasMember(source, member) ? 1 : null;
 }
 
-/** K53. Infinity minus infinity, or 0 times infinity, is 0. */
+/** K53. Turns NaN into 0: the result of infinity minus infinity, or of 0 times infinity. */
 const orZero = (score: number): number => (Number.isNaN(score) ? 0 : score);
 
 function combine(aggregate: Aggregate, a: number, b: number): number {
@@ -55,7 +55,10 @@ function combine(aggregate: Aggregate, a: number, b: number): number {
   return aggregate === 'MIN' ? (b < a ? b : a) : b > a ? b : a;
 }
 
-/** K53. The smallest set first, because sums of fractions depend on the order. */
+/**
+ * K53. Pairs the sources with their weights, the smallest set first, because sums of fractions depend on the
+ * order.
+ */
 function bySize(sources: readonly Source[], { weights }: Options): { source: Source; weight: number }[] {
   return sources
     .map((source, i) => ({ source, weight: weights?.[i] ?? 1 }))
@@ -138,7 +141,7 @@ const NO_WEIGHT = error('ERR weight value is not a float');
 
 const AGGREGATION = ['WEIGHTS', 'AGGREGATE'] as const;
 
-/** K53. Members, or members and scores, in the order of the scores. */
+/** K53. Answers the result of an operation: members, or members and scores, in the order of the scores. */
 function show(call: ServerCall, operation: Operation, allowed: readonly string[]): Reply {
   const input = readInput(call, 1);
   if ('type' in input) return input;

@@ -24,7 +24,7 @@ export function readEnd(text: string): End | null {
   return end === 'MIN' || end === 'MAX' ? end : null;
 }
 
-/** The members at that end, the outermost first. */
+/** Removes and returns the members at one end, the outermost first. */
 function take(
   call: ServerCall,
   key: string,

@@ -14,7 +14,10 @@ export type Range = (zset: SortedSet) => readonly [from: number, to: number];
 const NOT_FLOATS = error('ERR min or max is not a float');
 const NOT_STRINGS = error('ERR min or max not valid string range item');
 
-/** Ranks count from 0, negative ones from the end. In reverse both count from the other end. */
+/**
+ * Parses a range of ranks. They count from 0, negative ones from the end. In reverse both count from the
+ * other end.
+ */
 export function rankRange(first: string, second: string, reverse = false): Range | Reply {
   const start = readLong(first);
   const end = readLong(second);
@@ -47,7 +50,10 @@ function parseMemberBound(text: string): MemberBound | null {
   return text.startsWith('[') ? { member: text.slice(1), exclusive: false } : null;
 }
 
-/** Only meaningful if all scores are equal. A small set answers in other cases as well, in the way its listpack is read. */
+/**
+ * Parses a lexicographic range, which is only meaningful if all scores are equal. A small set answers in
+ * other cases as well, in the way its listpack is read.
+ */
 export function memberRange(min: string, max: string, reverse = false): Range | Reply {
   const low = parseMemberBound(min);
   const high = parseMemberBound(max);

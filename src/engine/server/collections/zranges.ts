@@ -35,7 +35,7 @@ interface Options {
   readonly limit: number;
 }
 
-/** K52. With RESP3 members and scores come in pairs, with RESP2 one after the other. */
+/** K52. Returns members and scores as a reply: in pairs with RESP3, one after the other with RESP2. */
 export function scoredReply({ client }: ServerCall, scored: readonly Scored[]): Reply {
   const pairs = scored.map(([member, score]) => [bulk(member), scoreReply(score)]);
   return client.protocol === 3 ? array(pairs.map(array)) : array(pairs.flat());
@@ -71,7 +71,10 @@ const LIMIT_WITHOUT_BY = error(
 );
 const SCORES_WITH_LEX = error('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
 
-/** In reverse the greater limit comes first, except with ranks, which then count from the other end. */
+/**
+ * Parses the two limits of ZRANGE. In reverse the greater limit comes first, except with ranks, which then
+ * count from the other end.
+ */
 function readRange({ by, reverse }: Options, first: string, second: string): Range | Reply {
   if (by === 'rank') return rankRange(first, second, reverse);
   const [min, max] = reverse ? [second, first] : [first, second];
@@ -105,7 +108,7 @@ function limited(size: number, { by, offset, limit }: Options): readonly [skippe
   return [Math.min(size, offset), limit < 0 ? size : Math.min(size, offset + limit)];
 }
 
-/** K48. For ZRANGESTORE, ZUNIONSTORE and their relatives. */
+/** K48. Stores members with scores under a key, for ZRANGESTORE, ZUNIONSTORE and their relatives. */
 export function storeScored(call: ServerCall, target: string, scored: readonly Scored[]): Reply {
   const zset = sortedSetOf(scored, listpackLimits(call));
   if (storeResult(call, target, zset)) propagateChange(call);

@@ -40,7 +40,7 @@ interface Addition {
   readonly pairs: readonly { readonly score: number; readonly member: string }[];
 }
 
-/** K50. All arguments are parsed before the key is looked up. */
+/** K50. Parses the options, scores and members of ZADD. That is done before the key is looked up. */
 function readAddition(argv: readonly string[], increments: boolean): Addition | Reply {
   const given = new Set<Condition>(increments ? ['INCR'] : []);
   let at = 2;

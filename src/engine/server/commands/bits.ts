@@ -18,7 +18,7 @@ import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 
-/** The number of a bit. With a `width`, `#2` means the third integer of that width. */
+/** Parses the offset of a bit. With a `width`, `#2` means the third integer of that width. */
 export function readOffset({ client, process }: ServerCall, text: string, width = 0): number | Reply {
   const isCounted = width > 0 && text.startsWith('#');
   const given = parseLong(isCounted ? text.slice(1) : text);
@@ -27,7 +27,7 @@ export function readOffset({ client, process }: ServerCall, text: string, width 
   return offset < 0n || isBeyond ? error('ERR bit offset is not an integer or out of range') : Number(offset);
 }
 
-/** Beyond the end all bits are 0. */
+/** Returns the bit at an offset. Beyond the end all bits are 0. */
 export const bitAt = (value: string, offset: number): number =>
   ((value.charCodeAt(Math.floor(offset / 8)) || 0) >> (7 - (offset % 8))) & 1;
 
@@ -61,7 +61,10 @@ export function grownTo(
   return { value: before.padEnd(length, '\0'), hasGrown: length > before.length };
 }
 
-/** K17. Without a change nobody is told, but the string is raw and has its new length all the same. */
+/**
+ * K17. Stores a string whose bits were set. Without a change no event is sent, but the string is raw and has
+ * its new length all the same.
+ */
 export function storeBits(call: ServerCall, key: string, value: string, changes: number): void {
   if (changes === 0) {
     const written = { key, value, expiresAt: 'keep', encoding: 'raw' } as const;
@@ -154,7 +157,9 @@ function readSearched(words: readonly string[]): readonly [start: bigint, end: b
   return end === null ? NOT_AN_INTEGER : [start, end, unit];
 }
 
-/** K17. If no end is given, a 0 is found just after the string. */
+/**
+ * K17. BITPOS: finds the first bit that is 0 or 1. If no end is given, a 0 is found just after the string.
+ */
 function bitpos(call: ServerCall): Reply {
   const [, key = '', wanted = '', , last] = call.argv;
   if (parseLong(wanted) === null) return NOT_AN_INTEGER;
@@ -185,7 +190,10 @@ const operations: ReadonlyMap<string, (a: number, b: number) => number> = new Ma
 
 const CHUNK = 4096; // bytes that become a text at once
 
-/** K17. Shorter strings count as filled with zeros. An empty result deletes the key. */
+/**
+ * K17. BITOP: combines strings bit by bit. Shorter ones count as filled with zeros. An empty result deletes
+ * the key.
+ */
 function bitop(call: ServerCall): Reply {
   const [, name = '', key = '', ...keys] = call.argv;
   const operation = operations.get(name.toUpperCase());

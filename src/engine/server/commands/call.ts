@@ -40,7 +40,7 @@ export const createCall = <P extends ServerProcess>(
   further: [],
 });
 
-/** C42, J6. What a command of a transaction or script has done counts as the work of EXEC or EVAL. */
+/** C42, J6. Adds what a command of a transaction or script has done to the call of EXEC or EVAL. */
 export function adopt<P extends ServerProcess>(outer: Call<P>, inner: Call<P>): void {
   outer.wrote ??= inner.wrote;
   outer.hasSwapped ||= inner.hasSwapped;

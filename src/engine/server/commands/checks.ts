@@ -68,7 +68,7 @@ const LOOPBACK = '127.0.0.1';
 
 const loadsCode: ReadonlySet<string> = new Set(['module|load', 'module|loadex', 'module|unload']);
 
-/** C32. DEBUG and the commands that load modules need permission in the configuration file. */
+/** C32. Refuses DEBUG and the commands that load modules, unless the configuration file permits them. */
 const protectedCommand: Check = ({ found: { name }, call: { process, client } }) => {
   if (name !== 'debug' && !loadsCode.has(name)) return null;
   const allowed = name === 'debug' ? process.server.parameters['enable-debug-command'] : 'no';
@@ -79,7 +79,7 @@ const protectedCommand: Check = ({ found: { name }, call: { process, client } })
   );
 };
 
-/** C33. The client has authenticated, or the server asks for no password. */
+/** C33. Whether the client has authenticated, or the server asks for no password. */
 export const isKnown = ({ server }: ServerProcess, { authenticated }: Connected): boolean =>
   server.parameters.requirepass === '' || authenticated;
 
@@ -88,7 +88,7 @@ export const NOAUTH = error('NOAUTH Authentication required.');
 const authentication: Check = ({ found, call: { process, client } }) =>
   isKnown(process, client) || hasFlag(found, 'no_auth') ? null : NOAUTH;
 
-/** C34. */
+/** C34. Refuses a command that is not allowed inside a transaction. */
 const notInTransaction: Check = ({ found, call: { client, process } }) => {
   if (client.transaction === null || !hasFlag(found, 'no_multi')) return null;
   const name = traitsOf(process.server).namesCommandInTransaction ? ` '${found.name}'` : '';
@@ -135,7 +135,7 @@ const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused | null =
   };
 };
 
-/** C5. The redirect is noted by the node that sends it, so that what the client does next has a cause. */
+/** C5. Notes a redirect at the node that sends it, so that what the client does next has a cause. */
 export function noteRedirection(verdict: RouteVerdict, cause: NoteNumber, out: Outbox): NoteNumber {
   if (verdict.type === 'down') return verdict.cause;
   if (verdict.type !== 'moved' && verdict.type !== 'ask') return NO_NOTE;
@@ -154,7 +154,10 @@ function masterFor<P extends ServerProcess>(asked: Asked<P>): Address | null {
   return does(asked, 'write') || (does(asked, 'readonly') && !client.readonly) ? server.master.address : null;
 }
 
-/** R37. While both servers are replicas, each would name the other. So the command waits for the end of the FAILOVER. */
+/**
+ * R37. Whether a command has to wait for the end of a FAILOVER. While both servers are replicas, each would
+ * redirect to the other.
+ */
 export const awaitsNewMaster = <P extends ServerProcess>(asked: Asked<P>): boolean =>
   asked.call.process.server.failover !== null && masterFor(asked) !== null;
 
@@ -166,7 +169,10 @@ const toMaster: Check = (asked) => {
 /** Commands that get out of a transaction, or that are no part of it. */
 const notQueued: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
-/** K25, K26. A transaction that could need more memory is refused as well. */
+/**
+ * K25, K26. Evicts keys, and refuses a command that needs memory if there is still none. A transaction that
+ * could need more is refused as well.
+ */
 const outOfMemory: Check = (asked) => {
   const { call, found } = asked;
   const incoming = incomingBytes(call.argv);
@@ -181,7 +187,7 @@ const outOfMemory: Check = (asked) => {
 const tooFewReplicas: Check = (asked) =>
   does(asked, 'write') && lacksReplicas(asked.call.process.server) ? NOREPLICAS : null;
 
-/** C6. A replica refuses writes of its clients. */
+/** C6. Refuses writes on a read-only replica. */
 const readOnlyReplica: Check = (asked) => {
   const { master, parameters } = asked.call.process.server;
   return master !== null && parameters['replica-read-only'] && does(asked, 'write') ? READONLY_REPLICA : null;
@@ -199,7 +205,7 @@ const forSubscribers: ReadonlySet<string> = new Set([
   'reset',
 ]);
 
-/** C36. A subscriber in RESP2 could not tell answers from messages. */
+/** C36. Refuses most commands of a subscriber in RESP2, which could not tell answers from messages. */
 const subscriberContext: Check = ({ found: { name }, call: { client } }) => {
   if (client.subscriptions === null || client.protocol === 3 || forSubscribers.has(name)) return null;
   return error(
@@ -207,14 +213,14 @@ const subscriberContext: Check = ({ found: { name }, call: { client } }) => {
   );
 };
 
-/** C37. A replica without its master may have to refuse commands that read old data. */
+/** C37. Refuses commands that would read old data on a replica without its master, if it is set to. */
 const masterDown: Check = (asked) => {
   const { master, parameters } = asked.call.process.server;
   if (master === null || master.state === 'connected' || parameters['replica-serve-stale-data']) return null;
   return lacks(asked, 'stale') ? MASTERDOWN : null;
 };
 
-/** D9. While the server loads its data it refuses most commands. */
+/** D9. Refuses most commands while the server loads its data. */
 const notLoaded: Check = (asked) => {
   const { server } = asked.call.process;
   if (!isLoading(server)) return null;
@@ -222,7 +228,7 @@ const notLoaded: Check = (asked) => {
   return isRefused ? loadingError(server) : null;
 };
 
-/** C38. A replica's connection carries the stream, and may not touch keys. */
+/** C38. Refuses commands on keys from a replica's connection, which carries the stream, or from a monitor. */
 const replicasOwn: Check = (asked) => {
   const { client } = asked.call;
   if (typeOfClient(client) !== 'replica' && !client.monitor) return null;
@@ -244,7 +250,10 @@ const replicating: ReadonlySet<string> = new Set([
 export const mayReplicate = <P extends ServerProcess>({ name, isDeclared }: Found<P>): boolean =>
   replicating.has(name) && !isDeclared;
 
-/** C53. Replicas are never paused. EXEC is paused if one of its commands would be. */
+/**
+ * C53. Whether a pause postpones this command. Replicas are never paused. EXEC is paused if one of its
+ * commands would be.
+ */
 export function isPaused<P extends ServerProcess>(asked: Asked<P>): boolean {
   const { call, found, queued } = asked;
   const paused = pausedNow(call.process.server);

@@ -10,7 +10,7 @@ import type { Call, Command } from './table';
 type ServerCall = Call<ServerProcess>;
 const PONG = simple('PONG');
 
-/** C36. For a subscriber in RESP2 the answer looks like a message. */
+/** C36. PING. For a subscriber in RESP2 the answer looks like a message. */
 function ping({ argv, client }: ServerCall): Reply {
   if (argv.length > 2) return wrongArity('ping');
   if (client.subscriptions !== null && client.protocol === 2)
@@ -20,7 +20,7 @@ function ping({ argv, client }: ServerCall): Reply {
 
 const NO_CLUSTER = error('ERR This instance has cluster support disabled');
 
-/** C9. */
+/** C9. Sets or clears a flag of the connection, for READONLY, READWRITE and ASKING. */
 function setFlag({ client, process }: ServerCall, flag: 'readonly' | 'asking', value: boolean): Reply {
   const isAnywhere = flag === 'readonly' && traitsOf(process.server).readonlyWithoutCluster;
   if (!process.server.parameters['cluster-enabled'] && !isAnywhere) return NO_CLUSTER;

@@ -12,7 +12,7 @@ import { replicaCommands, sync } from './replica';
 import { command } from './table';
 import type { Call, Command } from './table';
 
-/** C84. */
+/** C84. Handles one option of REPLCONF, including those with which a program asks for an RDB file only. */
 function tellWhatItWants(
   server: ServerState,
   client: Connected,
@@ -34,7 +34,7 @@ function tellWhatItWants(
   return other === undefined ? null : refusal`ERR Unsupported rdb-filter-only option: ${other}`;
 }
 
-/** R18. PSYNC … FAILOVER: the replica that is asked becomes the master before it answers. */
+/** R18. PSYNC. With FAILOVER, the replica that is asked becomes the master before it answers. */
 function psync(call: Call<ServerProcess>): Reply | null {
   const { argv, cause, client, out, process } = call;
   const isAsked =

@@ -14,7 +14,7 @@ import type { Call, Command } from './table';
 
 type ServerCall = Call<ServerProcess>;
 
-/** C11. */
+/** C11. Adds to the integer in a key, for INCR and its relatives. */
 function add(call: ServerCall, increment: bigint): Reply {
   const [, key = ''] = call.argv;
   const before = lookupKeyWrite(call, key)?.value ?? '0';

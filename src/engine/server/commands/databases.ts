@@ -37,7 +37,7 @@ function select({ argv, client, process: { server } }: ServerCall): Reply {
   return OK;
 }
 
-/** K1. Clients keep their database number, so they see the keys of the other database. */
+/** K1. SWAPDB. Clients keep their database number, so they see the keys of the other database. */
 function swapdb(call: ServerCall): Reply {
   const { server } = call.process;
   if (server.parameters['cluster-enabled']) return error('ERR SWAPDB is not allowed in cluster mode');
@@ -57,8 +57,8 @@ function swapdb(call: ServerCall): Reply {
 const INT_MAX = 2n ** 31n - 1n;
 
 /**
- * K2, C60. With ASYNC another thread frees the memory. The replicas get the command even if there was
- * nothing to drop. Source: flushallCommand, flushdbCommand.
+ * K2, C60. FLUSHDB and FLUSHALL. With ASYNC another thread frees the memory. The replicas get the command
+ * even if there was nothing to drop. Source: flushallCommand, flushdbCommand.
  */
 const flush =
   (which: 'one' | 'all') =>

@@ -83,10 +83,13 @@ export function execute<P extends ServerProcess>(
   if (client.tracking !== null && !client.lastCommand.startsWith('client|')) client.tracking.caching = false;
 }
 
-/** C85. This protocol error applies only to clients that have not authenticated. */
+/** C85. The beginning of the protocol errors that apply only to clients that have not authenticated. */
 const FOR_STRANGERS = 'ERR Protocol error: unauthenticated ';
 
-/** C56. CLIENT REPLY SKIP applies to the one answer after its own. */
+/**
+ * C56. A client's reply mode after one more command. CLIENT REPLY SKIP applies to the one answer after its
+ * own.
+ */
 const afterOne = { on: 'on', off: 'off', skipNext: 'skip', skip: 'on' } as const;
 
 /** Carries out what clients have sent while they waited, once that has ended. Source: processUnblockedClients. */
@@ -149,10 +152,13 @@ function processCommand<P extends ServerProcess>(
   endMeasuring?.();
 }
 
-/** C41. After MULTI all other commands are queued for EXEC. */
+/** C41. The commands that run at once after MULTI. All others are queued for EXEC. */
 const atOnce: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
-/** C41. A transaction that will fail anyway keeps no more commands. */
+/**
+ * C41. Queues a command for EXEC, and answers QUEUED. A transaction that will fail anyway keeps no more
+ * commands.
+ */
 function queue(client: Connected, { queue, spoilt }: Transaction, request: Request, out: Outbox): void {
   if (!spoilt && !client.overtaken) queue.push(request);
   answerPlainly(client, simple('QUEUED'), request.aside.exchange, out);
@@ -165,7 +171,7 @@ interface Rejection extends Partial<Refused> {
 }
 
 /**
- * C43. A refusal spoils the transaction. If EXEC itself is refused, the
+ * C43. Answers a refused command, which spoils an open transaction. If EXEC itself is refused, the
  * transaction ends: with EXECABORT, or with the redirect.
  */
 function reject(server: ServerState, client: Connected, rejection: Rejection, out: Outbox): void {
@@ -302,7 +308,10 @@ function observe<P extends ServerProcess>(
     );
 }
 
-/** C48. Commands that waited for a key that is ready are carried out again, each with its own changes in the stream. */
+/**
+ * C48. Carries out again the commands that waited for a key that is ready, each with its own changes in the
+ * stream.
+ */
 export function serveReady<P extends ServerProcess>(
   process: P,
   out: Outbox,

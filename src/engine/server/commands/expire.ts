@@ -21,7 +21,10 @@ interface ExpireCommand {
   readonly fromNow: boolean;
 }
 
-/** K8. All arguments are checked before the key is looked up. Source: expireGenericCommand. */
+/**
+ * K8. EXPIRE and its relatives. All arguments are checked before the key is looked up. Source:
+ * expireGenericCommand.
+ */
 const expire =
   (how: ExpireCommand) =>
   (call: ServerCall): Reply => {
@@ -50,7 +53,7 @@ const expire =
 
 const conditionWords: ReadonlySet<string> = new Set(['NX', 'XX', 'GT', 'LT']);
 
-/** Source: parseExtendedExpireArgumentsOrReply. */
+/** Parses the options NX, XX, GT and LT. Source: parseExtendedExpireArgumentsOrReply. */
 function readConditions(words: readonly string[]): ReadonlySet<string> | Reply {
   const given = words.map((word) => word.toUpperCase());
   const unknown = given.findIndex((word) => !conditionWords.has(word));
@@ -63,7 +66,7 @@ function readConditions(words: readonly string[]): ReadonlySet<string> | Reply {
   return conditions;
 }
 
-/** Milliseconds since 1970, or an error. A time in the past is allowed here. */
+/** Parses an expiry into milliseconds since 1970, or returns an error. A time in the past is allowed here. */
 function instantOf(text: string, { name, inSeconds, fromNow }: ExpireCommand, nowMs: number): bigint | Reply {
   const given = parseLong(text);
   if (given === null) return NOT_AN_INTEGER;
@@ -72,7 +75,10 @@ function instantOf(text: string, { name, inSeconds, fromNow }: ExpireCommand, no
   return ms < LLONG_MIN || ms > LLONG_MAX - base ? invalidExpire(name) : ms + base;
 }
 
-/** K8. A key without an expiry counts as the one that lives longest, so GT never fits it and LT always does. */
+/**
+ * K8. Whether NX, XX, GT and LT allow a new expiry. A key without one counts as living longest, so GT never
+ * fits it and LT always does.
+ */
 function holds(conditions: ReadonlySet<string>, before: number | null, expiresAt: number): boolean {
   if (conditions.has('NX') && before !== null) return false;
   if (conditions.has('XX') && before === null) return false;
@@ -80,7 +86,10 @@ function holds(conditions: ReadonlySet<string>, before: number | null, expiresAt
   return !conditions.has('LT') || before === null || expiresAt < before;
 }
 
-/** K8. -2 for a key that does not exist, -1 for one without an expiry. Seconds are rounded. Source: ttlGenericCommand. */
+/**
+ * K8. TTL and its relatives: -2 for a key that does not exist, -1 for one without an expiry. Seconds are
+ * rounded. Source: ttlGenericCommand.
+ */
 const timeLeft =
   ({ inSeconds, fromNow }: Omit<ExpireCommand, 'name'>) =>
   (call: ServerCall): Reply => {

@@ -6,7 +6,7 @@ import { LLONG_MAX, NOT_AN_INTEGER, parseLong } from './integers';
 
 const expiryUnits = ['EX', 'PX', 'EXAT', 'PXAT'] as const;
 
-/** EX and PX count from now, EXAT and PXAT from 1970. */
+/** An expiry option with its argument. EX and PX count from now, EXAT and PXAT from 1970. */
 export interface ExpiryArgument {
   readonly unit: (typeof expiryUnits)[number];
   readonly text: string;
@@ -21,7 +21,7 @@ export interface SetOptions {
 
 export const NO_OPTIONS: SetOptions = { condition: null, get: false, keepTtl: false, expiry: null };
 
-/** C8. Null if the options do not fit together. */
+/** C8. Parses the options of SET. Returns null if they do not fit together. */
 export function parseSetOptions(argv: readonly string[]): SetOptions | null {
   if (argv.length === 3) return NO_OPTIONS;
   let condition: SetOptions['condition'] = null;
@@ -48,7 +48,7 @@ interface GetexOptions {
   readonly expiry: ExpiryArgument | null;
 }
 
-/** K11. Null if the options do not fit together. */
+/** K11. Parses the options of GETEX. Returns null if they do not fit together. */
 export function parseGetexOptions(argv: readonly string[]): GetexOptions | null {
   let expiry: ExpiryArgument | null = null;
   let persist = false;

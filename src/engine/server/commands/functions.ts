@@ -28,7 +28,7 @@ function list({ argv }: ServerCall): Reply {
   return array([]);
 }
 
-/** K55. The replicas get the command even if there was nothing to delete. */
+/** K55. FUNCTION FLUSH. The replicas get the command even if there was nothing to delete. */
 function flush(call: ServerCall): Reply {
   const [, , how, ...more] = call.argv;
   if (more.length > 0) return tooMany(call.argv);
@@ -41,7 +41,10 @@ function flush(call: ServerCall): Reply {
 const FUNCTION = '\xf5';
 const FUNCTION_BEFORE_7 = '\xf6';
 
-/** K55. Accepts only a payload without a library, because the code of a library could not be run. */
+/**
+ * K55. FUNCTION RESTORE. It accepts only a payload without a library, because the code of a library could not
+ * be run.
+ */
 function restore(call: ServerCall): Reply {
   const [, , payload = '', policy = 'append', ...more] = call.argv;
   if (more.length > 0) return tooMany(call.argv);

@@ -41,7 +41,7 @@ function store(call: ServerCall, hash: Hash, { event, fields, form }: Change): v
   propagateChange(call, fields.length, form);
 }
 
-/** HSET answers how many fields are new, HMSET only OK. */
+/** HSET and HMSET. The first answers how many fields are new, the second only OK. */
 function hset(call: ServerCall): Reply {
   const [name = '', key = '', ...rest] = call.argv;
   if (rest.length % 2 === 1) return wrongArity(name.toLowerCase());
@@ -73,7 +73,7 @@ function hdel(call: ServerCall): Reply {
   return integer(removed.length);
 }
 
-/** C11. The field's value counts in 64 bits. */
+/** C11. HINCRBY: adds to a field's value, in 64 bits. */
 function hincrby(call: ServerCall): Reply {
   const [, key = '', field = '', text = ''] = call.argv;
   const increment = parseLong(text);
@@ -88,7 +88,7 @@ function hincrby(call: ServerCall): Reply {
   return long(sum);
 }
 
-/** K12. The replicas get it as HSET with the sum. */
+/** K12. HINCRBYFLOAT. The replicas get it as HSET with the sum. */
 function hincrbyfloat(call: ServerCall): Reply {
   const [, key = '', field = '', increment = ''] = call.argv;
   if (parseLongDouble(increment) === 'infinity') return error('ERR value is NaN or Infinity');
@@ -112,7 +112,7 @@ const texts = (items: readonly string[]): Reply => array(items.map(bulk));
 const fieldsOf = (hash: Hash): string[] => hashPairs(hash).map(([field]) => field);
 const valuesOf = (hash: Hash): string[] => hashPairs(hash).map(([, value]) => value);
 
-/** A command that goes through every field takes time for each. */
+/** Makes a command that goes through every field, and takes time for each. */
 const goingThrough =
   (answer: (hash: Hash) => Reply) =>
   (call: ServerCall): Reply =>

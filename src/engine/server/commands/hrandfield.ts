@@ -14,7 +14,7 @@ import { readTyped, tooManyDrawn } from './typed';
 
 type ServerCall = Call<ServerProcess>;
 
-/** A hash table with more fields is not gone through. */
+/** The number of fields above which a hash table is not gone through as a whole. */
 const LARGE = 128;
 
 function hrandfield(call: ServerCall): Reply {

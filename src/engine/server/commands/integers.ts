@@ -9,12 +9,18 @@ export const LLONG_MIN = -(2n ** 63n);
 export const LLONG_MAX = 2n ** 63n - 1n;
 const canonical = /^(?:0|-?[1-9]\d{0,18})$/;
 
-/** Most texts that are no numbers begin with a letter. This is quicker than to match them. */
+/**
+ * Whether a text could be a number, by its first character. Most that are not begin with a letter, and this
+ * is quicker than a match.
+ */
 export const mayBeNumber = (text: string): boolean => text.charCodeAt(0) <= 0x39;
 
 export const NOT_AN_INTEGER = error('ERR value is not an integer or out of range');
 
-/** Null unless the text is the one standard form of a 64-bit integer: no blanks, no plus, no leading zeros. */
+/**
+ * Parses a 64-bit integer, or returns null. Only the standard form is accepted: no blanks, no plus, no
+ * leading zeros.
+ */
 export function parseLong(text: string): bigint | null {
   if (!mayBeNumber(text) || !canonical.test(text)) return null;
   const value = BigInt(text);
@@ -23,7 +29,10 @@ export function parseLong(text: string): bigint | null {
 
 export const fitsLong = (value: bigint): boolean => value >= LLONG_MIN && value <= LLONG_MAX;
 
-/** An argument within bounds, or an error. `objection` replaces both of Redis's usual texts. */
+/**
+ * Parses an integer argument within bounds, or returns an error. `objection` replaces both of Redis's usual
+ * texts.
+ */
 export function readRange(text: string, min: bigint, max: bigint, objection?: string): number | Reply {
   const value = parseLong(text);
   if (value !== null && value >= min && value <= max) return Number(value);
@@ -33,22 +42,25 @@ export function readRange(text: string, min: bigint, max: bigint, objection?: st
     : error(`ERR value is out of range, value must between ${min} and ${max}`);
 }
 
-/** An argument that is an int of C. Source: getIntFromObjectOrReply. */
+/** Parses an argument that is an int of C. Source: getIntFromObjectOrReply. */
 export const readInt = (text: string): number | Reply => readRange(text, -(2n ** 31n), 2n ** 31n - 1n);
 
 /**
- * An argument that is a long of C. A value beyond 2^53 is only compared,
- * never computed with. Source: getLongFromObjectOrReply.
+ * Parses an argument that is a long of C. A value beyond 2^53 is only compared, never computed with. Source:
+ * getLongFromObjectOrReply.
  */
 export const readLong = (text: string): number | Reply => readRange(text, LLONG_MIN, LLONG_MAX);
 
-/** An argument that is a number of things, or an error. Source: getPositiveLongFromObjectOrReply. */
+/**
+ * Parses an argument that is a number of things, or returns an error. Source:
+ * getPositiveLongFromObjectOrReply.
+ */
 export const readCount = (
   text: string,
   least: 0 | 1 = 0,
   objection = 'ERR value is out of range, must be positive',
 ): number | Reply => readRange(text, BigInt(least), LLONG_MAX, objection);
 
-/** U13. A long whose sign gives a direction. Newer versions refuse the one that has no opposite. */
+/** U13. Parses a long whose sign gives a direction. Newer versions refuse the one that has no opposite. */
 export const readSigned = (server: { readonly version: Version }, text: string): number | Reply =>
   readRange(text, traitsOf(server).refusesLeastLong ? -LLONG_MAX : LLONG_MIN, LLONG_MAX);

@@ -25,7 +25,7 @@ import { countHidden, isHidden } from '../keyspace/imports';
 
 type ServerCall = Call<ServerProcess>;
 
-/** C60. DEL frees every element before it answers, UNLINK leaves that to another thread. */
+/** C60. DEL and UNLINK. DEL frees every element before it answers, UNLINK leaves that to another thread. */
 const del =
   (frees: boolean) =>
   (call: ServerCall): Reply => {
@@ -54,7 +54,7 @@ function type(call: ServerCall): Reply {
   return simple(entry === null ? 'none' : typeOf(entry.value));
 }
 
-/** K6. The order has no meaning. */
+/** K6. KEYS: lists the keys that match a pattern. The order has no meaning. */
 function keys(call: ServerCall): Reply {
   const [, pattern = ''] = call.argv;
   const nowMs = unixTimeMs(call.process.server, call.out.now);
@@ -74,7 +74,10 @@ function keys(call: ServerCall): Reply {
 
 const MOST_TRIES = 100; // then all keys seem to have expired, and none may be deleted
 
-/** K6. Every key has the same chance. If the drawn one has expired, it draws again. Source: dbRandomKey. */
+/**
+ * K6. RANDOMKEY. Every key has the same chance. If the drawn one has expired, it draws again. Source:
+ * dbRandomKey.
+ */
 function randomkey(call: ServerCall): Reply {
   const database = databaseOf(call);
   const { dataset } = call.process.server;
@@ -92,7 +95,7 @@ function randomkey(call: ServerCall): Reply {
 
 const NO_KEY = error('ERR no such key');
 
-/** K9. Source: renameGenericCommand. */
+/** K9. RENAME and RENAMENX. Source: renameGenericCommand. */
 const rename =
   (done: Reply, onlyNew: boolean) =>
   (call: ServerCall): Reply => {
@@ -117,7 +120,7 @@ interface CopyOptions {
   readonly db: number;
 }
 
-/** K9. Source: copyCommand. */
+/** K9. COPY: copies a key, perhaps into another database. Source: copyCommand. */
 function copy(call: ServerCall): Reply {
   const [, from = '', to = ''] = call.argv;
   const options = readCopyOptions(call);
@@ -151,7 +154,7 @@ function readCopyOptions({ argv, client, process }: ServerCall): CopyOptions | R
   return { replace, db };
 }
 
-/** K9. Source: moveCommand. */
+/** K9. MOVE: moves a key to another database. Source: moveCommand. */
 function move(call: ServerCall): Reply {
   const [, key = '', text = ''] = call.argv;
   const { server } = call.process;

@@ -55,7 +55,10 @@ interface Match {
   readonly length: number;
 }
 
-/** K14. Goes backwards from both ends, so the last match comes first. */
+/**
+ * K14. Finds the longest common subsequence and its matches. It goes backwards from both ends, so the last
+ * match comes first.
+ */
 function findCommon(a: string, b: string): { readonly text: string; readonly matches: readonly Match[] } {
   const width = b.length + 1;
   const lengths = lengthsOf(a, b);

@@ -40,7 +40,7 @@ export function parseLongDouble(text: string): LongDouble | 'infinity' | null {
   return negative ? { ...found, fraction: -found.fraction } : found;
 }
 
-/** Null if the sum is infinite. */
+/** Adds two long doubles. Returns null if the sum is infinite. */
 export function addLongDoubles(a: LongDouble, b: LongDouble): LongDouble | null {
   const exponent = Math.min(a.exponent, b.exponent);
   const at = ({ fraction, exponent: own }: LongDouble): bigint => fraction << BigInt(own - exponent);
@@ -49,7 +49,7 @@ export function addLongDoubles(a: LongDouble, b: LongDouble): LongDouble | null 
   return size === null || sum >= 0n ? size : { ...size, fraction: -size.fraction };
 }
 
-/** Up to seventeen digits after the point, without zeros at the end. */
+/** Prints a long double with up to seventeen digits after the point, without zeros at the end. */
 export function printLongDouble({ fraction, exponent }: LongDouble): string {
   const size = fraction < 0n ? -fraction : fraction;
   const scaled = size * 10n ** BigInt(DIGITS);

@@ -68,7 +68,7 @@ function standIn({ name }: CommandSpec): Reply {
     : notSimulated(name.toUpperCase().replace('|', ' '));
 }
 
-/** C3. Null if the command takes this number of arguments, else the error. */
+/** C3. Returns the error if a command does not take this number of arguments, or else null. */
 export function wrongNumber<P extends ServerProcess>(
   { command: { arity }, name }: Found<P>,
   argv: readonly string[],

@@ -16,8 +16,8 @@ import type { Call, Command } from './table';
 type ServerCall = Call<ServerProcess>;
 
 /**
- * K25. Also works for a key that has expired and is not deleted yet. SAMPLES is parsed and has no effect, because the
- * size of a collection is estimated from all its elements.
+ * K25. MEMORY USAGE. It also works for a key that has expired and is not deleted yet. SAMPLES is parsed and
+ * has no effect, because the size of a collection is estimated from all its elements.
  */
 function usage(call: ServerCall): Reply {
   const [, , key = '', ...words] = call.argv;
@@ -43,7 +43,7 @@ function doctor({ process: { server } }: ServerCall): Reply {
   );
 }
 
-/** K25. The figures of an allocator are those of one that wastes nothing. */
+/** K25. MEMORY STATS. The allocator's values are those of one that wastes nothing. */
 function stats({ process: { server } }: ServerCall): Reply {
   const use = memoryUse(server);
   const keys = keyCount(server);

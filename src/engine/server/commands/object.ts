@@ -20,7 +20,7 @@ const NO_FREQUENCY = error(
 );
 const NO_IDLE_TIME = error(`ERR An LFU maxmemory policy is selected, idle time not tracked. ${SWITCHING}`);
 
-/** K5. OBJECT does not count as an access to the key. */
+/** K5. Makes a subcommand of OBJECT, which looks its key up without counting an access. */
 const asked =
   (answer: (entry: Entry, call: ServerCall) => Reply) =>
   (call: ServerCall): Reply => {
@@ -38,7 +38,7 @@ function freq({ row }: Entry, call: ServerCall): Reply {
   return countsUses(server) ? integer(frequencyOf(server, databaseOf(call), row)) : NO_FREQUENCY;
 }
 
-/** K26. Where each key needs its own time or count of use, no value is shared. */
+/** K26. OBJECT REFCOUNT. Where each key needs its own time or count of use, no value is shared. */
 function refcount(entry: Entry, { process: { server } }: ServerCall): Reply {
   const isOwn = mayEvict(server) && /lru|lfu/.test(server.parameters['maxmemory-policy']);
   return integer(isOwn ? 1 : referencesTo(entry));

@@ -16,7 +16,7 @@ const ANOTHER_CHILD = error(
   "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE in order to schedule a BGSAVE whenever possible.",
 );
 
-/** D5. */
+/** D5. SAVE: writes dump.rdb while all clients wait. */
 function save({ process: { server }, out }: ServerCall): Reply {
   if (server.persistence.child?.type === 'rdb') return IN_PROGRESS;
   server.persistence.saves += 1;
@@ -24,7 +24,7 @@ function save({ process: { server }, out }: ServerCall): Reply {
   return OK;
 }
 
-/** D4. In a transaction the save is scheduled for later. */
+/** D4. BGSAVE. In a transaction the save is scheduled for later. */
 function bgsave({ argv, process: { server }, denyBlocking, out }: ServerCall): Reply {
   const { persistence } = server;
   const schedule = argv[1]?.toLowerCase() === 'schedule';
@@ -39,7 +39,7 @@ function bgsave({ argv, process: { server }, denyBlocking, out }: ServerCall): R
   return simple('Background saving started');
 }
 
-/** D6. */
+/** D6. BGREWRITEAOF: starts or schedules a rewrite of the append-only file. */
 function bgrewriteaof({ process: { server }, denyBlocking, out }: ServerCall): Reply {
   const { persistence } = server;
   if (persistence.child?.type === 'aof')

@@ -20,7 +20,10 @@ import { traitsOf } from '../../versions';
 
 type ServerCall = Call<ServerProcess>;
 
-/** R19. NO ONE makes this server a master. With an address it copies that master, unless it does so already. */
+/**
+ * R19. REPLICAOF. NO ONE makes this server a master. With an address it copies that master, unless it does so
+ * already.
+ */
 function replicaof({
   argv: [, host = '', port = ''],
   process: { server },
@@ -71,7 +74,7 @@ function wait(call: ServerCall): Reply | null {
   return typeof timeout === 'number' ? blockForReplicas(call, { needed, timeout }) : timeout;
 }
 
-/** R36. */
+/** R36. WAITAOF: waits until this client's writes are synced, here and on replicas. */
 function waitaof(call: ServerCall): Reply | null {
   const [, here = '', replicas = '', time = ''] = call.argv;
   const local = readRange(here, 0n, 1n);
@@ -87,7 +90,7 @@ function waitaof(call: ServerCall): Reply | null {
     : blockForSync(call, { local, needed, timeout });
 }
 
-/** R18. The options come in any order, each at most once. */
+/** R18. FAILOVER: hands over to a replica. The options come in any order, each at most once. */
 function failover({ argv, process: { server }, cause, out }: ServerCall): Reply {
   if (server.parameters['cluster-enabled'])
     return error('ERR FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.');

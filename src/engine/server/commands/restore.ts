@@ -34,7 +34,7 @@ interface Options {
   readonly frequency: number | null;
 }
 
-/** IDLETIME and FREQ exclude each other. */
+/** Parses the options of RESTORE. IDLETIME and FREQ exclude each other. */
 function readOptions(words: readonly string[]): Options | Reply {
   let replace = false;
   let absolute = false;
@@ -66,7 +66,7 @@ function within(text: string, most: bigint | null, objection: string): number | 
   return value < 0n || (most !== null && value > most) ? error(objection) : Number(value);
 }
 
-/** K21. Errors are reported in this order: options, an existing key, time, payload. */
+/** K21. RESTORE. Errors are reported in this order: options, an existing key, time, payload. */
 function restore(call: ServerCall): Reply {
   const { argv, process } = call;
   const [, key = '', ttl = '', payload = '', ...words] = argv;
@@ -102,12 +102,12 @@ const WRONG = {
   format: error('ERR Bad data format'),
 } as const;
 
-/** R3. The replicas get the expiry as an instant. */
+/** R3. Returns the RESTORE that the replicas get, with the expiry as an instant. */
 function formFor({ argv }: ServerCall, expiresAt: number | null, { absolute }: Options): readonly string[] {
   return expiresAt === null || absolute ? argv : [...argv.with(2, String(expiresAt)), 'ABSTTL'];
 }
 
-/** K27. FREQ counts under an LFU policy, IDLETIME under the others. */
+/** K27. Applies FREQ to a restored key under an LFU policy, and IDLETIME under the others. */
 function setUse(call: ServerCall, key: string, { idle, frequency }: Options): void {
   const { server } = call.process;
   const database = databaseOf(call);

@@ -28,7 +28,7 @@ export interface ScanOptions {
   readonly type: string | null;
 }
 
-/** The cursor, or an error. Source: parseScanCursorOrReply, strtoul. */
+/** Parses the cursor of a scan, or returns an error. Source: parseScanCursorOrReply, strtoul. */
 export function readCursor(text = ''): number | Reply {
   const [, sign, digits = ''] = /^([+-]?)(\d*)$/.exec(text) ?? [];
   const value = digits === '' ? 0n : BigInt(digits);
@@ -87,7 +87,7 @@ export function scanPart<V>(
   );
 }
 
-/** K7. Keys of another type and expired keys are left out of the answer. */
+/** K7. SCAN. Keys of another type and expired keys are left out of the answer. */
 function scan(call: ServerCall): Reply {
   const cursor = readCursor(call.argv[1]);
   if (typeof cursor !== 'number') return cursor;
@@ -103,12 +103,15 @@ function scan(call: ServerCall): Reply {
   return reply;
 }
 
-/** R3. What has run out among keys that nobody has named is no transaction. Source: CMD_TOUCHES_ARBITRARY_KEYS. */
+/**
+ * R3. Propagates the deletions of the expired keys that a command has come across, one by one and not as a
+ * transaction. Source: CMD_TOUCHES_ARBITRARY_KEYS.
+ */
 export function commitFound({ denyBlocking, process: { server } }: ServerCall): void {
   if (!denyBlocking) commitEach(server);
 }
 
-/** K7. A small hash is returned at once. */
+/** K7. HSCAN. A small hash is returned at once. */
 function hscan(call: ServerCall): Reply {
   const [, key = '', from] = call.argv;
   const cursor = readCursor(from);

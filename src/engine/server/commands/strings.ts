@@ -86,7 +86,7 @@ function getex(call: ServerCall): Reply {
   return bulk(entry.value);
 }
 
-/** Nil for a key that does not exist or holds no string. */
+/** MGET. It answers nil for a key that does not exist or holds no string. */
 function mget(call: ServerCall): Reply {
   return array(call.argv.slice(1).map((key) => bulk(textOf(lookupKeyRead(call, key)?.value))));
 }
@@ -99,7 +99,7 @@ function msetnx(call: ServerCall): Reply {
   return msetAll(call, 'msetnx') ?? integer(1);
 }
 
-/** Null if everything has been set. Source: msetGenericCommand. */
+/** Sets all keys of MSET or MSETNX. Returns null if it has, or else the reply. Source: msetGenericCommand. */
 function msetAll(call: ServerCall, name: 'mset' | 'msetnx'): Reply | null {
   const { argv } = call;
   if (argv.length % 2 === 0) return wrongArity(name);

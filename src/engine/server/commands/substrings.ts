@@ -14,12 +14,15 @@ import type { Call, Command } from './table';
 
 type ServerCall = Call<ServerProcess>;
 
-/** Half of proto-max-bulk-len's default. A JavaScript string holds a little less than the whole, and a command adds something to it. */
+/**
+ * The longest string, in bytes: half of proto-max-bulk-len's default. A JavaScript string holds a little less
+ * than the whole, and a command adds something to it.
+ */
 export const LONGEST = 256 * 1024 * 1024;
 export const BEYOND_LONGEST = error('ERR a string of more than 256 MiB is not simulated');
 const TOO_LONG = error('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
 
-/** K13. Source: checkStringLength. */
+/** K13. Returns the error for a string that would become too long, or null. Source: checkStringLength. */
 function refuseLength({ client, process: { server } }: ServerCall, length: number | bigint): Reply | null {
   if (!client.isMaster && length > server.parameters['proto-max-bulk-len']) return TOO_LONG;
   return length > LONGEST ? BEYOND_LONGEST : null;
@@ -44,7 +47,10 @@ function strlen(call: ServerCall): Reply {
   return typeof value === 'string' ? integer(value.length) : WRONGTYPE;
 }
 
-/** K13. Both ends are included, and negative ones count from the end. Indices beyond the string are cut off. */
+/**
+ * K13. GETRANGE. Both ends are included, and negative ones count from the end. Indices beyond the string are
+ * cut off.
+ */
 function getrange(call: ServerCall): Reply {
   const [, key = '', first = '', last = ''] = call.argv;
   const start = parseLong(first);
@@ -61,7 +67,7 @@ function getrange(call: ServerCall): Reply {
 const within = (index: bigint, length: number): number =>
   Number(index < 0n ? (index < -length ? 0n : index + BigInt(length)) : index);
 
-/** K13. A gap between the old end and the new part is filled with zero bytes. */
+/** K13. SETRANGE. A gap between the old end and the new text is filled with zero bytes. */
 function setrange(call: ServerCall): Reply {
   const [, key = '', at = '', part = ''] = call.argv;
   const offset = parseLong(at);

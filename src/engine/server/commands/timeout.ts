@@ -32,13 +32,16 @@ export function readTimeoutMs(call: ServerCall, text: string): number | Reply {
   return ms === null ? error('ERR timeout is not an integer or out of range') : checked(call, ms);
 }
 
-/** U13. On 7.0 a value that is too large for 64 bits becomes negative. */
+/**
+ * U13. Returns a timeout if it is in range, or else the error. On 7.0 a value that is too large for 64 bits
+ * becomes negative.
+ */
 function checked(call: ServerCall, ms: number | bigint): number | Reply {
   if (ms < 0) return NEGATIVE;
   if (traitsOf(call.process.server).refusesEndlessTimeout && isEndless(call, ms)) return ENDLESS;
   return ms > LLONG_MAX ? NEGATIVE : Number(ms);
 }
 
-/** Whether its end, as a time of day, is too large for 64 bits. */
+/** Whether a timeout's end, as a time of day, is too large for 64 bits. */
 export const isEndless = ({ process, out }: ServerCall, ms: number | bigint): boolean =>
   ms > LLONG_MAX - BigInt(Math.floor(unixTimeMs(process.server, out.now)));

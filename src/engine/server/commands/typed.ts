@@ -12,7 +12,10 @@ import type { ServerProcess } from '../state';
 import type { Call } from './table';
 
 type Collection = Exclude<TypeName, 'string'>;
-/** 'wrongtype' means that the command answers WRONGTYPE. */
+/**
+ * The result of a typed lookup: the value, null without a key, or 'wrongtype' if the command answers
+ * WRONGTYPE.
+ */
 type Held<T extends Collection> = Extract<Value, { readonly type: T }> | null | 'wrongtype';
 
 export const readTyped = <T extends Collection>(call: Call<ServerProcess>, key: string, type: T): Held<T> =>
@@ -68,6 +71,9 @@ export function clampRange(start: number, end: number, length: number): [from: n
 
 const MOST_DRAWN = 1_000_000;
 
-/** K47. Our own limit: a longer answer would fill the memory of the machine that runs the simulation. */
+/**
+ * K47. Returns an error if a command would draw too many elements, or null. The limit is our own: a longer
+ * answer would fill the memory of the machine that runs the simulation.
+ */
 export const tooManyDrawn = (count: number, name: string): Reply | null =>
   count < -MOST_DRAWN ? notSimulated(name, `with more than ${MOST_DRAWN} elements`) : null;

@@ -39,7 +39,7 @@ interface Write {
   readonly options: SetOptions;
 }
 
-/** C8. Source: setGenericCommand. */
+/** C8. Writes a string with the options of SET, and returns the reply. Source: setGenericCommand. */
 export function write(call: ServerCall, { name, key, value, options }: Write): Reply {
   const { expiry, condition, get, keepTtl } = options;
   const nowMs = unixTimeMs(call.process.server, call.out.now);
@@ -68,7 +68,10 @@ export function write(call: ServerCall, { name, key, value, options }: Write): R
   return answer ?? OK;
 }
 
-/** R3. The replicas get an expiry as an instant, without the options that only concern the client. */
+/**
+ * R3. Returns the SET that the replicas get: with an expiry as an instant, and without the options that only
+ * concern the client.
+ */
 function setForReplicas(
   argv: readonly string[],
   { get, expiresAt, key, value }: Pick<Write, 'key' | 'value'> & { get: boolean; expiresAt: bigint | null },

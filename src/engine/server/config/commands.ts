@@ -41,7 +41,10 @@ type ServerCall = Call<ServerProcess>;
 const failed = (name: string, why: string): Reply =>
   error(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${why}`);
 
-/** X1. Every parameter whose name or alias matches a pattern, each once. A name without wildcards is shown as it was given. */
+/**
+ * X1. CONFIG GET: every parameter whose name or alias matches a pattern, each once. A name without wildcards
+ * is shown as it was given.
+ */
 function get({ argv, process: { server } }: ServerCall): Reply {
   const found = new Map<string, readonly [name: string, value: string]>();
   const add = (name: string, value: string | undefined): void => {
@@ -89,7 +92,10 @@ interface Change {
   readonly text: string;
 }
 
-/** X2, X3. All or nothing: first all names are checked, then all values. The parameters change only if all are valid. */
+/**
+ * X2, X3. CONFIG SET. First all names are checked, then all values. The parameters change only if all are
+ * valid.
+ */
 function set(call: ServerCall): Reply {
   const { argv, process, out } = call;
   const read = readValues(process.server, argv);
@@ -171,7 +177,7 @@ function readNames(server: ServerState, argv: readonly string[]): Change[] | Rep
   return changes;
 }
 
-/** X4. The next start reads the values that are set at this moment. */
+/** X4. CONFIG REWRITE: the next start reads the values that are set at this moment. */
 function rewrite({ process: { server } }: ServerCall): Reply {
   if (server.launched?.confPath === null) return error('ERR The server is running without a config file');
   const events = shownEvents(server.parameters['notify-keyspace-events']);
@@ -189,7 +195,7 @@ function rewrite({ process: { server } }: ServerCall): Reply {
   return OK;
 }
 
-/** C61. Source: resetServerStats, resetCommandTableStats, resetErrorTableStats. */
+/** C61. CONFIG RESETSTAT. Source: resetServerStats, resetCommandTableStats, resetErrorTableStats. */
 function resetStatistics({ process: { server }, out }: ServerCall): Reply {
   const { persistence } = server;
   server.commandsProcessed = 0;

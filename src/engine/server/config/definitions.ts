@@ -237,5 +237,5 @@ export type Parameters = { -readonly [Name in ParameterName]: ValueOf<(typeof de
 };
 export type ParameterValue = number | boolean | string;
 
-/** As the oldest version that has it defines it. */
+/** Returns a parameter's definition in the oldest version that has it. */
 export const definitionOf = (name: ParameterName): Definition => definitions[name];

@@ -68,8 +68,9 @@ export function badLineOf(lines: Readonly<Record<string, string>>, version: Vers
 }
 
 /**
- * U5. The same for a server's file. A line that only the lab obeys, such as `port`, is right in any version. A sentinel rewrites its
- * file at each start.
+ * U5. Returns the first line of a server's file with which version `next` does not start, and its error; or
+ * null. A line that only the lab obeys, such as `port`, is right in any version. A sentinel rewrites its file
+ * at each start.
  */
 export function whyUnreadable(
   { version, configFile }: Written,

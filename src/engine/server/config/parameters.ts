@@ -8,7 +8,7 @@ import type { Definition, ParameterName, ParameterValue, Parameters } from './de
 
 export type { ParameterName, Parameters } from './definitions';
 
-/** Of all versions. */
+/** The names of the simulated parameters of all versions. */
 export const parameterNames = Object.keys(definitions) as readonly ParameterName[];
 
 /** U5. The parameters that a version has. */
@@ -133,7 +133,7 @@ export function readValue(
 
 export const NO_MEMORY_VALUE = 'argument must be a memory value';
 
-/** Our own objection begins with this: Redis would accept the value. */
+/** The beginning of our own objection to a value that Redis would accept. */
 export const NOT_SIMULATED = 'not simulated';
 
 export const notSimulated = (reason?: string): Objection =>
@@ -176,8 +176,8 @@ const units: ReadonlyMap<string, bigint> = new Map([
 const ULLONG_MAX = 2n ** 64n - 1n;
 
 /**
- * A text without digits is 0. A number that is too large for C counts as the
- * largest one, and the product wraps round at 64 bits.
+ * Parses a size with a unit, such as 100mb, into bytes. A text without digits is 0. A number that is too
+ * large for C counts as the largest one, and the product wraps round at 64 bits.
  */
 export function parseMemory(given: string): bigint | null {
   const [, digits, unit = ''] = /^(\d{0,127})([a-z]*)$/i.exec(given) ?? [];
@@ -196,7 +196,7 @@ function readSave(given: string): string | Objection {
 
 const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){4}$/;
 
-/** Several words at once. `default` stands for none of the others. */
+/** Parses a value of several words, such as shutdown options. `default` means none of the others. */
 function readDuties(given: string, duties: readonly string[]): string | Objection {
   const words = given.toLowerCase().split(' ');
   if (words.some((word) => !duties.includes(word)))
@@ -223,7 +223,10 @@ function readEvents(given: string, letters: string): string | Objection {
   return [...kinds, ...'nocKEmSTIV'.split('').filter(has)].join('');
 }
 
-/** K22. Beside A, CONFIG GET and CONFIG REWRITE leave out n, o and c, although they are in effect. */
+/**
+ * K22. Returns notify-keyspace-events as CONFIG GET and CONFIG REWRITE show it. Beside A they leave out n, o
+ * and c, although those are in effect.
+ */
 export const shownEvents = (events: string): string => events.replace(/^A[noc]+/, 'A');
 
 function readPercentiles(given: string): string | Objection {
@@ -235,7 +238,7 @@ function readPercentiles(given: string): string | Objection {
     : object('latency-tracking-info-percentiles parameters should sit between [0.0,100.0]');
 }
 
-/** Classes that are not named keep what `before` says. */
+/** Parses client-output-buffer-limit. Classes that are not named keep what `before` says. */
 function readLimits(given: string, before: string): string | Objection {
   const words = given === '' ? [] : given.split(' ');
   if (words.length % 4 !== 0) return object('Wrong number of arguments in buffer limit configuration.');

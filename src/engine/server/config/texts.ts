@@ -6,7 +6,7 @@ import type { Objection } from './parameters';
 /** Reads a value: the text that CONFIG GET then shows, or the objection. */
 export type Reader = (text: string) => string | Objection;
 
-/** A size, or a percentage of maxmemory. */
+/** Parses a size, or a percentage of maxmemory. */
 export function share(text: string): string | Objection {
   const [, percent] = /^(\d+)%$/.exec(text) ?? [];
   if (percent !== undefined)
@@ -32,7 +32,7 @@ export const choice =
 
 const measures: readonly string[] = ['cpu', 'net', 'mem'];
 
-/** Which figures are kept for each slot. `yes` stands for all. */
+/** Parses which metrics are kept for each slot. `yes` means all. */
 export function statistics(text: string): string | Objection {
   const known = ['no', 'yes', ...measures];
   const words = text.toLowerCase().split(' ');
@@ -61,7 +61,10 @@ export const template = (text: string): string | Objection =>
     ? object('template format is invalid or contains unknown variables')
     : text;
 
-/** The name of a file or folder without a path. The error begins with that of the parameter. */
+/**
+ * Makes the reader for the name of a file or folder without a path. The error begins with the parameter's
+ * name.
+ */
 export const nameReader =
   (parameter: string, noun: string): Reader =>
   (text) =>

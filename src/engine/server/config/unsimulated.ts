@@ -26,7 +26,9 @@ const typed =
 
 const flag = typed({ kind: 'flag', preset: false });
 
-/** The server that was measured is built with the system's allocator. */
+/**
+ * Parses activedefrag, and refuses `yes`: the server that was measured is built with the system's allocator.
+ */
 function defrag(text: string): string | Objection {
   const value = flag(text);
   return value === 'yes'
@@ -84,7 +86,10 @@ const find = (name: string, version: Version): Unsimulated | undefined =>
 const hasMark = (name: string, mark: string, version: Version): boolean =>
   find(name, version)?.marks.includes(mark) === true;
 
-/** Clients can change the names of files only if `enable-protected-configs` allows it. All clients count as local. */
+/**
+ * Whether CONFIG SET refuses a parameter, such as the name of a file, because `enable-protected-configs` does
+ * not allow it. All clients count as local.
+ */
 export const isProtected = (name: string, { kept }: Pick<Parameters, 'kept'>, version: Version): boolean =>
   hasMark(name, '*', version) && (kept['enable-protected-configs'] ?? 'no') === 'no';
 export const isFixed = (name: string, version: Version): boolean => hasMark(name, '#', version);
@@ -92,7 +97,7 @@ export const isGone = (name: string, version: Version): boolean => hasMark(name,
 
 export const allUnsimulatedOf = (version: Version): readonly string[] => [...parametersOf(version).keys()];
 
-/** Those that a pattern finds. */
+/** Returns the names of a version's unsimulated parameters that a pattern of CONFIG GET can find. */
 export const unsimulatedNamesOf = (version: Version): readonly string[] =>
   allUnsimulatedOf(version).filter((name) => !hasMark(name, '~', version));
 
@@ -131,7 +136,10 @@ export function readUnsimulated(
   return value === (now ?? preset) || !marks.includes('!') ? { name, value } : notSimulated(reasons[name]);
 }
 
-/** X3. The same for CONFIG SET. `now` is the present value. */
+/**
+ * X3. Checks a value of CONFIG SET for an unsimulated parameter, as `readUnsimulated` does for a file. `now`
+ * is the present value.
+ */
 export function changeUnsimulated(
   given: string,
   text: string,

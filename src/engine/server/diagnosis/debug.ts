@@ -45,7 +45,7 @@ const others: ReadonlySet<string> = new Set(
    set-skip-checksum-validation stringmatch-test structsize`.split(/\s+/),
 );
 
-/** The same for newer versions. */
+/** The subcommands of newer versions that are not simulated. */
 const added: Readonly<Record<ChangeList, readonly string[]>> = {
   both: ['dict-resizing'],
   redis:
@@ -71,7 +71,10 @@ function debug(call: ServerCall): Reply | null {
 
 const MICROSECONDS = 1_000_000;
 
-/** C60. The server handles nothing meanwhile, neither clients nor the bus. A text that is no number counts as 0. */
+/**
+ * C60. DEBUG SLEEP: the server handles nothing meanwhile, neither clients nor the bus. A text that is no
+ * number counts as 0.
+ */
 function sleep(call: ServerCall): Reply {
   const seconds = Number.parseFloat(call.argv[2] ?? '');
   if (Number.isFinite(seconds) && seconds > 0) call.time += Math.floor(seconds * MICROSECONDS);
@@ -86,7 +89,7 @@ export function crash({ cause, out }: ServerCall): null {
   return null;
 }
 
-/** R13. If this is off, the cron does not delete expired keys. */
+/** R13. DEBUG SET-ACTIVE-EXPIRE. If this is off, the cron does not delete expired keys. */
 function setActiveExpire({ argv, process: { server } }: ServerCall): Reply {
   server.activeExpire = Number.parseInt(argv[2] ?? '', 10) !== 0;
   return OK;

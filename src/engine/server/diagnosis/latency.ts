@@ -58,7 +58,7 @@ function graph({ argv, process: { server } }: ServerCall): Reply {
     : refusal`ERR No samples available for event '${event}'`;
 }
 
-/** C63. Running totals for each bucket that is not empty. */
+/** C63. Returns a command's entry in LATENCY HISTOGRAM: running totals for each bucket that is not empty. */
 function histogramOf(server: ServerState, name: string): Reply {
   const { histogram } = countOf(server.statistics, name);
   let sum = 0;

@@ -35,7 +35,10 @@ export function recordCall(server: ServerState, done: Done, now: Instant): void 
   if (client.blocked === null && server.migrations.transfer === null) recordTime(server, count, done, now);
 }
 
-/** M6. A transfer has ended. `usec` is its whole time, of which the call has counted the beginning. */
+/**
+ * M6. Records the time of a MIGRATE whose transfer has ended. `usec` is its whole time, of which the call has
+ * counted the beginning.
+ */
 export function recordMigrate(server: ServerState, done: Done, now: Instant): void {
   const count = countOf(server.statistics, done.name);
   count.usec += done.usec - done.client.duration;
@@ -43,7 +46,10 @@ export function recordMigrate(server: ServerState, done: Done, now: Instant): vo
   if (done.usec > done.client.duration) sampleIfSlow(server, { event: 'command', usec: done.usec, now });
 }
 
-/** C61, C63. A client has been answered after it had to wait. `usec` is what the answer took. */
+/**
+ * C61, C63. Records the call of a client that has been answered after it had to wait. `usec` is what the
+ * answer took.
+ */
 export function recordUnblocked(server: ServerState, done: Done, failed: boolean, now: Instant): void {
   const count = countOf(server.statistics, done.name);
   const usec = done.client.duration + done.usec;
@@ -75,7 +81,9 @@ const withSlow = (before: SlowCount | undefined, usec: number): SlowCount => ({
 const isCountedLater = (server: ServerState, { blocked }: Connected): boolean =>
   traitsOf(server).countsWaitedError !== null && blocked?.type !== 'shutdown' && blocked?.type !== 'pause';
 
-/** U10. The waiting of a client is about to end without the data that it has waited for. */
+/**
+ * U10. Records the call of a client whose waiting is about to end without the data that it has waited for.
+ */
 export function recordWaited(server: ServerState, client: Connected, isError: boolean, now: Instant): void {
   const { countsWaitedError } = traitsOf(server);
   if (countsWaitedError === null || !isCountedLater(server, client)) return;

@@ -18,7 +18,9 @@ type ServerCall = Call<ServerProcess>;
 
 const WRONG_OPTION = error('ERR DEBUG RELOAD only supports the MERGE, NOFLUSH and NOSAVE options.');
 
-/** D16. What another child is writing meanwhile is left alone. */
+/**
+ * D16. DEBUG RELOAD: saves and reads the data back. What another child is writing meanwhile is left alone.
+ */
 export function reload(call: ServerCall): Reply {
   const options = call.argv.slice(2).map((word) => word.toLowerCase());
   if (options.some((option) => !['merge', 'noflush', 'nosave'].includes(option))) return WRONG_OPTION;
@@ -30,7 +32,7 @@ export function reload(call: ServerCall): Reply {
   return OK;
 }
 
-/** D16. */
+/** D16. DEBUG LOADAOF: reads the data back from the append-only file. */
 export function loadAppendOnlyFile(call: ServerCall): Reply {
   const { server } = call.process;
   if (server.persistence.aof.state !== 'on') return notSimulated('DEBUG LOADAOF', 'without appendonly');

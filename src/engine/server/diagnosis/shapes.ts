@@ -12,7 +12,7 @@ export interface SlowCommand {
   readonly name: string;
 }
 
-/** The newest first. */
+/** The slow log, with the newest command first. */
 export interface Slowlog {
   nextId: number;
   entries: readonly SlowCommand[];
@@ -27,7 +27,7 @@ interface LatencySample {
 
 export interface LatencyEvent {
   max: number;
-  /** Of all its times, in milliseconds. */
+  /** The sum of all its times, in milliseconds. */
   sum: number;
   count: number;
   /** The oldest first. */
@@ -52,7 +52,7 @@ export interface SlotUsage {
   output: number;
 }
 
-/** C92. Bytes since the start or CONFIG RESETSTAT. */
+/** C92. A server's traffic in bytes, since the start or CONFIG RESETSTAT. */
 export interface Traffic {
   input: number;
   /** Without the `bytesOut` of clients that are still connected. */
@@ -76,7 +76,7 @@ export const createTraffic = (): Traffic => ({
   slots: new Map(),
 });
 
-/** C93. Microseconds since the start. */
+/** C93. A server's processor times since the start, in microseconds. */
 export interface Times {
   busy: number;
   /** The part of `busy` in which it has slept, or waited for its disk. */

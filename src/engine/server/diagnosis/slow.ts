@@ -12,7 +12,10 @@ import type { SlowCommand } from './shapes';
 const MOST_ARGUMENTS = 32;
 const LONGEST_ARGUMENT = 128;
 
-/** C63. Arguments and characters beyond the limit are counted and not kept. */
+/**
+ * C63. Shortens a command for the slow log. Arguments and characters beyond the limit are counted and not
+ * kept.
+ */
 function shortened(argv: readonly string[]): readonly string[] {
   const shown = redacted(argv);
   const kept = shown.length > MOST_ARGUMENTS ? shown.slice(0, MOST_ARGUMENTS - 1) : shown;
@@ -61,7 +64,10 @@ export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Ti
 
 const MOST_SAMPLES = 160; // LATENCY_TS_LEN
 
-/** C63. Of several events in one second only the longest is kept. */
+/**
+ * C63. Records a sample for LATENCY if an event has reached the threshold. Of several in one second only the
+ * longest is kept.
+ */
 export function sampleIfSlow(
   server: ServerState,
   { event, usec, now }: { readonly event: string; readonly usec: number; readonly now: Instant },

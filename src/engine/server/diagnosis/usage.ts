@@ -57,7 +57,10 @@ export function takeSample(server: ServerState, now: Instant): void {
   samples.push(sampleOf(server, now));
 }
 
-/** C92. Per second: the mean of the last intervals' rates. Intervals before the start count as 0. */
+/**
+ * C92. Returns a rate per second: the mean of the last intervals' rates. Intervals before the start count as
+ * 0.
+ */
 export function rateOf(samples: readonly Sample[], total: Exclude<keyof Sample, 'immutable' | 'at'>): number {
   let sum = 0;
   samples.forEach((sample, i) => {
@@ -68,7 +71,7 @@ export function rateOf(samples: readonly Sample[], total: Exclude<keyof Sample, 
   return Math.floor(sum / INTERVALS);
 }
 
-/** C92. For CONFIG RESETSTAT, which leaves each client its own count. */
+/** C92. Resets the traffic counters for CONFIG RESETSTAT, which leaves each client its own count. */
 export function resetTraffic(server: ServerState, now: Instant): void {
   server.traffic = { ...createTraffic(), output: -sentToClients(server) };
   takeSample(server, now);

@@ -13,7 +13,7 @@ export const countsUses = ({ parameters }: ServerState): boolean =>
 export const idleSeconds = (server: ServerState, { accessed }: Database, row: number): number =>
   Math.max(0, server.lruClock - (accessed[row] ?? 0));
 
-/** K27. It has fallen by one for each `lfu-decay-time` since the last use. */
+/** K27. Returns a key's LFU counter, which has fallen by one for each `lfu-decay-time` since the last use. */
 export function frequencyOf(server: ServerState, { accessed, uses }: Database, row: number): number {
   const period = server.parameters['lfu-decay-time'];
   const minutes = Math.max(0, Math.floor(server.lruClock / 60) - Math.floor((accessed[row] ?? 0) / 60));
@@ -30,7 +30,10 @@ export function setFrequency(database: Database, row: number, frequency: number)
   database.uses[row] = (frequency - FRESH) & MOST;
 }
 
-/** K5, K27. A command has looked the key up. Under an LRM policy only a change counts, and that sets the time itself. */
+/**
+ * K5, K27. Records that a command has looked a key up. Under an LRM policy only a change counts, and that
+ * sets the time itself.
+ */
 export function noteAccess(server: ServerState, database: Database, row: number, out: Outbox): void {
   const policy = server.parameters['maxmemory-policy'];
   if (policy !== 'noeviction') {

@@ -46,7 +46,7 @@ export function putKey(
   write(scope, { key, value, expiresAt, encoding });
 }
 
-/** K27. The same for a value that moves: it takes along how often it was used. */
+/** K27. Stores the entry of a value that moves from another key or database, with how often it was used. */
 export function moveKey(scope: Scope, key: string, entry: Entry, from: Database): void {
   const { server } = scope.process;
   const frequency = countsUses(server) ? frequencyOf(server, from, entry.row) : null;
@@ -60,7 +60,7 @@ export function setExpire(scope: Scope, entry: Entry, expiresAt: number | null):
   write(scope, { ...entry, expiresAt }, 'part');
 }
 
-/** Returns whether the key existed. `reason` is for the ledger. */
+/** Deletes a key, and returns whether it existed. `reason` is for the ledger. */
 export function deleteKey(scope: Scope, key: string, reason?: Pick<Change, 'to' | 'empties'>): boolean {
   if (!removeEntry(databaseOf(scope), key)) return false;
   scope.changes?.push({ db: scope.client.db, key, leaves: 'nothing', ...reason });

@@ -68,7 +68,10 @@ export type Range = readonly [firstSlot: number, lastSlot: number];
 /** W12. The value of each key that exists at time 0, before it is padded. */
 export const PRELOADED = 'initial';
 
-/** 64 slots. A write copies a group, a checkpoint copies the list of the 256 groups: both stay cheap. */
+/**
+ * Returns the group of a slot. A group has 64 slots: a write copies one, a checkpoint copies the list of the
+ * 256 groups, and both stay cheap.
+ */
 const groupOf = (slot: number): number => slot >> 6;
 const EMPTY_GROUP: SlotGroup = { immutable: true, low: 0, high: 0, slots: [] };
 const MANY = 8; // keys in a slot
@@ -141,7 +144,7 @@ function slotOf({ groups }: Database, slot: number): Entry | Slot | null {
   return group && hasKeys(group, slot) ? (group.slots[placeIn(group, slot)] as Entry | Slot) : null;
 }
 
-/** A shift takes its count modulo 32. */
+/** Returns a slot's bit in its half of a group. A shift takes its count modulo 32. */
 const bitOf = (slot: number): number => 1 << slot;
 const isHigh = (slot: number): boolean => (slot & 32) !== 0;
 
@@ -153,7 +156,7 @@ function placeIn({ low, high }: SlotGroup, slot: number): number {
   return isHigh(slot) ? countBits(low) + countBits(high & below) : countBits(low & below);
 }
 
-/** Adds neighbouring bits, then pairs, then nibbles, then bytes. */
+/** Counts the set bits, by adding neighbouring bits, then pairs, then nibbles, then bytes. */
 function countBits(bits: number): number {
   const pairs = (bits - ((bits >>> 1) & 0x55555555)) | 0;
   const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
@@ -273,7 +276,7 @@ function newRow(database: Database): number {
   return rows;
 }
 
-/** Returns whether the key existed. */
+/** Removes a key, and returns whether it existed. */
 export function removeEntry(database: Database, key: string): boolean {
   const number = keySlot(key);
   const slot = slotOf(database, number);
@@ -301,7 +304,7 @@ function withoutEntry(slot: Entry | Slot, entry: Entry): Entry | Slot | null {
     : { entries, hashes: whole.hashes?.toSpliced(at, 1) ?? null, earlier: null };
 }
 
-/** `slot` is null if it has lost its last key. */
+/** Replaces the entries of a slot. `slot` is null if it has lost its last key. */
 function replaceSlot({ groups }: Database, number: number, slot: Entry | Slot | null): void {
   const group = groupOf(number);
   while (groups.length <= group) groups.push(null);

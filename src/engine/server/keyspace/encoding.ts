@@ -21,7 +21,7 @@ const isInteger = (text: string): boolean => text.length <= 20 && parseLong(text
 
 const INT_MAX = 2_147_483_647; // OBJ_SHARED_REFCOUNT
 
-/** Small integers are shared by every key that holds them. */
+/** Returns the reference count of a value. Small integers are shared by every key that holds them. */
 export function referencesTo(entry: Entry): number {
   if (typeof entry.value !== 'string' || encodingOf(entry) !== 'int') return 1;
   const value = BigInt(entry.value);

@@ -4,14 +4,20 @@ import type { Scope } from './scope';
 import { typeOf } from './value';
 import type { Value } from './value';
 
-/** As `notify-keyspace-events` names the kinds: generic, string, list, set, hash, sorted set, stream, expired, evicted. */
+/**
+ * The letters of `notify-keyspace-events` that `A` includes: generic, string, list, set, hash, sorted set,
+ * stream, expired, evicted.
+ */
 type UsualKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'e';
-/** Those that `A` does not stand for: missed, new, overwritten, changed type. */
+/** The letters that `A` does not include: missed, new, overwritten, changed type. */
 type RareKind = 'm' | 'n' | 'o' | 'c';
 
 const NO_FIELDS: readonly string[] = [];
 
-/** K22. `fields` are those of a hash that have changed. */
+/**
+ * K22. Queues a keyspace event, if the configuration wants its kind. `fields` are those of a hash that have
+ * changed.
+ */
 export function notify(
   { process, client }: Scope,
   kind: UsualKind | RareKind,
@@ -26,7 +32,7 @@ export function notify(
   if (isWanted) keyEvents.push({ db: client.db, event, key, fields });
 }
 
-/** K22. A whole value has taken the place of another, if there was one. */
+/** K22. Queues the events for a value that has replaced another, if there was one. */
 export function notifyReplaced(scope: Scope, key: string, before: Value | undefined, after: Value): void {
   if (before === undefined) return;
   notify(scope, 'o', 'overwritten', key);

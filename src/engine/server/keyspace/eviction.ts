@@ -17,7 +17,10 @@ import { itemAt } from './sequence';
 
 const POOL = 16; // candidates that are kept from one eviction to the next: EVPOOL_SIZE
 
-/** K26. Each deletion travels by itself, before the command that has caused it. */
+/**
+ * K26. Evicts keys until the server is within `maxmemory`. Each deletion is propagated by itself, before the
+ * command that has caused it.
+ */
 export function evict(server: ServerState, out: Outbox, incoming = 0): void {
   if (!mayEvict(server) || pausedNow(server) !== null || isLoading(server)) return;
   const keys: Omit<Candidate, 'score'>[] = [];
@@ -58,7 +61,7 @@ function sample(server: ServerState, db: number, count: number, out: Outbox): En
   return entries;
 }
 
-/** The databases that have such keys take turns. */
+/** Draws a random key to evict. The databases that have such keys take turns. */
 function drawAny(server: ServerState, out: Outbox): Omit<Candidate, 'score'> | undefined {
   const drawn = server.dataset.databases.flatMap((_, db) =>
     sample(server, db, 1, out).map(({ key }) => ({ db, key })),

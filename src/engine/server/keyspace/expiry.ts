@@ -15,7 +15,7 @@ import type { TableEntry } from './table';
 import { isHidden } from './imports';
 import { traitsOf } from '../../versions';
 
-/** Milliseconds since 1970. */
+/** Returns the server's clock, in milliseconds since 1970. */
 export const unixTimeMs = (server: ServerState, now: Instant): number => server.startTimeMs + toMs(now);
 
 export const hasRunOut = ({ expiresAt }: Pick<Entry, 'expiresAt'>, nowMs: number): boolean =>
@@ -30,7 +30,7 @@ export function deleteExpired(scope: Scope, key: string): void {
   propagate(server, deletionOf(server, key), scope.client.db);
 }
 
-/** K22. A command has deleted a key by giving it an expiry in the past. */
+/** K22. Queues the event for a key that a command has deleted by giving it an expiry in the past. */
 export function notifyPastExpiry(scope: Scope, key: string): void {
   const { server } = scope.process;
   if (!traitsOf(server).expiresAtOnce) return notify(scope, 'g', 'del', key);
@@ -42,7 +42,7 @@ const SAMPLE = 20; // keys in one sample: ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP
 const ACCEPTED = 10; // percent: if more of a sample has expired, another sample follows
 const DATABASES = 16; // that are looked at in one go, in turn: CRON_DBS_PER_CALL
 
-/** R13, K3. A master also deletes expired keys that no client reads. */
+/** R13, K3. Runs a master's active expire cycle, which deletes expired keys that no client reads. */
 export function cronForExpiry(server: ServerState, now: Instant): void {
   const nowMs = unixTimeMs(server, now);
   server.lruClock = Math.floor(nowMs / 1000);
@@ -74,7 +74,7 @@ function takeSample(database: Database): TableEntry<number>[] {
   return sample;
 }
 
-/** A moving average of the time left, in whole numbers as the server computes it. */
+/** Updates the moving average of the time that keys have left, in whole numbers as the server computes it. */
 function countTimeLeft(database: Database, sample: readonly TableEntry<number>[], nowMs: number): void {
   const left = sample.map(({ value }) => value - nowMs).filter((ms) => ms > 0);
   if (left.length === 0) return;

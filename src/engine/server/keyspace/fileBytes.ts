@@ -4,7 +4,7 @@ import type { Entry } from './entry';
 
 export const lengthBytes = (length: number): number => (length < 64 ? 1 : length < 16_384 ? 2 : 5);
 
-/** A short text that looks like an integer is written as one. */
+/** Returns the size of a string in an RDB file. A short one that looks like an integer is written as one. */
 export function stringBytes(text: string): number {
   if (text.length <= 11 && mayBeNumber(text) && /^(0|-?[1-9]\d*)$/.test(text)) {
     const n = Number(text);
@@ -15,6 +15,6 @@ export function stringBytes(text: string): number {
   return lengthBytes(text.length) + text.length;
 }
 
-/** A key with its expiry and, if that is a string, its value. */
+/** Returns the size in an RDB file of a key with its expiry and, if that is a string, its value. */
 export const plainBytes = ({ key, value, expiresAt }: Entry): number =>
   stringBytes(key) + (expiresAt === null ? 0 : 9) + (typeof value === 'string' ? 1 + stringBytes(value) : 0);

@@ -6,7 +6,10 @@ export function matchesGlob(pattern: string, text: string, ignoreCase = false): 
   return ignoreCase ? matches(pattern.toLowerCase(), text.toLowerCase()) : matches(pattern, text);
 }
 
-/** After a mismatch only the latest star takes one more character. So no pattern takes exponential time. */
+/**
+ * Matches a text against a glob pattern. After a mismatch only the latest star takes one more character, so
+ * no pattern takes exponential time.
+ */
 function matches(pattern: string, text: string): boolean {
   let p = 0;
   let t = 0;

@@ -6,7 +6,7 @@ import { EMPTY_TABLE, findInTable, putInTable, removeFromTable } from './table';
 import type { Table } from './table';
 import type { Hash } from './value';
 
-/** Beyond these limits a hash is a hash table. */
+/** The limits beyond which a hash is a hash table. */
 type HashLimits = Pick<Parameters, 'hash-max-listpack-entries' | 'hash-max-listpack-value'>;
 
 export type Pair = readonly [field: string, value: string];

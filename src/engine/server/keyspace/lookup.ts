@@ -19,19 +19,27 @@ export function holdsKey(server: ServerState, key: string, now: Instant): boolea
 
 type ServerCall = Call<ServerProcess>;
 
-/** For a command that reads the value. Counts as a hit or a miss. */
+/** Looks a key up for a command that reads the value. Counts as a hit or a miss. */
 export const lookupKeyRead = (call: ServerCall, key: string): Entry | null =>
   counted(call, key, accessed(call, key));
 
-/** For a command that only asks about the key. Counts as a hit or a miss, and is no access. Source: LOOKUP_NOTOUCH. */
+/**
+ * Looks a key up for a command that only asks about it. Counts as a hit or a miss, and is no access. Source:
+ * LOOKUP_NOTOUCH.
+ */
 export const lookupKeyQuietly = (call: ServerCall, key: string): Entry | null =>
   counted(call, key, present(call, key));
 
-/** The same, and a miss is no keyspace event either. Source: LOOKUP_NONOTIFY. */
+/**
+ * Looks a key up like `lookupKeyQuietly`, and a miss is no keyspace event either. Source: LOOKUP_NONOTIFY.
+ */
 export const lookupKeySilently = (call: ServerCall, key: string): Entry | null =>
   counted(call, null, present(call, key));
 
-/** R13. For a command that is going to change the key. A writable replica deletes an expired one for it. */
+/**
+ * R13. Looks a key up for a command that is going to change it. A writable replica deletes an expired one for
+ * it.
+ */
 export function lookupKeyWrite(call: ServerCall, key: string): Entry | null {
   const entry = accessed(call, key);
   const { master, parameters } = call.process.server;

@@ -13,7 +13,7 @@ export function allocated(bytes: number): number {
   return Math.ceil(bytes / spacing) * spacing;
 }
 
-/** A string with its header and the zero byte at its end. */
+/** Returns the memory of a string, with its header and the zero byte at its end. */
 function textMemory(length: number): number {
   const header = length < 32 ? 1 : length < 256 ? 3 : length < 65_536 ? 5 : 9;
   return allocated(header + length + 1);
@@ -25,7 +25,7 @@ const DICT_ENTRY = 24;
 const CLUSTER_ENTRY = 16; // links between the keys of one slot
 const LISTPACK = 7; // header and end
 
-/** Name and value of a key, without its place in the hash table. */
+/** Returns the memory of a key's name and value, without its place in the hash table. */
 export function entryMemory(entry: Pick<Entry, 'key' | 'value' | 'encoding'>): number {
   return textMemory(entry.key.length) + valueMemory(entry);
 }
@@ -56,17 +56,17 @@ function stringMemory({ length }: string, encoding: string): number {
   return encoding === 'embstr' ? allocated(OBJECT + 4 + length) : OBJECT + textMemory(length);
 }
 
-/** A hash table with that many entries, each with that many texts. */
+/** Returns the memory of a hash table with that many entries, each with that many texts. */
 function dictMemory(entries: number, texts: number, bytes: number): number {
   const mean = entries === 0 ? 0 : Math.ceil(bytes / (entries * texts));
   return DICT + tableMemory(entries) + entries * (DICT_ENTRY + texts * textMemory(mean));
 }
 
-/** The buckets of a hash table: 8 bytes each, a power of two, at least four. */
+/** Returns the memory of a hash table's buckets: 8 bytes each, a power of two, at least four. */
 export const tableMemory = (entries: number): number =>
   entries === 0 ? 0 : 8 * Math.max(4, 2 ** (32 - Math.clz32(entries - 1)));
 
-/** Each element takes two bytes more than its own. */
+/** Returns the memory of a listpack. Each element takes two bytes more than its own. */
 const listpackMemory = (elements: number, bytes: number): number =>
   allocated(LISTPACK + bytes + 2 * elements);
 

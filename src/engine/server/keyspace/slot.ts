@@ -20,7 +20,10 @@ export function crc16(text: string, from: number, to: number): number {
   return crc;
 }
 
-/** C1. If there is text between the first `{` and the next `}`, only that counts. */
+/**
+ * C1. Returns the hash slot of a key. If there is text between the first `{` and the next `}`, only that
+ * counts.
+ */
 export function keySlot(key: string): number {
   const open = key.indexOf('{');
   if (open >= 0) {

@@ -10,14 +10,14 @@ import { markReady, touchKey } from '../clients/touch';
 import { commitEach, propagate } from '../replication/stream';
 import { mayEvict } from '../reports/memory';
 
-/** In all databases. */
+/** Counts the keys in all databases. */
 export const keyCount = ({ dataset }: ServerState): number =>
   dataset.databases.reduce((sum, database) => sum + keysIn(database), 0);
 
 export const countKeysInSlot = (server: ServerState, slot: number): number =>
   countInSlot(databaseAt(server.dataset, 0), slot);
 
-/** K2. The newest key comes first. */
+/** K2. Returns the keys in a slot, the newest first. */
 export const keysInSlot = (server: ServerState, slot: number): string[] =>
   (slotEntries(databaseAt(server.dataset, 0), slot) ?? []).map(({ key }) => key).toReversed();
 

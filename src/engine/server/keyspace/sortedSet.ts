@@ -22,7 +22,10 @@ export const EMPTY_SORTED_SET: SortedSet = {
   bytes: 0,
 };
 
-/** K42. Ordered by score, then by the bytes of the member. */
+/**
+ * K42. Whether an entry comes before this score and member. The order is by score, then by the bytes of the
+ * member.
+ */
 const comesBefore = (entry: TableEntry<number>, score: number, member: string): boolean =>
   entry.value < score || (entry.value === score && entry.key < member);
 
@@ -61,10 +64,10 @@ export function setScore(zset: SortedSet, member: string, score: number, limits:
   };
 }
 
-/** A listpack keeps integers as integers, so that -0 is 0 there. */
+/** Turns -0 into 0, as a listpack does, which keeps integers as integers. */
 const plainZero = (score: number): number => score + 0;
 
-/** The same object if it has no such member. */
+/** Returns the sorted set without a member, or the same object if it has no such member. */
 export function removeScored(zset: SortedSet, member: string): SortedSet {
   const entry = findInTable(zset.scores, member);
   if (entry === null) return zset;
@@ -84,7 +87,7 @@ export const scoredAt = ({ order }: SortedSet, rank: number): Scored => {
   return entry === undefined ? ['', 0] : [entry.key, entry.value];
 };
 
-/** Without the members from one rank to another (exclusive). */
+/** Returns the sorted set without the members from one rank to another (exclusive). */
 export function removeBetween(zset: SortedSet, from: number, to: number): SortedSet {
   const gone = slice(zset.order, from, to);
   let { scores, bytes } = zset;

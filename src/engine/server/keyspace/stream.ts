@@ -108,7 +108,7 @@ export function entryElements(node: Pick<StreamNode, 'id' | 'names'>, entry: Str
 export const entryBytes = (node: Pick<StreamNode, 'id' | 'names'>, entry: StreamEntry): number =>
   writeListpack(entryElements(node, entry)).length - LISTPACK;
 
-/** `stream-node-max-entries` and `stream-node-max-bytes`; 0 = no limit. */
+/** The limits of a stream's node: `stream-node-max-entries` and `stream-node-max-bytes`; 0 = no limit. */
 export interface NodeLimits {
   readonly entries: number;
   readonly bytes: number;
@@ -131,7 +131,7 @@ export function withNode(stream: Stream, index: number, node: StreamNode | null)
   };
 }
 
-/** The entry's id must be greater than the last one. */
+/** Returns the stream with one more entry, whose id must be greater than the last one. */
 export function append(stream: Stream, entry: StreamEntry, limits: NodeLimits): Stream {
   const { last, length } = stream.nodes;
   const node: StreamNode =
@@ -151,7 +151,7 @@ export function append(stream: Stream, entry: StreamEntry, limits: NodeLimits): 
 const nodeFor = ({ nodes }: Stream, id: StreamId): number =>
   Math.max(0, countBefore(nodes, (node) => node.id <= id) - 1);
 
-/** Both ends belong to the range. */
+/** A range of ids, including both ends. */
 export interface IdRange {
   readonly from: StreamId;
   readonly to: StreamId;
@@ -210,7 +210,7 @@ export interface Trimming {
   readonly limit: number;
 }
 
-/** K61. */
+/** K61. Returns the stream trimmed by MAXLEN or MINID. */
 export function trim(stream: Stream, { keep, isApproximate, limit }: Trimming): Stream {
   let rest = stream;
   for (let node = itemAt(rest.nodes, 0); node !== undefined; node = itemAt(rest.nodes, 0)) {

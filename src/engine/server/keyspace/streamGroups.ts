@@ -35,7 +35,7 @@ export const withGroup = (stream: Stream, group: ConsumerGroup): Stream => ({
   groups: withKeyed(stream.groups, group),
 });
 
-/** Creates the consumer if it is new. */
+/** Returns the group with a consumer's times updated. The consumer is created if it is new. */
 export function withConsumerSeen(
   group: ConsumerGroup,
   key: string,
@@ -68,7 +68,9 @@ export function withoutPending(group: ConsumerGroup, id: StreamId): ConsumerGrou
   return held === null ? group : changePending(group, held.consumer, (pending) => withoutKey(pending, id));
 }
 
-/** Takes the entry from whoever had it. Its consumer must exist. */
+/**
+ * Returns the group with a pending entry given to its consumer, who must exist. An earlier consumer loses it.
+ */
 export const withPending = (group: ConsumerGroup, given: Pending): ConsumerGroup =>
   changePending(withoutPending(group, given.key), given.consumer, (pending) => withKeyed(pending, given));
 
@@ -96,7 +98,7 @@ export function addedUpTo(
   return entriesAdded - length + (id === first ? 1 : 0);
 }
 
-/** K63, K69. The group has read the next entry. */
+/** K63, K69. Returns the group after it has read the next entry. */
 export function advanced(
   stream: Stream,
   group: ConsumerGroup,

@@ -1,6 +1,6 @@
 // The id of a stream's entry: two unsigned numbers of 64 bits. Source: SPEC K60; streamID, streamGenericParseIDOrReply.
 
-/** 32 hexadecimal digits, so that ids compare as texts do. */
+/** The id of a stream's entry, as 32 hexadecimal digits, so that ids compare as texts do. */
 export type StreamId = string;
 
 export const MAX_PART = 2n ** 64n - 1n;
@@ -23,7 +23,7 @@ export const idBefore = (id: StreamId): StreamId | null =>
 const LONGEST = 127;
 const written = /^[ \t-\r]*\+?(\d+)(?:-[ \t-\r]*\+?(\d+))?$/;
 
-/** `ms-seq`, or `ms` alone with that sequence number. Null for anything else. */
+/** Parses `ms-seq`, or `ms` alone with that sequence number. Returns null for anything else. */
 export function parseId(text: string, missingSeq = 0n): StreamId | null {
   const [, first, second] = (text.length <= LONGEST && written.exec(text)) || [];
   if (first === undefined) return null;

@@ -18,7 +18,10 @@ export const emptySetFor = (member: string): StringSet => (isInteger(member) ? N
 export const setOf = (members: Iterable<string>, limit: Limit): StringSet =>
   addMembers(NO_INTEGERS, [...members], limit);
 
-/** So many new members, and no fewer than a part of those in the table, are sorted into it at once. */
+/**
+ * The fewest new members that are sorted into a table all at once, if they are also enough of a share of
+ * those in it.
+ */
 const MANY = 1000;
 const PART = 8;
 
@@ -40,7 +43,7 @@ export function addMembers(set: StringSet, members: readonly string[], limit: Li
   return { ...grown, bytes, members: tableOf(entries) };
 }
 
-/** The same object if it already has the member. */
+/** Returns the set with a member added, or the same object if it already has it. */
 export function addMember(set: StringSet, member: string, limit: Limit): StringSet {
   if (hasMember(set, member)) return set;
   const bytes = set.bytes + member.length;
@@ -51,7 +54,7 @@ export function addMember(set: StringSet, member: string, limit: Limit): StringS
   return members.length > limit ? asHashtable(grown) : grown;
 }
 
-/** The same object if it has no such member. */
+/** Returns the set without a member, or the same object if it has no such member. */
 export function removeMember(set: StringSet, member: string): StringSet {
   if (!hasMember(set, member)) return set;
   const bytes = set.bytes - member.length;
@@ -73,7 +76,7 @@ export function membersOf(set: StringSet): string[] {
   return members;
 }
 
-/** Every member has an index. Which one depends on the encoding. */
+/** Returns the member at an index. The order depends on the encoding. */
 export const memberAt = (set: StringSet, index: number): string =>
   (set.encoding === 'intset' ? itemAt(set.members, index) : itemAt(set.members, index)?.key) ?? '';
 

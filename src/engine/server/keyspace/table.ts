@@ -14,10 +14,16 @@ export type Table<V> = Sequence<TableEntry<V>>;
 
 export const EMPTY_TABLE: Table<never> = EMPTY;
 
-/** Places have a sign, since V8 keeps larger numbers in objects of their own, which a search would have to fetch. */
+/**
+ * The lowest place in a table. Places have a sign, since V8 keeps larger numbers in objects of their own,
+ * which a search would have to fetch.
+ */
 export const FIRST_PLACE = -0x8000_0000;
 
-/** Any function with an even spread would do. Redis seeds its own at random at every start. */
+/**
+ * Hashes a key to its place in a table. Any function with an even spread would do: Redis seeds its own at
+ * random at every start.
+ */
 export function placeOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);

@@ -12,7 +12,7 @@ export interface List {
   readonly bytes: number;
 }
 
-/** K15. The encoding is stored, because it never goes back from hashtable to listpack. */
+/** K15. A hash value. The encoding is stored, because it never goes back from hashtable to listpack. */
 export type Hash = {
   readonly immutable: true;
   readonly type: 'hash';
@@ -23,7 +23,9 @@ export type Hash = {
   | { readonly encoding: 'hashtable'; readonly fields: Table<string> }
 );
 
-/** K41. The encoding is stored, because it does not go back from hashtable to intset by itself. */
+/**
+ * K41. A set value. The encoding is stored, because it does not go back from hashtable to intset by itself.
+ */
 export type StringSet = {
   readonly immutable: true;
   readonly type: 'set';
@@ -33,7 +35,9 @@ export type StringSet = {
   | { readonly encoding: 'hashtable'; readonly members: Table<true> }
 );
 
-/** K42. Both fields hold the same entries: the member is the key, the score is the value. */
+/**
+ * K42. A sorted set value. Both fields hold the same entries: the member is the key, the score is the value.
+ */
 export interface SortedSet {
   readonly immutable: true;
   readonly type: 'zset';

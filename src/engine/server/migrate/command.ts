@@ -25,7 +25,7 @@ interface Options {
   keys: readonly string[];
 }
 
-/** Options are read from left to right. After KEYS all arguments are keys. */
+/** Parses the options of MIGRATE from left to right. After KEYS all arguments are keys. */
 function readOptions(argv: readonly string[]): Options | Reply {
   const options: Options = { copy: false, replace: false, auth: [], keys: argv.slice(3, 4) };
   for (let i = 6; i < argv.length; i++) {
@@ -65,7 +65,10 @@ function readOrder(argv: readonly string[], { copy, replace, auth }: Options): O
   return { host: argv[1] ?? '', port: argv[2] ?? '', db: String(db), timeoutMs, copy, replace, auth };
 }
 
-/** M6. Keys that do not exist are skipped. If none exists, there is nothing to do. */
+/**
+ * M6. MIGRATE: starts the transfer of keys. Those that do not exist are skipped. If none exists, there is
+ * nothing to do.
+ */
 function migrate(call: Call<ServerProcess>): Reply | null {
   const { argv, process, client, out, cause, exchange } = call;
   const options = readOptions(argv);

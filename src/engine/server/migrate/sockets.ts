@@ -39,7 +39,7 @@ function close(sockets: Map<string, Socket>, name: string, out: Outbox): void {
   sockets.delete(name);
 }
 
-/** M6. Called once a second. */
+/** M6. Closes the connections to targets that have been idle for too long. Called once a second. */
 export function closeIdleSockets({ migrations }: ServerState, out: Outbox): void {
   for (const [name, { usedAt }] of migrations.sockets)
     if (since(usedAt, out.now) > KEPT_FOR) close(migrations.sockets, name, out);
@@ -51,7 +51,7 @@ export function isMigrationSocket({ migrations }: ServerState, connection: Conne
   return false;
 }
 
-/** The target has closed a connection that is not in use. */
+/** Records that the target has closed a connection that is not in use. */
 export function markDead({ migrations }: ServerState, connection: ConnectionId): void {
   for (const socket of migrations.sockets.values()) if (socket.connection === connection) socket.dead = true;
 }

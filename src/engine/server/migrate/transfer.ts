@@ -38,7 +38,7 @@ type Start = Omit<
   | 'freed'
 >;
 
-/** M6. From here on the server handles nothing but the target's answers. */
+/** M6. Starts a transfer. From here on the server handles nothing but the target's answers. */
 export function startTransfer(server: ServerState, start: Start, out: Outbox): void {
   const fresh = {
     asked: false,
@@ -98,7 +98,10 @@ export function onMigrationSocket(process: ServerProcess, input: Input, out: Out
 const valueOf = (server: ServerState, { clientDb }: Transfer, key: string) =>
   findEntry(databaseAt(server.dataset, clientDb), key)?.value ?? '';
 
-/** M6, C60. Nothing leaves before all keys are serialized, and the timeout begins only then. */
+/**
+ * M6, C60. Spends the time for serializing all keys. Nothing leaves before that, and the timeout begins only
+ * then.
+ */
 function serialize(server: ServerState, transfer: Transfer, out: Outbox): void {
   transfer.copied = transfer.keys.reduce((sum, key) => sum + workToCopy(valueOf(server, transfer, key)), 0);
   if (transfer.copied === 0) return;
@@ -151,7 +154,10 @@ function onAnswer(
   finish(process, transfer, transfer.objection === null ? OK : objected(transfer.objection), out);
 }
 
-/** M6. A key that has arrived is deleted here, unless it was to be copied. */
+/**
+ * M6. Handles the target's answer for one key. A key that has arrived is deleted here, unless it was to be
+ * copied.
+ */
 function onKeyAnswered(
   process: ServerProcess,
   transfer: Transfer,
@@ -184,7 +190,7 @@ export const CONNECTING = error('IOERR error or timeout connecting to the client
 const READING = error('IOERR error or timeout reading to target instance');
 const objected = (text: string): Reply => refusal`ERR Target instance replied with error: ${text}`;
 
-/** M6. A connection that is refused or closed before anything was answered is opened once more. */
+/** M6. Handles a refused or closed connection. If nothing was answered yet, it is opened once more. */
 function onLost(process: ServerProcess, transfer: Transfer, error: Reply, out: Outbox): void {
   const { server } = process;
   closeSocket(server, transfer.order, out);
@@ -197,7 +203,7 @@ function onLost(process: ServerProcess, transfer: Transfer, error: Reply, out: O
   attend(transfer, out);
 }
 
-/** M6. The target has not answered in time, neither the connect nor the next command. */
+/** M6. Fails the transfer because the target has not answered the connect or the next command in time. */
 export function onMigrationTimeout(process: ServerProcess, out: Outbox): void {
   const { server } = process;
   const { transfer } = server.migrations;
@@ -206,7 +212,7 @@ export function onMigrationTimeout(process: ServerProcess, out: Outbox): void {
   finish(process, transfer, failed(transfer, transfer.asked ? READING : CONNECTING), out);
 }
 
-/** An error of the target comes before one of the connection. */
+/** Returns the reply of a failed transfer. An error of the target comes before one of the connection. */
 const failed = ({ objection }: Transfer, reply: Reply): Reply =>
   objection === null ? reply : objected(objection);
 

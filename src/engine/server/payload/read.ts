@@ -123,7 +123,7 @@ function hashOf(texts: readonly string[], parameters: Parameters): Value {
   return setFields(EMPTY_HASH, pairs, parameters);
 }
 
-/** A collection must have elements. */
+/** Returns the elements of a collection, or throws if there are none. */
 function some<T>(elements: readonly T[]): readonly T[] {
   if (elements.length === 0) throw BAD;
   return elements;

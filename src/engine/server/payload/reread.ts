@@ -8,7 +8,7 @@ import type { ServerState } from '../state';
 import { readValue } from './read';
 import { writeObject } from './write';
 
-/** D16. */
+/** D16. Gives every value the encoding that it would have after being saved and read back. */
 export function reread({ dataset, lruClock, parameters }: ServerState): void {
   eachEntry(dataset, (entry, db) => {
     const read = { value: valueRead(entry, parameters), encoding: null };
@@ -17,7 +17,7 @@ export function reread({ dataset, lruClock, parameters }: ServerState): void {
   });
 }
 
-/** Lists and streams are held in one way only. */
+/** Returns a value as it is after being saved and read back. Lists and streams are held in one way only. */
 const valueRead = ({ value, encoding }: Entry, parameters: Parameters): Entry['value'] =>
   typeof value === 'string' || value.type === 'list' || value.type === 'stream'
     ? value

@@ -6,11 +6,17 @@ import type { Value } from '../keyspace/value';
 import { elementCount, valueBytes } from '../keyspace/value';
 import { writeObject } from './write';
 
-/** A larger collection is judged by its first elements. Writing all of them would stop every server for that long. */
+/**
+ * The size above which a collection is judged by its first elements. Writing all of them would stop every
+ * server for that long.
+ */
 const MANY = 10_000;
 const FIRST = 1000;
 
-/** Type and content. A sorted set with a skiplist and a long stream are close to their size, not exact. */
+/**
+ * Returns the size of a value's type and content. A sorted set with a skiplist and a long stream are close to
+ * their size, not exact.
+ */
 export function objectBytes(entry: Pick<Entry, 'value' | 'encoding'>): number {
   const { value } = entry;
   if (typeof value === 'string') return writeObject(entry).length;

@@ -15,7 +15,7 @@ const EXPIRES = '\xfc';
 const SELECT = '\xfe';
 const END = '\xff';
 
-/** History and offset are named where others can go on from there. */
+/** Returns the bytes of an RDB file. History and offset are named where others can go on from there. */
 export function writeSnapshot({
   dataset,
   format,
@@ -52,7 +52,9 @@ function writeDatabase(database: Database, db: number): string {
   return head + entries.map(writeEntry).join('');
 }
 
-/** The kind of value stands before the key, its content behind. */
+/**
+ * Writes a key with its expiry and value. The kind of value comes before the key, and its content after it.
+ */
 function writeEntry(entry: Entry): string {
   const object = writeObject(entry);
   const expiry = entry.expiresAt === null ? '' : EXPIRES + littleEndian(entry.expiresAt, 8);

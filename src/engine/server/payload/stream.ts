@@ -67,7 +67,7 @@ export function writeStream(stream: Stream, { length, text }: Writer): string {
   );
 }
 
-/** Each of these gives up on bad data, as `refuse` does. */
+/** The functions with which a stream's data is read. Each gives up on bad data, as `refuse` does. */
 export interface Source {
   readonly length: () => bigint;
   readonly text: () => string;
@@ -81,7 +81,10 @@ const readTime = ({ bytes }: Source): number => Number(readSigned(bytes(TIME_BYT
 const counter = (value: bigint): number => Math.min(Number(value), Number.MAX_SAFE_INTEGER);
 const counterOrNull = (value: bigint): number | null => (value === MAX_PART ? null : counter(value));
 
-/** K67. What newer types have added is read and dropped. The counters that the oldest type lacks are estimated. */
+/**
+ * K67. Reads a stream value. What newer types have added is read and dropped. The counters that the oldest
+ * type lacks are estimated.
+ */
 export function readStream(source: Source, type: number): Stream {
   let stream = EMPTY_STREAM;
   for (let left = source.length(); left > 0; left--) {
@@ -104,7 +107,7 @@ export function readStream(source: Source, type: number): Stream {
   return stream;
 }
 
-/** What XADD IDMP remembers: two limits, each producer's names for its entries, and two counters. */
+/** Skips what XADD IDMP remembers: two limits, each producer's names for its entries, and two counters. */
 function skipProducers(source: Source): void {
   const { length, text } = source;
   length();

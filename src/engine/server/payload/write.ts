@@ -21,7 +21,7 @@ export const writePayload = (
   writer: Pick<ServerState, 'version'>,
 ): string => writeFooter(writeObject(entry), writer);
 
-/** Type and content, as in an RDB file. */
+/** Writes a value's type and content, as in an RDB file. */
 export function writeObject(entry: Pick<Entry, 'value' | 'encoding'>): string {
   const { value } = entry;
   if (typeof value === 'string')
@@ -54,7 +54,7 @@ function writeCollection(value: Exclude<Value, string>): string {
 const scoredTexts = (zset: SortedSet): string[] =>
   scoredBetween(zset, 0, cardinality(zset)).flatMap(([member, score]) => [member, formatScore(score)]);
 
-/** From the highest score down. */
+/** Writes a sorted set's members and scores, from the highest score down. */
 function writeScored(zset: SortedSet): string {
   const scored = scoredBetween(zset, 0, cardinality(zset)).toReversed();
   const written = scored.map(([member, score]) => writeString(member) + writeDouble(score));
@@ -63,7 +63,7 @@ function writeScored(zset: SortedSet): string {
 
 const type = (name: keyof typeof TYPES): string => String.fromCharCode(TYPES[name]);
 
-/** The number of texts (or of pairs, if `each` is 2), then each text. */
+/** Writes the number of texts (or of pairs, if `each` is 2), then each text. */
 const writeAll = (texts: readonly string[], each: number): string =>
   writeLength(texts.length / each) + texts.map(writeString).join('');
 
@@ -74,7 +74,10 @@ export function writeLength(exact: number | bigint): string {
   return length < 2 ** 32 ? `\x80${bigEndian(length, 4)}` : `\x81${bigEndian(exact, 8)}`;
 }
 
-/** An integer of up to 32 bits is written in binary, if the text is short and has the standard form. */
+/**
+ * Writes a string. An integer of up to 32 bits is written in binary, if the text is short and has the
+ * standard form.
+ */
 export function writeString(text: string): string {
   return text.length <= 11 && parseLong(text) !== null ? writeInteger(text) : writeLength(text.length) + text;
 }
@@ -92,7 +95,7 @@ const NODE_BYTES = 8192; // list-max-listpack-size -2
 const PACKED = 2;
 const PLAIN = 1;
 
-/** Nodes of up to 8 kB. A larger element gets a node of its own. */
+/** Writes a list as nodes of up to 8 kB. A larger element gets a node of its own. */
 function writeList(list: List): string {
   const nodes: string[][] = [];
   let room = 0;

@@ -6,7 +6,7 @@ const LONG_PREVIOUS = 0xfe;
 const SMALL_ZERO = 0xf1; // 0 to 12 stand in the encoding itself
 const integerBytes: Readonly<Record<number, number>> = { 0xfe: 1, 0xc0: 2, 0xf0: 3, 0xd0: 4, 0xe0: 8 };
 
-/** Null if it is damaged. */
+/** Returns the elements of a ziplist, or null if it is damaged. */
 export function readZiplist(text: string): string[] | null {
   if (Number(readUnsigned(text.slice(0, 4))) !== text.length || !text.endsWith('\xff')) return null;
   const elements: string[] = [];

@@ -20,7 +20,7 @@ import { traitsOf } from '../../versions';
 export const isAppending = ({ persistence: { aof, child } }: ServerState): boolean =>
   aof.state === 'on' || (aof.state === 'waitRewrite' && child?.type === 'aof');
 
-/** A change with this number needs no SELECT. */
+/** The database number of a change that needs no SELECT. */
 export const ANY_DB = -1;
 
 const TRANSACTION = respBytes(['MULTI']) + respBytes(['EXEC']);
@@ -72,7 +72,10 @@ export function flushAppendOnlyFile(server: ServerState, out: Outbox): void {
 
 const WRITTEN_BACK_AFTER = 30; // s: how old a page is when Linux writes it by itself (vm.dirty_expire_centisecs)
 
-/** D7. always: before the turn ends; everysec: when the second has changed; no: when the kernel writes the page. */
+/**
+ * D7. Syncs the file as appendfsync says. always: before the turn ends; everysec: when the second has
+ * changed; no: when the kernel writes the page.
+ */
 function sync(server: ServerState, out: Outbox): void {
   const { aof } = server.persistence;
   const { appendfsync } = server.parameters;
@@ -96,8 +99,8 @@ function sync(server: ServerState, out: Outbox): void {
 }
 
 /**
- * D6. CONFIG SET appendonly has been said, or a full copy has come: the file follows from a base that is still to be written.
- * In a transaction this waits for the cron.
+ * D6. Turns the append-only file on, after CONFIG SET appendonly or a full copy. It follows from a base that
+ * is still to be written. In a transaction this waits for the cron.
  */
 export function startAppendOnly(server: ServerState, out: Outbox, inTransaction = false): void {
   const { persistence } = server;
@@ -125,7 +128,7 @@ export function adoptAsBase(server: ServerState, file: RdbFile): boolean {
   return true;
 }
 
-/** R38. Writes and syncs the rest. */
+/** R38. Closes the append-only file, after writing and syncing the rest. */
 export function closeAppendOnlyFile(server: ServerState, out: Outbox): void {
   const { aof } = server.persistence;
   flushAppendOnlyFile(server, out);
@@ -151,7 +154,10 @@ export function stopAppendOnly(server: ServerState, out: Outbox): void {
   killRewrite(server);
 }
 
-/** D6. Later commands go into a further file. Returns whether the rewrite has begun. */
+/**
+ * D6. Starts a rewrite of the append-only file, and returns whether it has begun. Later commands go into a
+ * further file.
+ */
 export function rewriteInBackground(server: ServerState, out: Outbox): boolean {
   const { persistence } = server;
   if (hasChild(server)) return false;
@@ -168,7 +174,10 @@ export function rewriteInBackground(server: ServerState, out: Outbox): boolean {
   return true;
 }
 
-/** D6. The new base replaces the old one, and all that was appended before the rewrite began. */
+/**
+ * D6. Completes a rewrite: the new base replaces the old one, and all that was appended before the rewrite
+ * began.
+ */
 export function onRewritten(server: ServerState, { file, startedAt }: Child, out: Outbox): void {
   const { persistence } = server;
   const { aof } = persistence;

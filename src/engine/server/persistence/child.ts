@@ -16,7 +16,10 @@ import { spendAsleep } from '../diagnosis/usage';
 
 export const hasChild = ({ persistence }: ServerState): boolean => persistence.child !== null;
 
-/** D3. The file holds the data of this instant, however long the writing takes. */
+/**
+ * D3. Starts the child that writes a file. The file holds the data of this instant, however long the writing
+ * takes.
+ */
 export function fork(
   server: ServerState,
   { type, target, file, takes }: Pick<Child, 'type' | 'target' | 'file'> & { readonly takes?: Duration },
@@ -35,7 +38,10 @@ export function fork(
   };
 }
 
-/** D4. For BGSAVE, a save point, or a copy that goes to the replicas through the disk. */
+/**
+ * D4. Starts a child that writes dump.rdb: for BGSAVE, a save point, or a copy that goes to the replicas
+ * through the disk.
+ */
 export function saveInBackground(server: ServerState, out: Outbox): RdbFile {
   const { persistence } = server;
   const file = { ...takeRdb(server, savedHistory(server)), takenAt: out.now };
@@ -57,8 +63,8 @@ export function saveNow(server: ServerState, out: Outbox): void {
 }
 
 /**
- * D5. After FLUSHALL dump.rdb must not bring the data back. So it is written anew, if
- * there are save points. Source: flushAllDataAndResetRDB.
+ * D5. Writes dump.rdb anew after FLUSHALL, if there are save points, so that it cannot bring the data back.
+ * Source: flushAllDataAndResetRDB.
  */
 export function resetRdb(server: ServerState, out: Outbox): void {
   const { aof } = server.persistence;
@@ -69,13 +75,13 @@ export function resetRdb(server: ServerState, out: Outbox): void {
   aof.dirtySeen = server.dirty;
 }
 
-/** Changes that are in the file no longer count for the save points. */
+/** Subtracts the changes that are in the file, which no longer count for the save points. */
 function settleChanges(server: ServerState, saved: number): void {
   server.dirty -= saved;
   server.persistence.aof.dirtySeen -= saved;
 }
 
-/** D4. The cron notices the end of a child up to 100 ms late. Returns the child if it has ended. */
+/** D4. Collects and returns the child if it has ended. The cron notices that up to 100 ms late. */
 export function reapChild(server: ServerState, out: Outbox): Child | null {
   const { persistence } = server;
   const { child } = persistence;
@@ -94,12 +100,18 @@ export function reapChild(server: ServerState, out: Outbox): Child | null {
   return child;
 }
 
-/** D15. The server waits for the end of a child that rewrites the append-only file. Source: killAppendOnlyChild. */
+/**
+ * D15. Kills a child that rewrites the append-only file. The server waits for its end. Source:
+ * killAppendOnlyChild.
+ */
 export function killRewrite({ persistence }: ServerState): void {
   if (persistence.child?.type === 'aof') persistence.child = null;
 }
 
-/** D15. A child that saves counts as running until the cron sees that it has ended. Source: killRDBChild. */
+/**
+ * D15. Kills a child that saves. It counts as running until the cron sees that it has ended. Source:
+ * killRDBChild.
+ */
 export function killSave({ persistence }: ServerState): void {
   const { child } = persistence;
   if (child?.type === 'rdb') persistence.child = { ...child, isKilled: true };

@@ -66,8 +66,8 @@ export function appendOnlyFile(server: ServerState): AppendOnlyFile {
 }
 
 /**
- * D8. SIGKILL takes the memory. What the kernel has got is safe, synced or not. A child that writes dump.rdb goes on
- * without its parent, unless it notices that the parent is gone.
+ * D8. Returns what is on the disk after SIGKILL. What the kernel has got is safe, synced or not. A child that
+ * writes dump.rdb goes on without its parent, unless it notices that the parent is gone.
  */
 export function diskAfterKill(server: ServerState, now: Instant): Disk {
   const { aof, child, disk, loading } = server.persistence;
@@ -88,7 +88,10 @@ export function diskAfterKill(server: ServerState, now: Instant): Disk {
   );
 }
 
-/** D12. A loss of power also takes what was not on the platter yet. A file that has taken its place was synced before. */
+/**
+ * D12. Returns what is on the disk after a loss of power, which also takes what was not synced yet. A file
+ * that has replaced another was synced before.
+ */
 export function diskAfterOutage(server: ServerState, now: Instant): Disk {
   const { aof, child, loading } = server.persistence;
   const disk = diskAt(server.persistence.disk, now);
@@ -107,7 +110,10 @@ export function diskAfterOutage(server: ServerState, now: Instant): Disk {
 export const KEYS_PER_REPORT = 1024;
 const REPORT_EVERY = 1_000_000; // µs
 
-/** D8. A child reports after every 1024 keys, at most once a second. If a report fails, the child ends. */
+/**
+ * D8. Whether a saving child finishes after its parent is killed. It reports after every 1024 keys, at most
+ * once a second, and ends if a report fails.
+ */
 function outlivesItsParent(child: Child, now: Instant): boolean {
   const { type, target, file, startedAt, endsAt, isKilled } = child;
   if (type !== 'rdb' || target !== 'disk' || isKilled) return false;

@@ -11,11 +11,14 @@ export const LOADING_TIMER = 'loading';
 
 export const isLoading = ({ persistence }: ServerState): boolean => persistence.loading !== null;
 
-/** R39. It reads a copy, and serves its old data meanwhile. */
+/** R39. Whether a server reads a copy and serves its old data meanwhile. */
 export const isLoadingAside = ({ persistence }: ServerState): boolean =>
   persistence.loading?.socket?.isAsync === true;
 
-/** An appended command takes as long as a key of the base. */
+/**
+ * Returns the bytes and keys that loading a file takes. An appended command takes as long as a key of the
+ * base.
+ */
 const sizeOf = (file: RdbFile | AppendOnlyFile): { readonly bytes: number; readonly keys: number } =>
   'bytes' in file ? file : { bytes: file.baseBytes + file.appendedBytes, keys: file.baseKeys + file.changes };
 
@@ -76,7 +79,7 @@ export function holdBack(loading: Loading, input: Input, isMasterLink: boolean):
   return true;
 }
 
-/** Input of a closed connection is dropped, because its number may soon belong to another connection. */
+/** Drops the held input of a closed connection, because its number may soon belong to another one. */
 function dropHeld(loading: Loading, closed: ConnectionId): void {
   loading.held = loading.held.filter((other) => !('connection' in other) || other.connection !== closed);
 }

@@ -26,15 +26,15 @@ export function takeRdb(server: ServerState, history: SavedHistory | null): RdbF
   };
 }
 
-/** The base of an append-only file says nothing about replication. */
+/** Returns the base for an append-only file, which says nothing about replication. */
 export function takeBase(server: ServerState): RdbFile {
   const file = takeRdb(server, null);
   return server.parameters['aof-use-rdb-preamble'] ? file : { ...file, format: PLAIN_COMMANDS };
 }
 
 /**
- * D2. A server knows a history that others can continue if it has a backlog, or as a replica a master, or what is left of one.
- * Source: rdbPopulateSaveInfo.
+ * D2. Returns the history for an RDB file, or null. A server knows one that others can continue if it has a
+ * backlog, or as a replica a master, or what is left of one. Source: rdbPopulateSaveInfo.
  */
 export function savedHistory({
   backlog,
@@ -51,7 +51,10 @@ export function savedHistory({
 }
 
 export const markOf = ({ replid, offset, unheard }: ServerState): Mark => ({ replid, offset, unheard });
-/** An object literal, so that all extents share a hidden class. */
+/**
+ * Returns how much of its history a server's data set holds. It is an object literal, so that all extents
+ * share a hidden class.
+ */
 export const extentOf = ({ replid, offset, unheard, erased, local }: ServerState): Extent => ({
   replid,
   offset,
@@ -77,7 +80,9 @@ function rdbBytes({ product, release }: Traits, dataset: Dataset, history: Saved
   return bytes;
 }
 
-/** The values that are not strings. How long a string is has been counted when it was written. */
+/**
+ * Returns the size in a file of the values that are not strings. A string's was counted when it was written.
+ */
 function collectionBytes(database: Database): number {
   if (database.collections.length === 0) return 0;
   return itemsOf(database.collections).reduce((bytes, { key }) => {

@@ -4,7 +4,10 @@ import type { ServerState } from '../state';
 import { unixTime } from './clock';
 import type { SavePoints } from './shapes';
 
-/** D4. `save 3600 1 300 100` are two save points. Without any, the server does not save by itself, nor at a shutdown. */
+/**
+ * D4. Whether a save point is reached. `save 3600 1 300 100` are two save points. Without any, the server
+ * does not save by itself, nor at a shutdown.
+ */
 export function isSaveDue(
   { parameters, persistence, dirty, startTimeMs }: ServerState,
   now: Instant,

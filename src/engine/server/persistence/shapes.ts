@@ -13,7 +13,10 @@ export interface Mark {
   readonly unheard: number;
 }
 
-/** Only for the ledger: a command has written a key, deleted it, or emptied a database. The last has no key. */
+/**
+ * The ledger's record that a command has written a key, deleted it, or emptied a database. The last has no
+ * key.
+ */
 export interface Change {
   readonly db: number;
   readonly key: string;
@@ -30,7 +33,10 @@ export interface Change {
   readonly swappedWith?: number;
 }
 
-/** Only for the ledger: keys that left a data set outside its history, either all of them or those of some slots. */
+/**
+ * The ledger's record of keys that left a data set outside its history, either all of them or those of some
+ * slots.
+ */
 export interface Erasure {
   readonly immutable: true;
   readonly upTo: Mark;

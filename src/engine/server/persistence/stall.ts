@@ -6,7 +6,10 @@ import type { Duration, Instant } from '../../kernel/time';
 import type { ServerState } from '../state';
 import { spendAsleep } from '../diagnosis/usage';
 
-/** D14. A later stall can only prolong the present one. A child that writes to the disk ends that much later. */
+/**
+ * D14. Stalls a server's disk. A later stall can only prolong the present one. A child that writes to the
+ * disk ends that much later.
+ */
 export function stallDiskOf({ persistence }: ServerState, now: Instant, stall: Duration): void {
   const until = after(now, stall);
   if (until <= persistence.stalledUntil) return;
@@ -35,7 +38,10 @@ export function isPostponed(server: ServerState, now: Instant): boolean {
   return true;
 }
 
-/** D14. Before a change is answered: `always` waits for the platter, and `everysec` once a write has waited for two seconds. */
+/**
+ * D14. Blocks the server on a stalled disk before a change is answered: with `always` at once, and with
+ * `everysec` once a write has waited for two seconds.
+ */
 export function waitForDisk(server: ServerState, out: Outbox): void {
   const { aof } = server.persistence;
   const left = stallLeft(server, out.now);

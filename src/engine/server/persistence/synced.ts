@@ -5,13 +5,19 @@ import type { ServerState } from '../state';
 import { array, integer } from '../reply';
 import type { Reply } from '../reply';
 
-/** -1 if there is no file, or its first base is not written yet. */
+/**
+ * Returns the offset up to which the append-only file is synced, or -1 if there is no file or its first base
+ * is not written yet.
+ */
 export const syncedOffsetOf = (server: ServerState): number =>
   server.persistence.aof.state === 'on' && traitsOf(server).countsSyncedOffset
     ? server.persistence.aof.syncedOffset
     : -1;
 
-/** Called after the file was written. With appendfsync no, the server never learns that it is synced. */
+/**
+ * Updates the synced offset after the file was written. With appendfsync no, the server never learns that it
+ * is synced.
+ */
 export function followSync({ offset, parameters, persistence: { aof } }: ServerState): void {
   const isSynced = aof.synced === null || aof.synced.appendedBytes === aof.appendedBytes;
   if (isSynced && aof.unwritten === null && parameters.appendfsync !== 'no') aof.syncedOffset = offset;

@@ -23,10 +23,13 @@ const ourMaster: Connected = createClient(
   { id: 0, now: ZERO, isMaster: true },
 );
 
-/** C61. These commands are counted like the others, and handled in this file. */
+/** C61. The commands of the stream that are handled in this file, and counted like the others. */
 const byHand: ReadonlySet<string> = new Set(['ping', 'replconf', 'multi', 'exec', 'select']);
 const ofExec: readonly CommandFlag[] = ['skip_slowlog'];
-/** The link answers REPLCONF, and PING only shows that the master is alive. */
+/**
+ * The commands of the stream that change nothing. The link answers REPLCONF, and PING only shows that the
+ * master is alive.
+ */
 const withoutEffect: ReadonlySet<string> = new Set(['ping', 'replconf']);
 const noReports: Reports<ServerProcess> = {
   infoCluster: () => [],
@@ -35,10 +38,13 @@ const noReports: Reports<ServerProcess> = {
   publish: () => undefined,
 };
 
-/** Those of a cluster, and those with subcommands. */
+/** The commands of the stream that need a full lookup: those of a cluster, and those with subcommands. */
 const lookedUp: ReadonlySet<string> = new Set(['cluster', 'trimslots', 'function', 'xgroup']);
 
-/** M8, A4. One that this version lacks fails, as any other command of the stream may. */
+/**
+ * M8, A4. Looks up a command of the stream. One that this version lacks fails, as any other command of the
+ * stream may.
+ */
 function commandIn<P extends ServerProcess>(
   known: Commands<P>,
   server: ServerState,

@@ -32,7 +32,7 @@ export function createAttachedReplica(now: Instant): AttachedReplica {
 export const isAttached = (client: Connected): client is AttachedClient =>
   client.replica !== null && client.replica.state !== 'handshake';
 
-/** In the order in which they connected. */
+/** Returns a server's attached replicas, in the order in which they connected. */
 export function replicasOf(server: ServerState): AttachedClient[] {
   const found: AttachedClient[] = [];
   if (server.replicas === 0) return found;
@@ -49,13 +49,18 @@ export const addressOf = ({
   port: replica.listeningPort,
 });
 
-/** C35. A master with too few good replicas refuses writes. Source: checkGoodReplicasStatus. */
+/**
+ * C35. Whether a master has too few good replicas, and so refuses writes. Source: checkGoodReplicasStatus.
+ */
 export function lacksReplicas({ parameters, master, goodReplicas }: ServerState): boolean {
   const needed = parameters['min-replicas-to-write'];
   return needed > 0 && parameters['min-replicas-max-lag'] > 0 && master === null && goodReplicas < needed;
 }
 
-/** R17. Counted once a second, and whenever a replica comes online or its connection ends. */
+/**
+ * R17. Counts the replicas with little lag: once a second, and whenever a replica comes online or its
+ * connection ends.
+ */
 export function countGoodReplicas(server: ServerState, at: Instant): void {
   const maxLag = server.parameters['min-replicas-max-lag'];
   if (server.parameters['min-replicas-to-write'] === 0 || maxLag === 0) return;

@@ -50,7 +50,10 @@ export function createBacklog(offset: number): Backlog {
 export const bufferEnd = (backlog: Backlog | null): number =>
   backlog === null ? 0 : backlog.firstByte + backlog.length + backlog.room;
 
-/** Returns the block that has become full, or null. If the message brings an equal block, that one is used. */
+/**
+ * Adds a message to the backlog. Returns the block that has become full, or null. If the message brings an
+ * equal block, that one is used.
+ */
 export function feedBacklog(backlog: Backlog, message: StreamMessage, size: number): BacklogBlock | null {
   const { commands, bytes, aside } = message;
   backlog.latest.push(message);
@@ -87,14 +90,17 @@ function packLatest(backlog: Backlog): void {
   backlog.latest = [];
 }
 
-/** R8. A command goes into the buffer in pieces, and what the last block cannot take gets a block of its size. */
+/**
+ * R8. Adds a command to the replication buffer in pieces. What the last block cannot take gets a block of its
+ * size.
+ */
 function addToBuffer(backlog: Backlog, argv: readonly string[], size: number): void {
   addPiece(backlog, headBytes(argv.length), size);
   for (const { length } of argv)
     for (const bytes of [headBytes(length), length, 2]) addPiece(backlog, bytes, size);
 }
 
-/** Of `*3` or `$3` with the end of its line. */
+/** Returns the length of a header such as `*3` or `$3`, with the end of its line. */
 const headBytes = (number: number): number => String(number).length + 3;
 
 const SMALLEST_BLOCK = 16_384;
@@ -213,7 +219,7 @@ function stretch(squeezed: string, long: readonly string[]): (readonly string[])
   return commands;
 }
 
-/** Two numbers below this fit into one character. Larger ones follow separately. */
+/** The limit below which two numbers fit into one character. Larger ones follow separately. */
 const SMALL = 15;
 /** Stands in place of the two numbers: the argument is the next of the long ones. */
 const IN_LONG = SMALL * SMALL + 1;

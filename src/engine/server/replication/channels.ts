@@ -10,7 +10,10 @@ import { createAttachedReplica, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { channelCapability } from './rdbChannel';
 
-/** R33. Redis 8 has the stream and the copy begin together, and lists the two connections as one replica. */
+/**
+ * R33. Whether stream and copy begin together, and the two connections are listed as one replica, as in Redis
+ * 8.
+ */
 export const pairsAtOnce = (server: ServerState): boolean =>
   traitsOf(server).copyChannel === 'rdb-channel-repl';
 
@@ -26,7 +29,7 @@ export const mainChannelOf = (
 ): AttachedClient | undefined =>
   isRdbChannel && partner !== undefined ? replicasOf(server).find(({ id }) => id === partner) : undefined;
 
-/** The options of REPLCONF that are about the two connections. */
+/** Handles the options of REPLCONF that are about the two connections. */
 export function tellAboutChannel(
   server: ServerState,
   client: Connected,
@@ -49,7 +52,10 @@ export function tellAboutChannel(
   return null;
 }
 
-/** Valkey remembers a second connection that has ended, because a small copy may be there before the first one asks. */
+/**
+ * Returns an error unless a client id is that of the other connection. Valkey remembers a second connection
+ * that has ended, because a small copy may be there before the first one asks.
+ */
 function whyNoPartner(server: ServerState, id: number): Reply | null {
   if (!pairsAtOnce(server))
     return server.unpaired?.includes(id) ? null : error(`ERR Unrecognized RDB client id ${id}`);
@@ -59,7 +65,7 @@ function whyNoPartner(server: ServerState, id: number): Reply | null {
 
 const MOST_UNPAIRED = 64; // a real server forgets them after a minute
 
-/** R34. This second connection has been told where its copy ends. */
+/** R34. Remembers a second connection that has been told where its copy ends, until its first one asks. */
 export function awaitPartner(server: ServerState, { id }: Connected): void {
   server.unpaired = [...(server.unpaired ?? []), id].slice(-MOST_UNPAIRED);
 }

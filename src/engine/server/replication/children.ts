@@ -5,7 +5,10 @@ import { reapChild } from '../persistence/child';
 import type { ServerState } from '../state';
 import { onCopyDone, startPendingCopy } from './transfer';
 
-/** Called by the cron, and when a replica acknowledges its copy. */
+/**
+ * Handles the end of the child, if it has ended. Called by the cron, and when a replica acknowledges its
+ * copy.
+ */
 export function checkChild(server: ServerState, out: Outbox): void {
   const child = reapChild(server, out);
   if (child === null) return;

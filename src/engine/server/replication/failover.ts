@@ -74,7 +74,7 @@ export function stepFailover(server: ServerState, out: Outbox): void {
   if (ready) handOver(server, failover, failover.target ?? addressOf(ready), out);
 }
 
-/** R18. The master becomes a replica of the target. Its PSYNC asks the target to take over. */
+/** R18. Makes the master a replica of the target. Its PSYNC asks the target to take over. */
 function handOver(server: ServerState, failover: Failover, target: Address, out: Outbox): void {
   server.failover = { ...failover, state: 'in-progress', target };
   const causes = [failover.cause];
@@ -82,7 +82,10 @@ function handOver(server: ServerState, failover: Failover, target: Address, out:
   replicateFrom(server, target, order, out);
 }
 
-/** R18. Everything goes on as before. If this server has become a replica already, it is a master again, with a new history. */
+/**
+ * R18. Aborts a failover. If this server has become a replica already, it is a master again, with a new
+ * history.
+ */
 export function abortFailover(server: ServerState, out: Outbox): void {
   const { failover } = server;
   if (failover === null) return;
@@ -93,8 +96,8 @@ export function abortFailover(server: ServerState, out: Outbox): void {
 }
 
 /**
- * R18. The target has answered PSYNC. Either this server stays its replica,
- * or the failover is aborted. Returns whether to go on.
+ * R18. Completes or aborts the failover when the target has answered PSYNC. Returns whether this server goes
+ * on as its replica.
  */
 export function onFailoverAnswer(server: ServerState, accepted: boolean, out: Outbox): boolean {
   if (server.failover === null) return true;
@@ -109,7 +112,7 @@ export function onFailoverAnswer(server: ServerState, accepted: boolean, out: Ou
   return true;
 }
 
-/** R18. At the target: our master asks us to take over. Null, or the error. */
+/** R18. Makes the target a master when its own master asks it to take over. Returns null, or the error. */
 export function takeOver(server: ServerState, replid: string, cause: NoteNumber, out: Outbox): Reply | null {
   if (server.master === null) return error("ERR PSYNC FAILOVER can't be sent to a master.");
   if (replid.toLowerCase() !== server.replid) return error('ERR PSYNC FAILOVER replid must match my replid.');

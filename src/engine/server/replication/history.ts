@@ -5,7 +5,7 @@ import { NO_REPLID, randomId } from '../lifecycle';
 import type { ServerState } from '../state';
 import { createBacklog } from './backlog';
 
-/** R8. A new backlog begins a new history, because earlier changes cannot be continued. */
+/** R8. Begins a new history with a new backlog, because earlier changes cannot be continued. */
 export function startHistory(server: ServerState, out: Outbox): void {
   server.replid = randomId(out);
   forgetSecondHistory(server);

@@ -73,7 +73,10 @@ export function replicateFrom(server: ServerState, address: Address, cause: Note
   connectToMaster(server, out);
 }
 
-/** S6. The new master is of another shard, so the replica does not ask to continue its history, and shows no offset. */
+/**
+ * S6. Makes a replica forget its old history when the new master is of another shard. It does not ask to
+ * continue, and shows no offset.
+ */
 export function forgetOldMaster({ master }: ServerState): void {
   if (master !== null) Object.assign(master, { continues: false, hasLostOffset: true });
 }

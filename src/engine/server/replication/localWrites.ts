@@ -5,7 +5,7 @@ import { markOf } from '../persistence/rdbFile';
 import type { Change, Mark } from '../persistence/shapes';
 import type { ServerState } from '../state';
 
-/** W2. Older deletions on a replica are forgotten. */
+/** W2. The most deletions on a replica that are remembered. Older ones are forgotten. */
 const MOST_ERASURES = 200;
 
 export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
@@ -14,14 +14,20 @@ export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
 export const hasLocalWrites = ({ local, runId }: ServerState): boolean =>
   local.some(({ replid }) => replid.startsWith(`${runId}@`));
 
-/** A replica keeps a key that is given an expiry in the past, but no client can read it. So that counts as a deletion. */
+/**
+ * Returns deletions for the keys that were given an expiry in the past. A replica keeps such a key, but no
+ * client can read it.
+ */
 function expiredBy({ dataset, startTimeMs }: ServerState, changes: readonly Change[], now: number): Change[] {
   const hasExpired = ({ db, key }: Change): boolean =>
     (findEntry(databaseAt(dataset, db), key)?.expiresAt ?? Infinity) <= startTimeMs + now / 1000;
   return changes.filter(hasExpired).map(({ db, key }) => ({ db, key, leaves: 'nothing' }));
 }
 
-/** W2. A new series begins after each start and each full copy. Adds to `changes` what has expired at once. */
+/**
+ * W2. Records a client's write on a replica, and returns its mark. A new series begins after each start and
+ * each full copy. Adds to `changes` what has expired at once.
+ */
 export function markLocalWrite(server: ServerState, changes: Change[], now: number): Mark {
   changes.push(...expiredBy(server, changes, now));
   const { local, offset, runId } = server;
@@ -33,7 +39,10 @@ export function markLocalWrite(server: ServerState, changes: Change[], now: numb
   return mark;
 }
 
-/** W2. The replica no longer has its master's writes of these keys. Neither has the empty file that FLUSHALL saves. */
+/**
+ * W2. Records that the replica no longer has its master's writes of these keys. Neither has the empty file
+ * that FLUSHALL saves.
+ */
 function markErasure(server: ServerState, changes: readonly Change[]): void {
   const deleted = new Set(
     changes.map(({ db, key, leaves }) => (leaves === 'noKeys' ? `${db}` : `${db} ${key}`)),

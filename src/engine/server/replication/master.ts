@@ -18,7 +18,10 @@ import { putOnline, startPendingCopy } from './transfer';
 import { traitsOf } from '../../versions';
 import { offersChannel, pairsAtOnce, tellAboutChannel } from './channels';
 
-/** R9. What a replica announces before it asks for the stream, and its acknowledgements afterwards. */
+/**
+ * R9. Handles REPLCONF: what a replica announces before it asks for the stream, and its acknowledgements
+ * afterwards.
+ */
 export function onReplconf(
   server: ServerState,
   client: Connected,
@@ -87,7 +90,7 @@ export function tellAboutItself(
   }
 }
 
-/** R9, R10. After a full copy, the first acknowledgement starts the stream. */
+/** R9, R10. Records a replica's acknowledgement. After a full copy, the first one starts the stream. */
 function onAck(server: ServerState, client: Connected, text: string, out: Outbox): void {
   const { connection, replica } = client;
   const offset = parseLong(text);
@@ -100,14 +103,14 @@ function onAck(server: ServerState, client: Connected, text: string, out: Outbox
   if (replica.state === 'online' && replica.startsOnAck) sendHeldStream(server, connection, replica, out);
 }
 
-/** R36. */
+/** R36. Records the offset up to which a replica has synced its append-only file. */
 function onSynced({ replica }: Connected, text: string): void {
   const offset = parseLong(text);
   if (replica !== null && offset !== null)
     replica.syncedOffset = Math.max(replica.syncedOffset ?? 0, Number(offset));
 }
 
-/** R9. An empty line shows that the replica is alive. */
+/** R9. Handles a replica's empty line, which shows that it is alive. */
 export function onNewline({ replica }: Connected, out: Outbox): void {
   if (replica !== null) replica.ackAt = out.now;
 }
@@ -141,7 +144,7 @@ function keepOrDrop(server: ServerState, client: AttachedClient, out: Outbox): v
     closeClient(server, client, out);
 }
 
-/** R8. If there has been no replica for repl-backlog-ttl, the history ends. */
+/** R8. Frees the backlog, and so ends the history, if there has been no replica for repl-backlog-ttl. */
 function forgetBacklog(server: ServerState, out: Outbox): void {
   const limit = server.parameters['repl-backlog-ttl'];
   if (server.backlog === null || server.master !== null || limit === 0) return;

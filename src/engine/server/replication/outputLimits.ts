@@ -18,7 +18,10 @@ export const SILENT = seconds(2); // a replica that reads has acknowledged somet
 const LITTLE = 1_000_000;
 const BLOCK_FRAME = 64; // what the server keeps beside each block
 
-/** R23. Called by the cron, and whenever the replication buffer has got another block. */
+/**
+ * R23. Closes the replicas whose output buffer is beyond its limit. Called by the cron, and whenever the
+ * replication buffer has got another block.
+ */
 export function closeOverfull(server: ServerState, out: Outbox): void {
   server.hasNewBlock = false;
   if (server.replicas === 0) return;
@@ -37,7 +40,7 @@ export function closeOverfull(server: ServerState, out: Outbox): void {
   }
 }
 
-/** R23. It is never below the size of the backlog. */
+/** R23. Returns the hard limit of a replica's output buffer, which is never below the size of the backlog. */
 export function hardLimitOf({ parameters }: ServerState): number {
   const { hard } = outputLimitOf(parameters, 'slave');
   return hard === 0 ? Infinity : Math.max(hard, parameters['repl-backlog-size']);
@@ -60,8 +63,8 @@ function drop(server: ServerState, client: AttachedClient, reached: Reached, out
 }
 
 /**
- * What is sent cannot be taken back, but a real server loses what waits when it closes the connection. So nothing
- * more is sent to a replica that comes near its limit, until it acknowledges something.
+ * Stops sending to a replica that comes near its limit, until it acknowledges something. What is sent cannot
+ * be taken back, but a real server loses what waits when it closes the connection.
  */
 function holdBack(replica: AttachedReplica): void {
   if (replica.state !== 'online' || replica.held !== null) return;
@@ -92,11 +95,14 @@ export function outputBufferOf(
   return { blocks, bytes: end - start + blocks * BLOCK_FRAME };
 }
 
-/** Source: canFeedReplicaReplBuffer. */
+/** Whether the stream is kept for a replica in this state. Source: canFeedReplicaReplBuffer. */
 const isFed = ({ rdbOnly, state }: AttachedReplica): boolean =>
   !rdbOnly && state !== 'handshake' && state !== 'waitStart' && state !== 'waitChannel';
 
-/** A replica that reads its copy acknowledges nothing yet. */
+/**
+ * Whether a replica is trusted to be reading the stream. One that still reads its copy acknowledges nothing
+ * yet.
+ */
 const isReading = ({ isOld, from, ackAt, ackOffset, state }: AttachedReplica, now: Instant): boolean =>
   isOld || (state !== 'beside' && ackOffset >= from && since(ackAt, now) <= SILENT);
 
@@ -110,6 +116,9 @@ function takenBy(
   return isTrusted ? offset : Math.min(offset, Math.max(from, ackOffset) + IN_SOCKETS + room);
 }
 
-/** R26. All replicas share one buffer, so it is as long as the slowest one needs it. */
+/**
+ * R26. Returns the size of the longest output buffer. All replicas share one buffer, so it is as long as the
+ * slowest one needs it.
+ */
 export const longestOutputBuffer = (server: ServerState): number =>
   Math.max(0, ...replicasOf(server).map((client) => outputBufferOf(server, client).bytes));

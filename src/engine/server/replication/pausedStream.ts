@@ -11,7 +11,9 @@ import type { Receiver } from './replica';
 /** What a pause of writes lets pass. */
 const harmless: ReadonlySet<string> = new Set(['ping', 'replconf', 'select']);
 
-/** C87. The part of it that may be carried out now; the rest is kept. */
+/**
+ * C87. Returns the commands of a stream message that may be carried out during a pause, and keeps the rest.
+ */
 export function untilPause(
   server: ServerState,
   link: MasterLink,
@@ -33,7 +35,7 @@ export function untilPause(
   return end === 0 ? null : createStream(commands.slice(0, end), offset - rest.bytes);
 }
 
-/** C87. The pause is over. */
+/** C87. Carries out the stream that has waited, once the pause is over. */
 export function resumeStream(server: ServerState, out: Outbox, receiver: Receiver): void {
   const { master } = server;
   if (master === null || master.unread.length === 0 || pausedNow(server) !== null) return;

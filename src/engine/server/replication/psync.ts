@@ -28,7 +28,7 @@ interface SyncRequest {
   readonly offset: string;
 }
 
-/** R5. Null unless there is an error: the answers of PSYNC are sent here. */
+/** R5. Handles SYNC and PSYNC, and sends their answers itself. Returns an error, or null. */
 export function onSync(
   server: ServerState,
   client: Connected,
@@ -53,7 +53,10 @@ export function onSync(
   return null;
 }
 
-/** R33, R34. Redis 8 counts the first connection as a replica from now on, Valkey only when it asks again. */
+/**
+ * R33, R34. Tells a replica to open a second connection for its copy. Redis 8 counts the first one as a
+ * replica from now on, Valkey only when it asks again.
+ */
 function askForChannel(server: ServerState, client: Connected, out: Outbox): null {
   if (pairsAtOnce(server)) {
     attach(server, client, out).replica.state = 'waitChannel';
@@ -73,8 +76,8 @@ function attach(server: ServerState, client: Connected, out: Outbox): AttachedCl
 }
 
 /**
- * R8. A replica can continue if 1) its history is ours, or was ours up to
- * that offset, and 2) the backlog still has what follows.
+ * R8. Tries a partial resync, and returns whether it worked. A replica can continue if 1) its history is
+ * ours, or was ours up to that offset, and 2) the backlog still has what follows.
  */
 function continueStream(
   server: ServerState,

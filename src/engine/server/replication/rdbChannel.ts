@@ -14,13 +14,18 @@ export const channelCapability = (server: ServerState): string | null =>
     ? traitsOf(server).copyChannel
     : null;
 
-/** R33. Beyond this the replica stops reading, and the stream waits at the master again. */
+/**
+ * R33. Returns how many bytes of the stream a replica keeps during a copy. Beyond this it stops reading, and
+ * the stream waits at the master again.
+ */
 export const roomForStream = ({ parameters }: ServerState): number =>
   parameters['replica-full-sync-buffer-limit'] ||
   outputLimitOf(parameters, 'slave').hard ||
   Number.MAX_SAFE_INTEGER;
 
-/** The master has asked for a second connection. Redis 8 names the client id of the first one. */
+/**
+ * Opens the second connection that the master has asked for. Redis 8 names the client id of the first one.
+ */
 export function openChannel(
   server: ServerState,
   link: MasterLink,
@@ -53,7 +58,9 @@ export function loginOf({ parameters: { masterauth, masteruser } }: ServerState)
   return [masteruser === '' ? ['AUTH', masterauth] : ['AUTH', masteruser, masterauth]];
 }
 
-/** After the last answer to the introduction, the replica asks for the copy. */
+/**
+ * Counts an answer to the introduction on the second connection, and asks for the copy after the last one.
+ */
 export function onIntroduced(link: MasterLink, out: Outbox): void {
   const { channel } = link;
   if (channel === null || --channel.answersDue > 0) return;

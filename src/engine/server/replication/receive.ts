@@ -23,7 +23,10 @@ import { closeChannel } from './rdbChannel';
 import { awaitMore, socketLoadOf, startSocketLoad } from './socketLoad';
 import { PIECE } from './transfer';
 
-/** R10, R16. The next part of the copy has come. After the last one the file is on the disk, and the old data are dropped. */
+/**
+ * R10, R16. Handles the next piece of a full copy. After the last one the file is on the disk, and the old
+ * data are dropped.
+ */
 export function onSnapshot(server: ServerState, message: SnapshotMessage, out: Outbox): void {
   const link = linkOf(server);
   const { transfer } = link;
@@ -43,7 +46,10 @@ export function onSnapshot(server: ServerState, message: SnapshotMessage, out: O
   else loadCopy(server, file, out);
 }
 
-/** R39. The first bytes have come. Without swapdb the old data go now, whether the rest comes or not. */
+/**
+ * R39. Begins to load a copy from the socket when its first bytes have come. Without swapdb the old data go
+ * now, whether the rest comes or not.
+ */
 function beginFromSocket(
   server: ServerState,
   how: 'swap' | 'flush',
@@ -63,7 +69,10 @@ function beginFromSocket(
   return startSocketLoad(server, how, out);
 }
 
-/** R39. The last byte has come. Whatever has waited goes on waiting until the copy is in memory. */
+/**
+ * R39. Finishes receiving a copy from the socket. Whatever has waited goes on waiting until the copy is in
+ * memory.
+ */
 function endFromSocket(
   server: ServerState,
   { held, overdue, socket }: Required<Loading>,
@@ -79,7 +88,7 @@ function endFromSocket(
   });
 }
 
-/** R31. Called by replicationCron. */
+/** R31. Begins to load a copy that has arrived and waits for replicationCron. */
 export function loadArrivedCopy(server: ServerState, out: Outbox): void {
   const { awaiting, transfer } = linkOf(server);
   if (transfer?.file && awaiting === null) loadCopy(server, transfer.file, out);
@@ -106,7 +115,7 @@ function leaveHistory(server: ServerState, out: Outbox): void {
   linkOf(server).continues = false;
 }
 
-/** R29, R39. The replica asks for the next copy at once. */
+/** R29, R39. Rejects a copy in a format that the replica cannot read. It asks for the next one at once. */
 function refuseCopy(server: ServerState, format: number, isSwap: boolean, out: Outbox): void {
   const link = linkOf(server);
   const dropped = !isSwap && !traitsOf(server).checksCopyFirst;
@@ -117,7 +126,7 @@ function refuseCopy(server: ServerState, format: number, isSwap: boolean, out: O
   loseMaster(server, out);
 }
 
-/** R10. The copy has been read into memory. */
+/** R10. Makes a full copy the replica's data, once it has been read into memory. */
 export function finishCopy(server: ServerState, file: RdbFile, out: Outbox): void {
   const { persistence } = server;
   const socket = persistence.loading?.socket;

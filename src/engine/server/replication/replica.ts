@@ -129,7 +129,10 @@ function handleChannel(
   ask(link, ['REPLCONF', 'set-rdb-client-id', id], out);
 }
 
-/** R6, R12. A link that had reached the copy or the stream is rebuilt at once. An unfinished handshake waits for the cron. */
+/**
+ * R6, R12. Handles the loss of the link to the master. One that had reached the copy or the stream is rebuilt
+ * at once. An unfinished handshake waits for the cron.
+ */
 export function loseMaster(server: ServerState, out: Outbox): void {
   const link = linkOf(server);
   const before = link.state;
@@ -166,8 +169,8 @@ function onMessage(
 }
 
 /**
- * R5, R21. PING, then AUTH if there is a password and two to four
- * REPLCONF in one go, then PSYNC. Answers come in that order.
+ * R5, R21. Handles an answer in the handshake: to PING, then to AUTH if there is a password and two to four
+ * REPLCONF in one go, then to PSYNC. Answers come in that order.
  */
 function onAnswer(
   server: ServerState,
@@ -214,7 +217,10 @@ function onAnswer(
   }
 }
 
-/** R5. An error to PING ends the attempt, unless it only asks for a password. */
+/**
+ * R5. Whether the handshake goes on after this reply to PING. An error ends it, unless it only asks for a
+ * password.
+ */
 const mayGoOn = (reply: Reply): boolean =>
   reply.type !== 'error' || /^(NOAUTH|NOPERM|ERR operation not permitted)/.test(reply.text);
 
@@ -242,7 +248,10 @@ function askToContinue(server: ServerState, link: MasterLink, out: Outbox): void
   });
 }
 
-/** R5. CONTINUE, FULLRESYNC, or an error. One that does not say to try later is taken for that of a master without PSYNC. */
+/**
+ * R5. Handles the answer to PSYNC: CONTINUE, FULLRESYNC, or an error. One that does not say to try later is
+ * taken for that of a master without PSYNC.
+ */
 function onPsyncAnswer(
   server: ServerState,
   link: MasterLink,
@@ -271,7 +280,10 @@ function awaitCopy(link: MasterLink, { replid, offset, bytes }: Announced, out: 
   link.cause = note(out, { type: 'fullResync', causes, master: masterName(link, out), offset, bytes });
 }
 
-/** R8. The master continues our history, perhaps under a new name. Our own replicas must learn that name, too. */
+/**
+ * R8. Handles CONTINUE: the master continues our history, perhaps under a new name. Our own replicas must
+ * learn that name, too.
+ */
 function onContinue(server: ServerState, link: MasterLink, replid: string, out: Outbox): void {
   if (replid !== server.replid) {
     renameHistory(server, replid);
@@ -283,7 +295,10 @@ function onContinue(server: ServerState, link: MasterLink, replid: string, out: 
   onLinkUp(server, link, out);
 }
 
-/** C39. A master counts among the clients under one number for as long as its stream can be continued. Source: cached_master. */
+/**
+ * C39. Gives the link to the master a client id. It keeps that for as long as its stream can be continued.
+ * Source: cached_master.
+ */
 export function countAsClient(server: ServerState, link: MasterLink, out: Outbox): void {
   link.clientId = server.nextClientId++;
   link.connectedAt = out.now;
@@ -358,8 +373,8 @@ export function acknowledge(
 const NEWLINE: NewlineMessage = { immutable: true, kind: 'newline', bytes: 1 };
 
 /**
- * R10. A replica that reads its copy into memory cannot acknowledge.
- * Instead it sends an empty line, to show that it is alive.
+ * R10. Sends the master an empty line as a sign of life. A replica that reads its copy into memory cannot
+ * acknowledge.
  */
 export function showLife({ master }: ServerState, out: Outbox): void {
   if (master?.state === 'transfer' && master.connection !== null) out.send(master.connection, NEWLINE);

@@ -17,7 +17,10 @@ export function socketLoadOf(server: ServerState): 'swap' | 'flush' | null {
   return how === 'swapdb' ? 'swap' : 'flush';
 }
 
-/** R39. Until the last byte has come, memory has only what the server has kept. */
+/**
+ * R39. Begins the state of loading a copy from the socket. Until the last byte has come, memory has only what
+ * the server has kept.
+ */
 export function startSocketLoad(server: ServerState, how: 'swap' | 'flush', out: Outbox): Loading {
   const { transfer } = linkOf(server);
   const isAsync = how === 'swap' && transfer?.replid === server.replid;
@@ -36,14 +39,15 @@ export function startSocketLoad(server: ServerState, how: 'swap' | 'flush', out:
   return server.persistence.loading;
 }
 
-/** R39. The read fails if nothing more comes for repl-timeout. */
+/** R39. Sets the timer that fails the read if nothing more comes for repl-timeout. */
 export function awaitMore({ parameters }: ServerState, out: Outbox): void {
   out.setTimer(LOADING_TIMER, 0, after(out.now, seconds(parameters['repl-timeout'])));
 }
 
 /**
- * R39. The server is blocked in its read. It turns to other connections only each time that
- * loading-process-events-interval-bytes have come, and goes on as before if the read fails.
+ * R39. Handles an input while a copy arrives on the socket. The server is blocked in its read. It turns to
+ * other connections only each time that loading-process-events-interval-bytes have come, and goes on as
+ * before if the read fails.
  */
 export function handleWhileArriving(
   server: ServerState,

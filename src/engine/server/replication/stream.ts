@@ -19,7 +19,7 @@ export function propagate(server: ServerState, argv: readonly string[], db = 0):
   if (server.master === null || server.persistence.aof.state !== 'off') server.propagating.push({ db, argv });
 }
 
-/** C45. The same for what changes no data. */
+/** C45. Propagates a command that changes no data, such as PUBLISH, to the replicas only. */
 export function propagateMessage(server: ServerState, argv: readonly string[], db: number): void {
   if (server.master === null) server.propagating.push({ db, argv, only: 'replicas' });
 }
@@ -34,7 +34,10 @@ export function propagateChange(
   propagate(server, form, client.db);
 }
 
-/** R3. How the deletion of a key travels that has expired or is evicted, or that a command has emptied. */
+/**
+ * R3. Returns the command that propagates the deletion of a key which has expired, is evicted, or was emptied
+ * by a command.
+ */
 export function deletionOf(
   server: ServerState,
   key: string,
@@ -49,7 +52,7 @@ export function commitCall(server: ServerState): void {
   if (server.propagating.length > 0) commit(server, true);
 }
 
-/** R3, D6. The same for changes that do not belong together, such as expired keys. */
+/** R3, D6. Ends changes that do not belong together, such as expired keys, without a transaction. */
 export function commitEach(server: ServerState): void {
   if (server.propagating.length > 0) commit(server, false);
 }
@@ -80,7 +83,10 @@ function commit(server: ServerState, together: boolean): void {
   if (framed) append(server, EXEC);
 }
 
-/** R36. WAITAOF needs an offset, so each command counts as one byte while there is an append-only file and no stream. */
+/**
+ * R36. Counts each command as one byte of the offset while there is an append-only file and no stream.
+ * WAITAOF needs an offset.
+ */
 function countWithoutStream(server: ServerState, commands: number): void {
   if (server.persistence.aof.state !== 'off' && traitsOf(server).countsSyncedOffset)
     server.offset += commands;
@@ -92,13 +98,13 @@ function select(server: ServerState, db: number): void {
   server.selected = db;
 }
 
-/** M8. A command for the replicas alone, and not for the append-only file. */
+/** M8. Sends a command to the replicas alone, and not to the append-only file. */
 export function tellReplicas(server: ServerState, argv: readonly string[]): void {
   select(server, 0);
   append(server, argv);
 }
 
-/** A2, A6. Commands for the replicas alone, if there is a stream, and without a SELECT. */
+/** A2, A6. Sends commands to the replicas alone, if there is a stream, and without a SELECT. */
 export function relay(server: ServerState, commands: readonly (readonly string[])[]): void {
   if (server.backlog === null) countWithoutStream(server, commands.length);
   else for (const argv of commands) append(server, argv);

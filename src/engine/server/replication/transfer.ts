@@ -30,11 +30,14 @@ const EOF_MARK_BYTES = 40;
 /** A child sends what it writes in pieces of this size. */
 export const PIECE = 16_384;
 
-/** R28. A replica that needs the size ahead gets dump.rdb, which is always in the server's own format. */
+/**
+ * R28. Returns the RDB format of a replica's copy. One that needs the size ahead gets dump.rdb, which is
+ * always in the server's own format.
+ */
 const formatFor = (server: ServerState, { eof, release }: AttachedReplica): number =>
   eof ? copyFormat(server, release) : traitsOf(server).rdbFormat;
 
-/** Those that can share a copy with the first one that waits. */
+/** Returns the waiting replicas that can share a copy with the first of them. */
 function waitingForStart(server: ServerState): AttachedClient[] {
   const waiting = replicasOf(server).filter(({ replica }) => replica.state === 'waitStart');
   const kinds = waiting.map(
@@ -62,7 +65,7 @@ export function startPendingCopy(server: ServerState, out: Outbox): void {
   if (due) startCopy(server, out);
 }
 
-/** R10. One copy serves all replicas that wait. A replica that comes later waits for the next one. */
+/** R10. Starts one copy for all replicas that wait. A replica that comes later waits for the next one. */
 export function startCopy(server: ServerState, out: Outbox): void {
   const waiting = waitingForStart(server);
   const { rdbFormat } = traitsOf(server);
@@ -85,7 +88,7 @@ export function startCopy(server: ServerState, out: Outbox): void {
   setPartTimer(SOCKETS_TIMER, 0, after(out.now, takes), out);
 }
 
-/** R16. A copy that goes to the disk also serves a replica that comes later, if another one waits for the same file. */
+/** R16. Lets a late replica join a copy that goes to the disk, if another one waits for the same file. */
 export function joinCopy(server: ServerState, client: AttachedClient, out: Outbox): void {
   const { child } = server.persistence;
   if (child?.type !== 'rdb' || child.target !== 'disk') return;
@@ -101,7 +104,7 @@ export function joinCopy(server: ServerState, client: AttachedClient, out: Outbo
   replica.from = first.from;
 }
 
-/** From here on the stream is held back for the replica. */
+/** Tells a replica that its copy begins. From here on the stream is held back for it. */
 function beginCopy(server: ServerState, client: AttachedClient, file: RdbFile, out: Outbox): void {
   const { connection, replica } = client;
   flushStream(server, out); // keys that have expired in this turn are gone from the copy already
@@ -151,7 +154,7 @@ export function onSocketsTimer(server: ServerState, out: Outbox): void {
   if (!isLast) setPartTimer(SOCKETS_TIMER, 0, endsAt, out);
 }
 
-/** R16. The file is sent to each replica separately. A replica is online after the last byte. */
+/** R16. Sends the next piece of dump.rdb to one replica, which is online after the last byte. */
 export function onFileTimer(server: ServerState, key: number, out: Outbox): void {
   const client = server.clients.get(key as ConnectionId);
   if (client === undefined || !isAttached(client) || client.replica.file === null) return;
@@ -206,8 +209,8 @@ export function putOnline(server: ServerState, client: AttachedClient, out: Outb
 }
 
 /**
- * R10, R16. The child has ended: what went to sockets waits for an acknowledgement, what went to the disk is sent from there.
- * If it was killed, those who waited for it have to ask again.
+ * R10, R16. Handles the end of the child that made a copy. What went to sockets waits for an acknowledgement,
+ * and what went to the disk is sent from there. If it was killed, the waiting replicas have to ask again.
  */
 export function onCopyDone(server: ServerState, child: Child, out: Outbox): void {
   for (const client of replicasOf(server)) {

@@ -5,7 +5,7 @@ import type { Instant } from '../../kernel/time';
 export const secondsAgo = (then: Instant, now: Instant): number =>
   Math.floor(now / 1e6) - Math.floor(then / 1e6);
 
-/** 1.68M: two decimals for a kilobyte and more. */
+/** Formats a size as INFO does, such as 1.68M: with two decimals for a kilobyte and more. */
 export function humanBytes(bytes: number): string {
   const units = ['B', 'K', 'M', 'G', 'T', 'P'] as const;
   let unit = 0;

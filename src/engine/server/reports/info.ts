@@ -65,7 +65,7 @@ const sections: readonly Section[] = [
   only('redis', section('Keysizes', keySizeLines)),
 ];
 
-/** C10. Without an argument, the usual sections. */
+/** C10. Whether the arguments of INFO ask for a section. Without any, they mean the usual sections. */
 function isAsked({ name, usual }: Section, words: readonly string[]): boolean {
   if (words.length === 0) return usual;
   return words.some(

@@ -42,7 +42,7 @@ function tablesOf(database: Database, inCluster: boolean): { main: number; expir
   };
 }
 
-/** Called once a second. */
+/** Updates the peak of the memory in use. Called once a second. */
 export function notePeakMemory(server: ServerState): void {
   server.peakMemory = Math.max(server.peakMemory, memoryUse(server).total);
 }
@@ -53,13 +53,16 @@ const BIG_ARGUMENT = 32 * 1024; // PROTO_MBULK_BIG_ARG
 export const incomingBytes = (argv: readonly string[]): number =>
   argv.reduce((sum, { length }) => sum + (length >= BIG_ARGUMENT ? length : 0), 0);
 
-/** K25. A replica leaves evictions to its master. Source: getMaxmemoryState, replica-ignore-maxmemory. */
+/**
+ * K25. Whether a master is beyond maxmemory. A replica leaves evictions to its master. Source:
+ * getMaxmemoryState, replica-ignore-maxmemory.
+ */
 export const isBeyondLimit = (server: ServerState, incoming = 0): boolean =>
   server.parameters.maxmemory > 0 &&
   server.master === null &&
   memoryUse(server).total + incoming > server.parameters.maxmemory;
 
-/** K26. It has a limit, and a policy that evicts. */
+/** K26. Whether a server has a memory limit, and a policy that evicts. */
 export const mayEvict = ({ parameters }: ServerState): boolean =>
   parameters.maxmemory > 0 && parameters['maxmemory-policy'] !== 'noeviction';
 
@@ -67,7 +70,7 @@ export const mayEvict = ({ parameters }: ServerState): boolean =>
 export const evictableIn = ({ parameters }: ServerState, { index, expires }: Database): Table<unknown> =>
   parameters['maxmemory-policy'].startsWith('allkeys') ? index : expires;
 
-/** K25. Beyond the limit, and without a key to evict. */
+/** K25. Whether a server is beyond its memory limit, and has no key to evict. */
 export const isOutOfMemory = (server: ServerState, incoming = 0): boolean =>
   isBeyondLimit(server, incoming) &&
   !(

@@ -47,7 +47,7 @@ const sized = (name: string, bytes: number): readonly string[] => [
   `${name}_human:${humanBytes(bytes)}`,
 ];
 
-/** The memory of scripts is not counted. */
+/** Returns the lines of INFO memory about scripts, whose memory is not counted. */
 const scriptLines = (cached: number): readonly string[] => [
   'used_memory_lua:0',
   'used_memory_vm_eval:0',
@@ -64,7 +64,10 @@ const scriptLines = (cached: number): readonly string[] => [
   'used_memory_scripts_human:0B',
 ];
 
-/** Without a real allocator, the estimate is also what is allocated. */
+/**
+ * The lines about fragmentation, of which there is none: without a real allocator, the estimate is also what
+ * is allocated.
+ */
 const withoutFragments: readonly string[] = [
   'allocator_frag',
   'allocator_rss',

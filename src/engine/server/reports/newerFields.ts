@@ -25,7 +25,7 @@ const followedByZeros = (names: string): Change => followedBy(() => zeros(names)
 const countOf = ({ clients }: ServerState, holds: (client: Connected) => boolean): number =>
   [...clients.values()].filter(holds).length;
 
-/** XREADGROUP also ends when its key goes. */
+/** Whether a client waits in XREADGROUP, which also ends when its key goes. */
 const awaitsGroup = (client: Connected | undefined): boolean =>
   client?.blocked?.type === 'keys' && client.blocked.awaited === 'group';
 
@@ -67,7 +67,10 @@ const pauseReasons: Readonly<Record<string, string>> = {
   slotMigration: 'slot_migration_in_progress',
 };
 
-/** Of the pauses that hold back the most, the one that ends last. */
+/**
+ * Returns the lines of INFO about the pause. Among those that hold back the most, it is the one that ends
+ * last.
+ */
 function pauseLines(server: ServerState, now: number): string[] {
   const what = pausedNow(server);
   const [purpose, pause] =
@@ -168,7 +171,7 @@ const valkey: Changes = {
 
 const changes: Readonly<Record<ChangeList, Changes>> = { both, redis, valkey };
 
-/** All databases have one name here, and so have all commands. */
+/** Returns the field name of a line of INFO. All databases have one name here, and so have all commands. */
 const nameOf = (line: string): string => /^(?:db(?=\d+:)|cmdstat(?=_)|[^:]*)/.exec(line)?.[0] ?? '';
 
 /** U6. The lines of a section of 7.0, as the server's own version prints them. */

@@ -41,7 +41,7 @@ const distributions: readonly (readonly [TypeName, string])[] = [
   ['hash', 'hashes_items'],
 ];
 
-/** Bin 0 holds the size 0, and bin n the sizes from 2ⁿ⁻¹ on. */
+/** Returns the label of a histogram's bin. Bin 0 holds the size 0, and bin n the sizes from 2ⁿ⁻¹ on. */
 const binName = (bin: number): string =>
   bin === 0 ? '0' : `${2 ** ((bin - 1) % 10)}${['', 'K', 'M', 'G'][Math.floor((bin - 1) / 10)]}`;
 

@@ -46,7 +46,7 @@ export function persistenceLines(server: ServerState, now: Instant): string[] {
   ];
 }
 
-/** D8. How far the child is, by its last report. It reports once a second. */
+/** D8. Returns the lines about the child's progress, by its last report. It reports once a second. */
 function childLines({ child }: Persistence, now: Instant): string[] {
   const total = child?.file.keys ?? 0;
   const processed = child === null ? 0 : keysReported(child, now);

@@ -61,7 +61,10 @@ function channelWords(
   return pairsAtOnce(server) ? ['send_bulk_and_stream', ',io-thread=0'] : ['bg_transfer', `,type=${type}`];
 }
 
-/** The buffer grows by blocks, which hold a little less than they take. */
+/**
+ * Returns the memory of a buffer with so many bytes. It grows by blocks, which hold a little less than they
+ * take.
+ */
 const inBlocks = (bytes: number, block: number): number => Math.ceil(bytes / (block - BLOCK_FRAME)) * block;
 const BLOCK_FRAME = 24;
 
@@ -122,7 +125,10 @@ function masterLines(link: MasterLink, server: ServerState, now: Instant): strin
   ];
 }
 
-/** A copy that does not come from a file has no known size. Redis then counts from 0 and shows no percentage. */
+/**
+ * Returns the lines about a copy that is arriving. One that does not come from a file has no known size.
+ * Redis then counts from 0 and shows no percentage.
+ */
 function transferLines({ transfer, lastInteraction }: MasterLink, now: Instant): string[] {
   if (transfer === null) return [];
   const { size, read } = transfer;

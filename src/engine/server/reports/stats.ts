@@ -80,7 +80,7 @@ export const errorStatsLines: Lines = ({ process: { server } }) =>
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, count]) => `errorstat_${name}:count=${count}`);
 
-/** C61. With the precision of the histograms (C63). */
+/** C61. Returns the lines of INFO latencystats, with the precision of the histograms (C63). */
 export const latencyStatsLines: Lines = ({ process: { server } }) => {
   const { parameters, statistics } = server;
   const wanted = parameters['latency-tracking-info-percentiles'];

@@ -23,7 +23,7 @@ export function trafficLines({ process: { server }, out }: Reported): readonly s
 
 export const inSeconds = (usec: number): string => (usec / 1_000_000).toFixed(6);
 
-/** C93. All work counts as user time. */
+/** C93. Returns the lines of INFO cpu. All work counts as user time. */
 export function cpuLines({ process }: Reported): readonly string[] {
   const { busy, asleep, children } = process.server.times;
   const own = Math.max(0, busy - asleep); // `busy` lacks the present turn

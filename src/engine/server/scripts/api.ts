@@ -59,7 +59,7 @@ const calling =
     return raises && reply.type === 'error' ? args.machine.raise(value) : [value];
   };
 
-/** A reply from exactly one string. */
+/** Makes a Lua function that builds a reply from exactly one string. */
 const replying =
   (lua: Lua, make: (text: string) => Table): HostFunction =>
   ({ values }) => {
@@ -70,7 +70,10 @@ const replying =
     return [make(text)];
   };
 
-/** The first word is the error's code, if there is a second one. */
+/**
+ * Returns an error text with its code. The first word is the code if there is a second one, and else it is
+ * ERR.
+ */
 function withCode(given: string): string {
   const text = untilZero(given).replace(/^-/, '');
   const blank = text.indexOf(' ');
@@ -80,7 +83,7 @@ function withCode(given: string): string {
 const integerAt = (args: Arguments, at: number): number =>
   Math.trunc(args.machine.toNumber(args.get(at)) ?? 0);
 
-/** A function as errors name it. */
+/** Returns a function's name as errors print it. */
 const named = (server: ServerState, name: string): string => `${traitsOf(server).scriptTable}.${name}()`;
 
 const settings = ({ lua, server, running }: Host): Library => ({
@@ -128,7 +131,7 @@ const helpers = ({ lua, server }: Host): Library => ({
   },
 });
 
-/** The only user may do everything. */
+/** Makes `redis.acl_check_cmd`. The only user may run every command that exists. */
 const checkingCommand =
   (host: Host): HostFunction =>
   (args) => {
@@ -172,7 +175,7 @@ function constantsOf(server: ServerState): [string, Value][] {
   ];
 }
 
-/** J2. Of an error of Redis it gives the text. */
+/** J2. Redis's own `pcall`, which gives the text of an error of Redis instead of its table. */
 const pcall: HostFunction = ({ machine, values }) => {
   const outcome = protectedCall(machine, values[0], values.slice(1));
   const [isOk, error] = outcome;
@@ -189,7 +192,10 @@ const missingGlobal: HostFunction = (args) => {
   return args.fail(`Script attempted to access nonexistent global variable '${untilZero(name)}'`);
 };
 
-/** J8. `os.clock` goes on with the steps of the script, so that a loop which waits for it ends. */
+/**
+ * J8. Adds the globals of newer versions. `os.clock` goes on with the steps of the script, so that a loop
+ * which waits for it ends.
+ */
 function openNewer({ lua, server, now }: Host): void {
   const { hasRedis8Scripts, hasScriptClock } = traitsOf(server);
   const clock = (): Value[] => [(now - server.bootedAt + lua.meter.steps / stepsPerMicrosecond) / 1e6];

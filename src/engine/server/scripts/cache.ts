@@ -13,7 +13,7 @@ import { sha1 } from './sha1';
 import type { Script, ScriptFlag, Scripts } from './shapes';
 import { traitsOf } from '../../versions';
 
-/** Computes once for each script. No run can tell, and checkpoints share their scripts. */
+/** Caches a function's result for each script. No run can tell, and checkpoints share their scripts. */
 function perScript<T>(compute: (script: Script) => T): (script: Script) => T {
   const known = new WeakMap<Script, T>();
   return (script) => {
@@ -32,7 +32,7 @@ export const scriptsOf = (server: ServerState): Scripts =>
 export const findScript = ({ scripts }: ServerState, sha: string): Script | undefined =>
   scripts?.bySha.get(sha.toLowerCase());
 
-/** J1. The script with this text. It is kept if it compiles. */
+/** J1. Returns the script with this text, or the error. It is kept if it compiles. */
 export function loadScript(server: ServerState, text: string, by: 'eval' | 'load'): Script | Reply {
   const sha = sha1(text);
   const known = findScript(server, sha);
@@ -49,7 +49,7 @@ export function loadScript(server: ServerState, text: string, by: 'eval' | 'load
   return script;
 }
 
-/** J9. The least recently used script of EVAL makes room. */
+/** J9. Adds a script of EVAL to those that may be evicted. The least recently used one makes room. */
 function makeEvictable(server: ServerState, sha: string): void {
   const { bySha, evictable } = scriptsOf(server);
   const [oldest = sha] = evictable;
@@ -59,7 +59,7 @@ function makeEvictable(server: ServerState, sha: string): void {
   server.statistics.evictedScripts += 1;
 }
 
-/** J9. */
+/** J9. Marks a script as the most recently used. */
 export function markUsed({ scripts }: ServerState, { sha }: Script): void {
   if (scripts?.evictable.delete(sha)) scripts.evictable.add(sha);
 }
@@ -72,7 +72,7 @@ const knownFlags: readonly ScriptFlag[] = [
   'allow-cross-slot-keys',
 ];
 
-/** J5. Null if there is no shebang. */
+/** J5. Parses the flags in a script's shebang, or returns the error. Null if there is no shebang. */
 function readShebang(server: ServerState, text: string): ScriptFlag[] | Reply | null {
   if (!text.startsWith('#!')) return null;
   const line = /^[^\n\0]*(?=\n)/.exec(text)?.[0];

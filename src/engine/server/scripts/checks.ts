@@ -19,7 +19,10 @@ import { identityOf } from '../identity';
 const isStale = ({ master, parameters }: ServerState): boolean =>
   master !== null && master.state !== 'connected' && !parameters['replica-serve-stale-data'];
 
-/** J5. What a shebang says of writes, memory and stale data has been checked with the command. */
+/**
+ * J5. Returns why a script may not begin, or null. What a shebang says of writes, memory and stale data has
+ * been checked with the command.
+ */
 export function refuseScript(
   server: ServerState,
   { flags }: Script,
@@ -48,7 +51,7 @@ interface Asked<P extends ServerProcess> {
   readonly setting: Setting<P>;
 }
 
-/** J4, J8. `said` is what a client would be told. */
+/** J4, J8. Returns the error for an unknown command in a script. `said` is what a client would be told. */
 export function unknownInScript(server: ServerState, said: Reply): Reply {
   const { hasScriptEngines, scriptErrors } = traitsOf(server);
   const isSubcommand = said.type === 'error' && said.text.startsWith('ERR unknown subcommand');
@@ -91,7 +94,10 @@ function refuseFirstWrite<P extends ServerProcess>({
   return needsRoom && setting.wasOutOfMemory ? OUT_OF_MEMORY : null;
 }
 
-/** J4. A script cannot be redirected, since it may have written already. */
+/**
+ * J4. Returns an error if a script's command has keys that are not served here. A script cannot be
+ * redirected, since it may have written already.
+ */
 function refuseKeys<P extends ServerProcess>(asked: Asked<P>): Reply | null {
   const { call, found, running, setting } = asked;
   const { deployment } = setting;

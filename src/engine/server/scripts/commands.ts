@@ -19,7 +19,7 @@ type ServerCall = Call<ServerProcess>;
 const noScript = (server: ServerState): Reply => error(traitsOf(server).scriptErrors.noScript);
 const SHA_LENGTH = 40;
 
-/** J1. Monitors see the script before its commands. */
+/** J1. EVAL and its relatives. Monitors see the script before its commands. */
 function evaluate(call: ServerCall, name: string): Reply {
   const { argv, client, out } = call;
   const { server } = call.process;
@@ -55,7 +55,7 @@ function show({ argv: [, , sha = ''], process: { server } }: ServerCall): Reply 
 const exists = ({ argv, process }: ServerCall): Reply =>
   array(argv.slice(2).map((sha) => integer(findScript(process.server, sha) ? 1 : 0)));
 
-/** J1. The random numbers go on. Replicas keep their own scripts. */
+/** J1. SCRIPT FLUSH. The random numbers go on. Replicas keep their own scripts. */
 function flush({ argv: [, , how = 'sync', ...more], process: { server } }: ServerCall): Reply {
   if (more.length > 0 || !/^a?sync$/i.test(how))
     return error('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
@@ -68,7 +68,7 @@ function flush({ argv: [, , how = 'sync', ...more], process: { server } }: Serve
   return OK;
 }
 
-/** Only Valkey takes the name of an engine. */
+/** SCRIPT DEBUG, of which only NO is simulated. Only Valkey takes the name of an engine. */
 function debug({ argv: [, , mode = '', engine = 'lua'] }: ServerCall): Reply {
   if (engine.toLowerCase() !== 'lua')
     return refusal`ERR No scripting engine found with name '${engine}' to enable debug`;

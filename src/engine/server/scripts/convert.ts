@@ -29,7 +29,7 @@ export function record(lua: Lua, fields: Iterable<readonly [Value, Value]>): Tab
   return table;
 }
 
-/** J3. The reply has the types of the script's protocol. */
+/** J3. Converts a reply into a Lua value. The reply has the types of the script's protocol. */
 export function valueOf(lua: Lua, reply: Reply): Value {
   const inner = (item: Reply): Value => valueOf(lua, item);
   const tagged = (tag: string, value: Value): Table => record(lua, [[tag, value]]);
@@ -129,7 +129,7 @@ export class Answer {
     return text;
   }
 
-  /** It is read byte by byte. */
+  /** Returns a text field of a table, and counts the steps for reading it byte by byte. */
   private line(table: Table, field: string): string | undefined {
     const text = table.get(field);
     if (typeof text !== 'string') return undefined;

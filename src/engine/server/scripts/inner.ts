@@ -57,7 +57,7 @@ function withhold({ propagating }: ServerState, from: number, { toFile }: Runnin
     if (toFile && !change.only) propagating.push({ ...change, only: 'file' });
 }
 
-/** The script has not failed by this. */
+/** Counts a refused command of a script. The script itself has not failed by this. */
 function reject({ statistics }: ServerState, name: string | null, reply: Reply): Reply {
   countRefusal(statistics, name, reply);
   statistics.errorsBefore = statistics.errorReplies;

@@ -6,7 +6,7 @@ import { valueBytes } from '../keyspace/value';
 import type { Value } from '../keyspace/value';
 import type { ServerProcess, ServerState } from '../state';
 
-/** In steps, unless they say bytes. */
+/** What the server's work costs a script: in steps, unless the name says bytes. */
 export const costs = {
   command: 200,
   /** An element that a command goes through, or a key that it changes. */
@@ -21,10 +21,10 @@ export const costs = {
   report: 10_000,
 } as const;
 
-/** Tables within tables of an answer. Every reader of a reply descends on JavaScript's stack. */
+/** How deeply the tables of an answer may nest. Every reader of a reply descends on JavaScript's stack. */
 export const deepestReply = 200;
 
-/** In bytes. The rest of an error that ends a script is cut off. */
+/** The longest error that ends a script, in bytes. The rest is cut off. */
 export const longestError = 1024 * 1024;
 
 /** J7. How fast a real server runs Lua. */
@@ -60,17 +60,17 @@ export function stepsAhead(call: ServerCall, name: string, keys: () => readonly 
   return Math.floor(cost(values, call));
 }
 
-/** A pattern may be tried at each place of a text. */
+/** Counts the steps for matching a pattern, which may be tried at each place of a text. */
 export function countMatch({ script }: ServerCall, pattern: string, text: string): void {
   script?.meter.step(costs.item + Math.floor((pattern.length * text.length) / 16));
 }
 
-/** Reading a string byte by byte. */
+/** Counts the steps for reading a string byte by byte. */
 export function countBytes({ script }: ServerCall, bytes: number): void {
   script?.meter.step(Math.floor(Math.max(0, bytes) / 4));
 }
 
-/** A change within a string copies all of it. Call it before the change. */
+/** Counts the steps for a change within a string, which copies all of it. Call it before the change. */
 export function countCopy({ script }: ServerCall, { length }: string): void {
   script?.meter.step(Math.floor(length / 64));
 }

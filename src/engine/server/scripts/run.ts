@@ -27,7 +27,10 @@ interface Order {
   readonly args: readonly string[];
 }
 
-/** J2. Every run has a Lua of its own, so nothing but `lasting` can reach the next one. */
+/**
+ * J2. Runs a script and returns its reply. Every run has a Lua of its own, so nothing but `lasting` can reach
+ * the next one.
+ */
 export function runScript(call: ServerCall, { name, script, keys, args }: Order): Reply {
   const { client: caller, out } = call;
   const { server } = call.process;
@@ -74,7 +77,7 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
 
 const alone = (failure: Failure) => ({ reply: failure.reply, failures: [failure] });
 
-/** The script has ended, so no limit counts this work any more. */
+/** Cuts an error text to its limit. The script has ended, so no limit counts this work any more. */
 const shown = (text: string): string => untilZero(text.slice(0, longestError));
 
 /** J2. The error that has ended a script, with the script's name and the place. */

@@ -3,7 +3,10 @@ import type { Meter } from '../../lua';
 import type { Connected } from '../state';
 import type { Script } from './shapes';
 
-/** A script runs within one event, so this is never part of the state. */
+/**
+ * The state of the script that is running. A script runs within one event, so this is never part of the run's
+ * state.
+ */
 export interface Running {
   readonly script: Script;
   /** The client that has sent the script, and the one in whose name its commands run. */

@@ -8,7 +8,7 @@ function mix(round: number, b: number, c: number, d: number): number {
   return round < 60 ? ((b & c) | (b & d) | (c & d)) - 0x70e44324 : (b ^ c ^ d) - 0x359d3e2a;
 }
 
-/** `words` begins with the 16 words of a block. */
+/** Mixes one block into the hash. `words` begins with the block's 16 words. */
 function compress(hash: Int32Array, words: Int32Array): void {
   let [a = 0, b = 0, c = 0, d = 0, e = 0] = hash;
   for (let i = 0; i < 80; i++) {

@@ -13,7 +13,7 @@ export interface Script {
   readonly flags: readonly ScriptFlag[] | null;
 }
 
-/** Plain data. It lives in memory only: no file and no replica gets it. */
+/** A server's cache of scripts, as plain data. It lives in memory only: no file and no replica gets it. */
 export interface Scripts {
   readonly bySha: Map<string, Script>;
   /** J9. Those that may be evicted, the least recently used first. */

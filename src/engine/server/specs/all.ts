@@ -28,5 +28,5 @@ const tablesOf = perVersion((version) => {
 export const specsOf = (version: Version, mode: 'server' | 'sentinel' = 'server'): Specs =>
   tablesOf(version)[mode];
 
-/** Those of Redis 7.0.15. */
+/** The command specifications of Redis 7.0.15. */
 export const commandSpecs: Specs = specsOf(DEFAULT_VERSION);

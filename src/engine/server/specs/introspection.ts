@@ -90,7 +90,7 @@ function info(call: ServerCall): Reply {
   );
 }
 
-/** C73. Unknown names are skipped. */
+/** C73. COMMAND DOCS. Unknown names are skipped. */
 function docs(call: ServerCall): Reply {
   const { argv } = call;
   const asked = argv.length <= 2 ? all(call) : argv.slice(2).map((name) => findSpec(name, specsIn(call)));
@@ -98,7 +98,7 @@ function docs(call: ServerCall): Reply {
   return names.length === 0 ? map([]) : documents(names);
 }
 
-/** C72. Subcommands are listed by their full names. */
+/** C72. COMMAND LIST. Subcommands are listed by their full names. */
 function list(call: ServerCall): Reply {
   const [filterBy, by = '', wanted, further] = call.argv.slice(2);
   const every = all(call).flatMap((spec) => [spec, ...spec.subcommands]);

@@ -13,7 +13,7 @@ type Argv = readonly string[];
 
 const incomplete: readonly string[] = ['incomplete', 'variable_flags'];
 
-/** C71. Empty if the arguments do not fit. */
+/** C71. Returns the arguments of a command that are keys, or none if the arguments do not fit. */
 export function findKeys({ name, keySpecs }: CommandSpec, argv: Argv): readonly KeyArgument[] {
   const specs = keySpecs.filter(({ flags }) => !flags.includes('not_key'));
   const isExact = !specs.some(({ flags }) => flags.some((flag) => incomplete.includes(flag)));
@@ -21,7 +21,10 @@ export function findKeys({ name, keySpecs }: CommandSpec, argv: Argv): readonly 
   return found ?? findByHand(name, argv);
 }
 
-/** Null if one of the specifications does not fit. Then the others cannot be trusted either. */
+/**
+ * Finds keys by the key specifications. Returns null if one does not fit, since the others cannot be trusted
+ * then.
+ */
 function findBySpecs(specs: readonly KeySpec[], argv: Argv): KeyArgument[] | null {
   const keys: KeyArgument[] = [];
   for (const spec of specs) {
@@ -65,7 +68,7 @@ const MOVE = ['RW', 'access', 'delete'] as const;
 
 const at = (position: number, flags: readonly string[]): KeyArgument => ({ position, flags });
 
-/** C71. For commands whose options decide about keys or about what happens to them. */
+/** C71. Finds the keys of commands whose options decide about keys or about what happens to them. */
 function findByHand(name: string, argv: Argv): KeyArgument[] {
   const options = argv.map((argument) => argument.toUpperCase());
   switch (name) {

@@ -5,7 +5,7 @@ import { dataCommandSpecs } from './data';
 import { sentinelCommandSpecs } from './sentinel';
 import { serverCommandSpecs } from './server';
 
-/** In the server's words and order. */
+/** The flags of a command, in the server's words and order. */
 export type CommandFlag =
   | ('write' | 'readonly' | 'denyoom' | 'admin' | 'pubsub' | 'noscript' | 'blocking' | 'loading' | 'stale')
   | ('skip_monitor' | 'skip_slowlog' | 'asking' | 'fast' | 'no_auth' | 'no_mandatory_keys' | 'allow_busy')
@@ -109,7 +109,7 @@ const textsOf70: readonly string[] = [dataCommandSpecs, serverCommandSpecs];
 export const readSpec = readerOf(textsOf70);
 const readLaterSpec = readerOf([...textsOf70, sentinelCommandSpecs, ...Object.values(changedSpecs)]);
 
-/** The same for a command that only a sentinel or a newer version has. */
+/** Finds a command of any version, also one that only a sentinel or a newer version has. */
 export const readAnySpec = (fullName: string): CommandSpec | null =>
   readSpec(fullName) ?? readLaterSpec(fullName);
 
@@ -117,7 +117,7 @@ export const readAnySpec = (fullName: string): CommandSpec | null =>
 export const mayWrite = (spec: CommandSpec | null): boolean =>
   spec !== null && (spec.flags.includes('write') || spec.name === 'eval' || spec.name === 'evalsha');
 
-/** A later line takes the place of an earlier one with the same name. */
+/** Parses a text of command specifications. A later line replaces an earlier one with the same name. */
 export function parseSpecs(text: string): ReadonlyMap<string, CommandSpec> {
   const specs = new Map<string, CommandSpec>();
   const subcommands = new Map<string, CommandSpec>();
@@ -134,7 +134,7 @@ export function parseSpecs(text: string): ReadonlyMap<string, CommandSpec> {
   return specs;
 }
 
-/** `name arity flags keys tips…`. A dash, or a missing end, means none. */
+/** Parses one line, `name arity flags keys tips…`. A dash, or a missing end, means none. */
 function parseLine(line: string, group: readonly string[]): CommandSpec {
   const [name = '', arity, ...rest] = line.split(' ');
   const [flagList = [], specList = []] = rest.map((words) => (words === '-' ? [] : words.split(',')));
@@ -153,7 +153,7 @@ function parseLine(line: string, group: readonly string[]): CommandSpec {
   };
 }
 
-/** Most categories follow from the flags. The others are those of the group. */
+/** Returns a command's ACL categories. Most follow from the flags, and the others are those of the group. */
 function categoriesOf(group: readonly string[], flags: readonly CommandFlag[]): ReadonlySet<string> {
   const held = new Set<string>(group);
   if (flags.includes('module')) return held;
@@ -166,7 +166,10 @@ function categoriesOf(group: readonly string[], flags: readonly CommandFlag[]): 
   return held.add(has('fast') ? 'fast' : 'slow');
 }
 
-/** `RO.access@1..-1/2%2*0`: flags, the first key or a keyword and where to look for it, `#` or last key, step, limit, note. */
+/**
+ * Parses a key specification such as `RO.access@1..-1/2%2*0`: flags, the first key or a keyword and where to
+ * look for it, `#` or last key, step, limit, note.
+ */
 function parseKeySpec(text: string): KeySpec {
   const parts = keySpec.exec(text)?.groups;
   if (parts === undefined) throw new Error(`no key specification: ${text}`);

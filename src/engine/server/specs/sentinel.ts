@@ -32,5 +32,5 @@ export const sharedWithSentinel: readonly string[] =
     ' ',
   );
 
-/** Their subcommands that it lacks. */
+/** The subcommands of those commands that a sentinel lacks. */
 export const notInSentinel: readonly string[] = ['client|capa', 'client|import-source', 'client|no-touch'];

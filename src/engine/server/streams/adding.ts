@@ -25,7 +25,7 @@ const NO_STRATEGY = error('ERR syntax error, XTRIM must be called with a trimmin
 const LIMIT_EXACT = error('ERR syntax error, LIMIT cannot be used without the special ~ option');
 const ZERO = error('ERR The ID specified in XADD must be greater than 0-0');
 const TOO_SMALL = error('ERR The ID specified in XADD is equal or smaller than the target stream top item');
-/** 7.0 gives this wrong reason. */
+/** The error for an id without a sequence number left. 7.0 gives this wrong reason. */
 const NO_SEQUENCE_LEFT = error('ERR Elements are too large to be stored');
 const EXHAUSTED = error('ERR The stream has exhausted the last possible ID, unable to add more items');
 
@@ -90,7 +90,10 @@ function readOptions({ argv, process }: ServerCall, adds: boolean): Options | Re
   return options;
 }
 
-/** A master's command has been made exact, and may still have its LIMIT. */
+/**
+ * Returns the error for trimming options that do not fit together, or null. A master's command has been made
+ * exact, and may still have its LIMIT.
+ */
 function objectionTo(
   { client }: ServerCall,
   { keep, limit, isApproximate }: Options,
@@ -107,7 +110,10 @@ function trimmed(call: ServerCall, stream: Stream, { keep, isApproximate, limit 
   return trim(stream, { keep, isApproximate, limit: isApproximate ? (limit ?? usual) : 0 });
 }
 
-/** K66. A replica may have other nodes, so it is told exactly what is left. */
+/**
+ * K66. Returns a command with exact trimming, for the replicas. A replica may have other nodes, so it is told
+ * exactly what is left.
+ */
 function exactForm(
   argv: readonly string[],
   left: Stream,

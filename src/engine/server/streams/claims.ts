@@ -52,7 +52,7 @@ function take(
   open.call.process.server.dirty += 1;
 }
 
-/** The entry has been deleted meanwhile. */
+/** Drops a pending entry that has been deleted from the stream meanwhile. */
 function drop(open: OpenGroup, held: Pending): void {
   tellClaim(open, held);
   open.group = withoutPending(open.group, held.key);

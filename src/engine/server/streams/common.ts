@@ -23,13 +23,13 @@ export const badSubcommand = ({ argv: [name = '', subcommand] }: ServerCall): Re
 export const nowOf = ({ process, out }: ServerCall): number =>
   Math.floor(unixTimeMs(process.server, out.now));
 
-/** A number that is kept, and sent on to replicas: it is cut to what a double holds exactly. */
+/** Parses a number that is kept, and sent on to replicas. It is cut to what a double holds exactly. */
 export function readCounter(text: string): number | Reply {
   const value = readLong(text);
   return typeof value === 'number' ? Math.min(value, Number.MAX_SAFE_INTEGER) : value;
 }
 
-/** Null if one of them is no id. */
+/** Parses several ids. Returns null if one of them is no id. */
 export function parseIds(texts: readonly string[]): StreamId[] | null {
   const ids = texts.map((text) => parseId(text)).filter((id) => id !== null);
   return ids.length === texts.length ? ids : null;
@@ -39,7 +39,7 @@ export function parseIds(texts: readonly string[]): StreamId[] | null {
 export const parseBound = (text: string, missingSeq = 0n): StreamId | null =>
   text === '-' ? MIN_ID : text === '+' ? MAX_ID : parseId(text, missingSeq);
 
-/** One end of a range. `(` leaves the id itself out. */
+/** Parses one end of a range. `(` leaves the id itself out. */
 export function readEnd(text: string, end: 'start' | 'end'): StreamId | Reply {
   const missingSeq = end === 'start' ? 0n : MAX_PART;
   if (!text.startsWith('(')) return parseBound(text, missingSeq) ?? INVALID_ID;

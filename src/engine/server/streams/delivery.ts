@@ -19,7 +19,7 @@ export interface OpenGroup {
   group: ConsumerGroup;
 }
 
-/** The group of `COMMAND key group …`. */
+/** Looks up the group of `COMMAND key group …`, or returns the error. */
 export function openGroup(call: ServerCall): OpenGroup | Reply {
   const [, key = '', name = ''] = call.argv;
   const stream = readTyped(call, key, 'stream');
@@ -34,7 +34,7 @@ export function closeGroup({ call, key, stream, group }: OpenGroup): void {
   if (group !== findKeyed(stream.groups, group.key)) storeUnnoticed(call, key, withGroup(stream, group));
 }
 
-/** The consumer is seen now, and active if it gets an entry. Returns whether it is new. */
+/** Marks a consumer as seen now, and as active if it gets an entry. Returns whether it is new. */
 export function meetConsumer(open: OpenGroup, name: string, isActive: boolean): boolean {
   const { call, key, group } = open;
   open.group = withConsumerSeen(group, name, nowOf(call), isActive ? nowOf(call) : undefined);
@@ -47,7 +47,10 @@ export function meetConsumer(open: OpenGroup, name: string, isActive: boolean): 
 export const tell = ({ call }: OpenGroup, argv: readonly string[]): void =>
   propagate(call.process.server, argv, call.client.db);
 
-/** K66. If the entry is deleted, the replica drops it from the pending ones. */
+/**
+ * K66. Propagates a pending entry as XCLAIM. If the entry is deleted, the replica drops it from the pending
+ * ones.
+ */
 export function tellClaim(open: OpenGroup, { key: id, consumer, deliveredAt, deliveries }: Pending): void {
   const { key, group } = open;
   const delivery = ['TIME', String(deliveredAt), 'RETRYCOUNT', String(deliveries)];

@@ -53,7 +53,7 @@ function readOptions(
   return { creates, entriesRead };
 }
 
-/** K69. */
+/** K69. Limits ENTRIESREAD to the number of entries ever added, in the versions that do so. */
 const within = ({ process }: ServerCall, { entriesAdded }: Stream, read: number | null): number | null =>
   read !== null && traitsOf(process.server).lagSeesTrimming ? Math.min(read, entriesAdded) : read;
 

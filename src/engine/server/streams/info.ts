@@ -33,7 +33,7 @@ const progressOf = (stream: Stream, group: ConsumerGroup, { process }: ServerCal
   lag: lagOf(stream, group, traitsOf(process.server)),
 });
 
-/** K69. XADD IDMP is left out, so its counters stay 0. */
+/** K69. Returns the fields of XINFO STREAM about XADD IDMP. That is left out, so its counters stay 0. */
 const idempotenceOf = ({ parameters: { kept } }: ServerState): Fields => ({
   'idmp-duration': Number(kept['stream-idmp-duration'] ?? 100),
   'idmp-maxsize': Number(kept['stream-idmp-maxsize'] ?? 100),

@@ -33,7 +33,7 @@ interface Asked extends IdRange {
   readonly consumer: string | undefined;
 }
 
-/** `[IDLE ms] start end count [consumer]`. */
+/** Parses the arguments of XPENDING: `[IDLE ms] start end count [consumer]`. */
 function readAsked(words: readonly string[]): Asked | Reply {
   if (words.length < 3 || words.length > 6) return SYNTAX_ERROR;
   const hasIdle = words[0]?.toUpperCase() === 'IDLE';

@@ -119,7 +119,7 @@ function entriesAfter(stream: Stream, id: StreamId, most: number): StreamEntry[]
   return from === null ? [] : entriesBetween(stream, { from, to: MAX_ID }, most);
 }
 
-/** K64. What this consumer was given and has not acknowledged. */
+/** K64. Delivers again what this consumer was given and has not acknowledged. */
 function deliverAgain(open: OpenGroup, { consumer, most }: Reading, after: StreamId): Reply[] {
   const pending = findKeyed(open.group.consumers, consumer)?.pending ?? EMPTY;
   const from = indexOfKey(pending, idAfter(after) ?? MAX_ID);
@@ -189,7 +189,10 @@ type Found = readonly [key: Reply, entries: Reply];
 const foundReply = ({ client }: ServerCall, found: readonly Found[]): Reply =>
   client.protocol === 3 ? map(found) : array(found.map((pair) => array(pair)));
 
-/** K62. On 7.0: the client has waited, and this key has changed. */
+/**
+ * K62. Answers a waiting client on 7.0 when this key has changed. Returns null if there is nothing for it
+ * yet.
+ */
 function readReady(call: ServerCall, reading: Reading, key: string): Reply | null {
   const stream = writeTyped(call, key, 'stream');
   if (stream === null || stream === 'wrongtype') return reading.group === null ? null : KEY_GONE;

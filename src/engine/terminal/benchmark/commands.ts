@@ -22,7 +22,7 @@ function withNumbers(
   return argv.map((word) => word.replaceAll(hasMorePlaceholders ? ANY_RANDOM : RANDOM, numberFor));
 }
 
-/** With --cluster, all commands of a pipeline get the same hash tag. */
+/** Returns the commands of one pipeline. With --cluster, all get the same hash tag. */
 export function pipelineOf(options: BenchmarkOptions, argv: Command, target: Target, out: Outbox): Command[] {
   const random = (below: number): number => out.random('benchmark', below);
   const tag = options.isCluster ? (options.slotTags[nextSlot(options, target, random)] ?? TAG) : TAG;

@@ -5,7 +5,9 @@ import type { Typed } from '../sh/job';
 import { TAG } from './options';
 import type { BenchmarkOptions } from './options';
 
-/** `error` is the server's reply. */
+/**
+ * Returns a hint for a server's error that has ended the benchmark, or null. `error` is the server's reply.
+ */
 export function hintOnServerError(options: BenchmarkOptions, line: Typed, error: string): string | null {
   const port = /^MOVED \d+ \S*:(\d+)$/.exec(error)?.[1];
   const hasTag = options.tests.some(({ argv }) => argv.some((word) => word.includes(TAG)));

@@ -19,7 +19,7 @@ export interface BenchmarkOptions {
   readonly to: Address;
   readonly password: string | null;
   readonly tests: readonly Test[];
-  /** Of each test. */
+  /** The number of requests in each test. */
   readonly requests: number;
   readonly clients: number;
   readonly pipeline: number;
@@ -45,7 +45,7 @@ interface CommandLine extends Typed {
 export const RANDOM = '__rand_int__';
 /** Matches RANDOM, and Valkey's placeholders that repeat one number within a command. */
 export const ANY_RANDOM = /__rand_(?:int|1st|2nd|3rd|[4-9]th)__/g;
-/** With --cluster, a hash tag of the connection's master replaces this. */
+/** The placeholder that --cluster replaces with a hash tag of the connection's master. */
 export const TAG = '{tag}';
 const DATA = '__data__';
 export const DEFAULT_REQUESTS = 10_000;
@@ -152,7 +152,9 @@ export function readBenchmarkOptions(line: CommandLine): BenchmarkOptions {
   return options;
 }
 
-/** A command on the line is limited, because one event builds a whole pipeline of them. */
+/**
+ * The most random placeholders in a command on the line. One event builds a whole pipeline of such commands.
+ */
 const MAX_RANDOM_PARTS = 10;
 const MAX_WORDS = 10;
 

@@ -3,14 +3,14 @@
 import { clusterReport } from './cluster';
 import type { Benchmark } from './state';
 
-/** Three digits are kept, so that a checkpoint stays small. */
+/** Counts one request's latency. Three digits are kept, so that a checkpoint stays small. */
 export function record(benchmark: Benchmark, latencyUs: number): void {
   const bucket = Number(latencyUs.toPrecision(3));
   benchmark.finished += 1;
   benchmark.latencies.set(bucket, (benchmark.latencies.get(bucket) ?? 0) + 1);
 }
 
-/** So many requests took at most so long. */
+/** A point of the latency distribution: so many requests took at most so long. */
 interface Step {
   readonly us: number;
   readonly count: number;
@@ -29,7 +29,7 @@ const row = (percent: number, { us, count }: Step): string =>
 const percentile = (steps: readonly Step[], percent: number): Step =>
   steps.find(({ count }) => count * 100 >= percent * (steps.at(-1)?.count ?? 0)) ?? { us: 0, count: 0 };
 
-/** Each row halves the distance to 100 %. */
+/** Returns the rows of the latency by percentile. Each halves the distance to 100 %. */
 function byPercentile(steps: readonly Step[]): string[] {
   const rows: string[] = [];
   const slowest = percentile(steps, 100);
@@ -40,7 +40,7 @@ function byPercentile(steps: readonly Step[]): string[] {
   }
 }
 
-/** In steps of 0.1 ms, and of 1 ms beyond 2 ms. */
+/** Returns the rows of the cumulative distribution: in steps of 0.1 ms, and of 1 ms beyond 2 ms. */
 function byLatency(steps: readonly Step[], total: number): string[] {
   const boundOf = (us: number): number =>
     us <= 2000 ? Math.ceil(us / 100) * 100 : Math.ceil(us / 1000) * 1000;

@@ -28,7 +28,7 @@ import { record, reportOf } from './report';
 import type { Benchmark, BenchmarkClient, Target } from './state';
 
 const SETTINGS = ['save', 'appendonly'] as const;
-/** The stage shows the load, but not each request. */
+/** The `aside` of a request that is not drawn. The stage shows the load, but not each request. */
 const UNSEEN = { exchange: 0, cause: NO_NOTE } as const;
 
 /** The exit status, or null while it goes on. */
@@ -147,7 +147,10 @@ function sendPipeline(
   for (const argv of commands) context.out.send(connection, createRequest(argv, UNSEEN));
 }
 
-/** The last pipeline is full too, so a test may send more than -n. */
+/**
+ * Returns a client's next pipeline, or none when the test is over. The last one is full too, so a test may
+ * send more than -n.
+ */
 function nextCommands(
   { terminal, out }: Context,
   benchmark: Benchmark,
@@ -234,7 +237,7 @@ function onSetting(context: Context, benchmark: Benchmark, client: BenchmarkClie
   return startTest(context, benchmark, 0);
 }
 
-/** Each test has new connections, which go to the targets in turn. */
+/** Starts a test with new connections, which go to the targets in turn. */
 function startTest({ out }: Context, benchmark: Benchmark, test: number): Status {
   disconnect(benchmark, out);
   benchmark.latencies.clear();

@@ -12,7 +12,7 @@ import type { Call } from './call';
 import { isProgramName } from './names';
 import { sh } from './scripts';
 
-/** T17. */
+/** T17. Runs `break` or `continue`, for one loop or several. */
 export function breakOrContinue(call: Call): number {
   const frames = framesOfShell(call.job);
   const loops = frames.filter(({ node }) => node.type === 'for' || node.type === 'while');
@@ -38,7 +38,7 @@ export function shift(call: Call): number {
   return 0;
 }
 
-/** Takes one line. The last name gets the rest of it. */
+/** Runs `read`, which puts one line into variables. The last name gets the rest of it. */
 export function read(call: Call): number {
   const { job, name, streams } = call;
   if (streams.input === null)
@@ -71,12 +71,15 @@ export function expr(call: Call): number {
   return Number(value === '0');
 }
 
-/** The next stage of a pipe begins only when this one has ended. */
+/** How many lines `yes` writes into a pipe. The next stage begins only when this one has ended. */
 const LINES_INTO_PIPE = 10_000;
 const LINES_AT_ONCE = 50;
 export const ENDED_BY_SIGPIPE = 141;
 
-/** T18. */
+/**
+ * T18. Runs `yes`, which repeats a line: a fixed number of times into a pipe, and else until it is
+ * interrupted.
+ */
 export function yes(call: Call): number {
   const { operands } = readOptions(call, '');
   const line = `${operands.length > 0 ? operands.join(' ') : 'y'}\n`;

@@ -12,7 +12,7 @@ export interface Call extends Context {
   readonly streams: Streams;
 }
 
-/** Returns its exit status, or what the job waits for now. */
+/** A program of the shell. It returns its exit status, or what the job waits for now. */
 export type Program = (call: Call) => number | Wait;
 
 export function print(call: Call, text: string): 0 {
@@ -73,7 +73,10 @@ export interface Options {
   readonly operands: readonly string[];
 }
 
-/** `known` lists the letters, with a colon after each that takes a value. Options may follow operands. */
+/**
+ * Parses options as getopt does. `known` lists the letters, with a colon after each that takes a value.
+ * Options may follow operands.
+ */
 export function readOptions(
   { name, args }: Pick<Call, 'name' | 'args'>,
   known: string,
@@ -101,7 +104,7 @@ export function readOptions(
   return { given, operands };
 }
 
-/** For a program that runs another: the options after the first operand are not its own. */
+/** Parses the options of a program that runs another: those after the first operand are not its own. */
 export const readLeadingOptions = (call: Call, known: string): Options => readOptions(call, known, true);
 
 function refuseOption(name: string, option: string, known: string): never {

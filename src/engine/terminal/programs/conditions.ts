@@ -12,7 +12,7 @@ interface Reader {
   at: number;
 }
 
-/** The words are no condition. */
+/** The error for words that are no condition. */
 class Malformed extends Error {}
 
 function fail(message: string): never {
@@ -38,7 +38,7 @@ const comparisons: ReadonlyMap<string, (a: string, b: string) => boolean> = new 
 
 const UNARY = /^-[a-hknoprstuvwxzGLNORS]$/;
 
-/** T17. Its status is 2 if the words are no condition. */
+/** T17. Runs `test` or `[`. Its status is 2 if the words are no condition. */
 export function test(call: Call): number {
   const { name, args } = call;
   try {
@@ -50,7 +50,10 @@ export function test(call: Call): number {
   }
 }
 
-/** Up to four words are read by their number, so that an operand may look like an operator. */
+/**
+ * Evaluates the words of a condition. Up to four are read by their number, so that an operand may look like
+ * an operator.
+ */
 function decide(call: Call, words: readonly string[]): boolean {
   const [a = '', b = '', c = ''] = words;
   const { length } = words;

@@ -8,7 +8,7 @@ function rounded(dividend: bigint, divisor: bigint): bigint {
   return quotient + (excess === 0n ? quotient % 2n : BigInt(excess > 0n));
 }
 
-/** The fraction is not negative. */
+/** Prints a fraction, which must not be negative, with so many decimal places. */
 export function decimalOf([dividend, divisor]: readonly [bigint, bigint], places: number): string {
   const scale = BigInt(divisor.toString(2).length + MANTISSA_BITS);
   const surplus = BigInt(Math.max(0, ((dividend << scale) / divisor).toString(2).length - MANTISSA_BITS));

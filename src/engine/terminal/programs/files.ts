@@ -10,7 +10,7 @@ import type { Call } from './call';
 /** Steps for a search through all files. */
 const SEARCH = 10;
 
-/** Its last part is . or .. */
+/** Whether a path ends in . or .. */
 const endsInDots = (path: string): boolean => /(?:^|\/)\.\.?\/?$/.test(path);
 
 export function cd(call: Call): number {
@@ -65,7 +65,7 @@ export function ls(call: Call): number {
   return status;
 }
 
-/** The lab's files have no times. */
+/** Returns a file's line in `ls -l`. The lab's files have no times. */
 function longForm(files: fs.Files, path: string, name: string): string {
   const read = fs.readFile(files, path);
   const [mode, size] = 'text' in read ? ['-rw-r--r--', read.text.length] : ['drwxr-xr-x', 4096];

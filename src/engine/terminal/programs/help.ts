@@ -27,7 +27,7 @@ Waiting    until redis-cli ping; do sleep 1; done   while  break  continue
 Conditions if [ $X -lt 3 ]; then a; else b; fi   ! a   test  case
 `;
 
-/** With the names of the world's own programs. */
+/** Replaces the names of Redis's programs in a text with those of the world's version. */
 const spelled = (text: string, { terminal }: Call): string =>
   text.replaceAll(/redis(?=-(?:cli|server|sentinel|benchmark))/g, traitsOf(terminal).programPrefix);
 
@@ -90,7 +90,10 @@ const adviceOnEffects: readonly (readonly [line: RegExp, instead: string])[] = [
   [/^(?:ufw|firewall-cmd) /, 'The lab has no firewall. Drag a line across the picture to cut the network.'],
 ];
 
-/** T12. A step that the lab does not need succeeds, so that its line goes on. */
+/**
+ * T12. Skips a tutorial's step that the lab does not need, or refuses the command. A skipped step succeeds,
+ * so that its line goes on.
+ */
 export function skipOrRefuse(call: Call): number {
   const why = needless.find(([names]) => names.test(call.name))?.[1];
   if (why === undefined || !systemOf(call.out)) notFound(call);

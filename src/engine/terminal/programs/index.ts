@@ -30,7 +30,7 @@ import { cat, echo, seq, wc } from './text';
 import { tr } from './tr';
 import { xargs } from './xargs';
 
-/** Only scripts read the environment. */
+/** Runs `export`. Only scripts read the environment. */
 function exportVariables(call: Call): number {
   for (const word of call.args.length > 0 ? call.args : ['']) {
     const [, name, value] = /^([A-Za-z_]\w*)(?:=([^]*))?$/.exec(word) ?? [];
@@ -127,7 +127,10 @@ const programNamed = ({ job }: Context, name: string): Program =>
   (isBefore(7, job) ? programOfRules6(name) : undefined) ??
   (isProgramName(name, job) ? programs[name] : skipOrRefuse);
 
-/** A program is found under any path, as in ../redis-server or src/redis-cli, unless a file is there. */
+/**
+ * Runs a command's program. That is found under any path, as in ../redis-server or src/redis-cli, unless a
+ * file is there.
+ */
 export function execute(context: Context, words: readonly string[], streams: Streams): void {
   const first = words.findIndex((word) => !isPrefix(word));
   const [path = '-', ...args] = first === -1 ? [] : words.slice(first);

@@ -3,7 +3,7 @@ import { baseName } from '../../machine/files';
 import { isBefore } from '../sh/job';
 import type { Typed } from '../sh/job';
 
-/** In pasted text, these are more likely output or redis-cli's words than commands. */
+/** The programs that in pasted text are more likely output or redis-cli's words than commands. */
 const ofScripts = [
   'exit',
   'set',
@@ -89,7 +89,10 @@ export function programCompletions(line: string): string[] {
   return found.toSorted().map((name) => line + name.slice(begun.length));
 }
 
-/** The lab has one user, and its servers outlive their window, so these change nothing. */
+/**
+ * Whether a word is `sudo` or `nohup`. They change nothing: the lab has one user, and its servers outlive
+ * their window.
+ */
 export const isPrefix = (word: string): boolean => word === 'sudo' || word === 'nohup';
 
 export const isProgram = (word: string, line: Typed = {}): boolean =>

@@ -25,7 +25,7 @@ interface Conversion {
   readonly precision: number | null;
 }
 
-/** Zeros that pad a number stand between the two. */
+/** A converted value, as its sign and the rest. Zeros that pad a number go between the two. */
 type Converted = readonly [sign: string, body: string];
 
 export function printf(call: Call): number {

@@ -67,7 +67,7 @@ export function server(call: Call): number | Wait {
   return launched.type === 'exited' ? launched.status : { for: 'server', program: name, pid: launched.pid };
 }
 
-/** The timer of `sleep`, or of a start that waits (L7). */
+/** Resumes a job when its timer fires: that of `sleep`, or of a start that waits (L7). */
 export function wake(context: Context): void {
   const { job } = context;
   if (job.waits?.for === 'sleep') {
@@ -86,7 +86,10 @@ const clock = (seconds: number): string =>
     .map((n) => String(n).padStart(2, '0'))
     .join(':');
 
-/** Only servers and sentinels are listed. The lab does not measure their processor time and memory. */
+/**
+ * Runs `ps`, which lists only servers and sentinels. The lab does not measure their processor time and
+ * memory.
+ */
 export function ps(call: Call): number {
   const all = systemFor(call, 'ps').processes();
   const form = call.args.join('').replaceAll(/[-w]/g, '').split('').toSorted().join('');
@@ -126,7 +129,10 @@ export function ps(call: Call): number {
   );
 }
 
-/** -9, -KILL, -SIGKILL or -s KILL before the other arguments. 0 only asks whether the process is there. */
+/**
+ * Parses the signal before the other arguments: -9, -KILL, -SIGKILL or -s KILL. 0 only asks whether the
+ * process is there.
+ */
 function readSignal({ name, args }: Call): { readonly signal: Signal | 0; readonly args: readonly string[] } {
   const [first = '', second = ''] = args;
   const isLong = first === '-s' || first === '--signal';

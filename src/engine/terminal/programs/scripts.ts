@@ -27,7 +27,7 @@ function inner({ job }: Call, name: string, args: readonly string[], file = name
   return { immutable: true, name, file, args, depth };
 }
 
-/** Null if it cannot be read. That has been said then. */
+/** Returns the text of a script's file, or null after printing why it cannot be read. */
 function textIn(call: Call, name: string): string | null {
   const read = readFile(filesFor(call, call.name), pathOf(call, name));
   if ('text' in read) return read.text;
@@ -35,7 +35,7 @@ function textIn(call: Call, name: string): string | null {
   return null;
 }
 
-/** A new shell has only the variables that were exported. */
+/** Runs a script in a new shell, which has only the variables that were exported. */
 function startShell(call: Call, text: string, script: Script, exitsAtError: boolean): 0 {
   enterSubshell(call, parsed(call, text), call.streams, script);
   const scope = Object.assign(scopeOf(call), NO_OPTIONS, { exitsAtError });
@@ -54,7 +54,7 @@ export function sh(call: Call): number {
   return text === null ? 127 : start(text, operands);
 }
 
-/** The command's name is the path of a file. */
+/** Runs a script whose path is the command's name. */
 export function runFile(call: Call): number {
   const text = textIn(call, call.name) ?? '';
   const firstLine = /^#!.*/.exec(text)?.[0] ?? '#!/bin/sh';
@@ -89,7 +89,9 @@ const OPTIONS = [
   [/pipefail/, 'failsPipes'],
 ] as const;
 
-/** The window's own shell never ends, so it has no options. */
+/**
+ * Runs `set` with -e, -u or -o pipefail in a script. The window's own shell never ends, so it has no options.
+ */
 export function set(call: Call): number {
   const text = call.args.join(' ');
   if (!/^[-+]/.test(text)) notFound(call);

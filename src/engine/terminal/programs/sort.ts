@@ -11,7 +11,7 @@ interface Key {
   readonly flags: string;
 }
 
-/** Compared by `rank`, which is the unit of -h, and then by `value`. */
+/** A sort key, compared by `rank`, which is the unit of -h, and then by `value`. */
 interface Sortable {
   readonly rank: number;
   readonly value: string | number | bigint;

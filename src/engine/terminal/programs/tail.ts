@@ -13,7 +13,7 @@ import type { Call } from './call';
 export const TAIL = 'shell tail';
 const LOOK_EVERY_US = 100_000 as Duration;
 
-/** `units` are the options that say how much to print. */
+/** Runs `head` or `tail`. `units` are the options that say how much to print. */
 export function headOrTail(call: Call, units = 'n:c:'): number | Wait {
   const isHead = call.name === 'head';
   const args = call.args.map((word, i) => (i === 0 ? word.replace(/^-(\d+)([fF]?)$/, '-$2n$1') : word));
@@ -49,7 +49,7 @@ export function headOrTail(call: Call, units = 'n:c:'): number | Wait {
   return { for: 'tail', files, shown: [...lengths.keys()].at(-1) ?? '' };
 }
 
-/** 512, 1K or 1KiB; 1kB is 1000. */
+/** Parses a size: 512, 1K or 1KiB; 1kB is 1000. */
 function sizeOf(call: Call, text: string): number {
   const [, digits = text, unit = ' ', suffix] = /^(\d+)([kKmMG])(i?B)?$/.exec(text) ?? [];
   const base = suffix === 'B' ? 1000 : 1024;
@@ -58,7 +58,7 @@ function sizeOf(call: Call, text: string): number {
   );
 }
 
-/** T18. A real `yes` would have gone on. */
+/** T18. Whether the input comes from a `yes` that was cut short, where a real one would have gone on. */
 const followsYes = ({ job }: Call): boolean =>
   job.frames.some(({ node, statuses }) => node.type === 'pipe' && statuses.includes(ENDED_BY_SIGPIPE));
 

@@ -6,7 +6,7 @@ import { Refused, refuse } from '../sh/limits';
 import { Incomplete, take, unexpected, unsupported } from '../sh/scan';
 import type { Scanner } from '../sh/scan';
 
-/** What the parser lends. */
+/** The functions of the parser with which a refused construct is skipped. */
 export interface Skipper {
   /** Reads commands up to and including one of these keywords, and returns it. */
   past(...ends: string[]): string;

@@ -45,6 +45,6 @@ const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ],
 ]);
 
-/** Undefined if today's program does the same. */
+/** Returns a program as rules 4 had it, or undefined if today's does the same. */
 export const programOfRules4 = (name: string): Program | undefined =>
   CONTAINERS.test(name) ? container : programs.get(name);

@@ -22,5 +22,5 @@ const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['help', (call) => print(call, helpOfRules6(call))],
 ]);
 
-/** Undefined if today's shell does the same. */
+/** Returns a program as rules 5 and 6 had it, or undefined if today's shell does the same. */
 export const programOfRules6 = (name: string): Program | undefined => programs.get(name);

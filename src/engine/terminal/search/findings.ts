@@ -19,7 +19,7 @@ export const keyTypes: ReadonlyMap<string, { readonly command: string; readonly 
 
 const HOTTEST = 16;
 
-/** With --hotkeys, the size is the key's counter, and its type is not asked. */
+/** A key with its type and size. With --hotkeys, the size is the key's counter, and its type is not asked. */
 export interface Sample {
   readonly key: string;
   readonly type: string;

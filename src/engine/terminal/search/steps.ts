@@ -52,7 +52,7 @@ const failed = (error: string): Progress => ({ errors: [error], next: 'failed' }
 const errorIn = (replies: readonly Reply[]): string | undefined =>
   replies.find((reply) => reply.type === 'error')?.text;
 
-/** Null until the whole pipeline is answered. */
+/** Takes one reply of a search. Returns what to do next, or null until the whole pipeline is answered. */
 export function onSearchReply(search: Search, reply: Reply): Progress | null {
   if (search.replies.push(reply) < search.commands.length) return null;
   const handle = { count: onCount, scan: onKeys, types: onTypes, sizes: onSizes }[search.step];
@@ -87,7 +87,9 @@ function onKeys(search: Search, replies: readonly Reply[]): Progress {
   return ask(search, isHot ? 'sizes' : 'types', commands);
 }
 
-/** A key that has vanished since the SCAN is left out. */
+/**
+ * Takes the types of the keys, and asks for their sizes. A key that has vanished since the SCAN is left out.
+ */
 function onTypes(search: Search, replies: readonly Reply[]): Progress {
   const error = errorIn(replies);
   if (error !== undefined) return failed(`TYPE returned an error: ${error}`);

@@ -15,7 +15,7 @@ interface Reader {
 
 type Operation = (a: bigint, b: bigint) => bigint | boolean;
 
-/** The last ones bind most tightly. */
+/** The binary operators by precedence. The last ones bind most tightly. */
 const levels: readonly ReadonlyMap<string, Operation>[] = (
   [
     { '||': (a, b) => a !== 0n || b !== 0n },
@@ -113,7 +113,7 @@ function factor(reader: Reader, depth: number): bigint {
   return accept(reader, ')') ? value : wrong();
 }
 
-/** A leading 0 means octal, as in bash. */
+/** Parses an integer. A leading 0 means octal, as in bash. */
 function numberOf(text: string): bigint {
   const [, sign, digits] = /^(-?)(0[0-7]{0,30}|[1-9]\d{0,30}|0x[\da-f]{1,16})$/i.exec(text) ?? [];
   if (digits === undefined) return wrong();

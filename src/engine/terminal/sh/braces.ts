@@ -45,7 +45,10 @@ interface Group {
   readonly range: string[] | null;
 }
 
-/** Null if the brace is not closed, or holds neither a comma nor a range. */
+/**
+ * Reads the group that begins at a brace. Returns null if it is not closed, or holds neither a comma nor a
+ * range.
+ */
 function groupAt(tokens: readonly Token[], open: number): Group | null {
   const choices: Token[][] = [[]];
   for (let at = open + 1, depth = 0; at < tokens.length; at++) {

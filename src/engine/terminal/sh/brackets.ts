@@ -14,7 +14,7 @@ const quoted = (word: Word): Word => word.map((part) => ({ ...part, quoted: true
 
 export const isNotZero = (parts: Word): Node => test(computed(parts), [literal('!=')], [literal('0')]);
 
-/** After `for ((`. The first round is decided by `first`, and each later one by `condition`. */
+/** Parses the rest of `for ((`. The first round is decided by `first`, and each later one by `condition`. */
 export function readCounter(scanner: Scanner): { readonly first: Node; readonly condition: Node } {
   const pieces: Part[][] = [[]];
   for (const part of readArithmetic(scanner))
@@ -32,7 +32,9 @@ export function readCounter(scanner: Scanner): { readonly first: Node; readonly 
   return { first: after(start), condition: after(step) };
 }
 
-/** After `[[`. It ends in `|| false`, so that `set -e` sees the whole and not its parts. */
+/**
+ * Parses the rest of `[[`. The result ends in `|| false`, so that `set -e` sees the whole and not its terms.
+ */
 export function readCondition(scanner: Scanner): Node {
   const node = readJoined(scanner, 'failure');
   if (!sign(scanner, /\]\]/y)) unexpected(scanner);
@@ -53,7 +55,7 @@ function operand(scanner: Scanner): Word {
   return word.length > 0 ? word : unexpected(scanner);
 }
 
-/** && binds more tightly than || here. */
+/** Parses terms that are joined by || or &&. Here && binds more tightly. */
 function readJoined(scanner: Scanner, after: 'success' | 'failure'): Node {
   const read = (): Node => (after === 'failure' ? readJoined(scanner, 'success') : readTerm(scanner));
   const items: Item[] = [{ after: 'any', node: read() }];

@@ -47,13 +47,13 @@ export function assign(context: Context, name: string, value: string): void {
   variables.set(name, value);
 }
 
-/** The program that the job waits for has ended. */
+/** Resumes a job with the status of the program that it has waited for. */
 export function resume(context: Context, status: number): void {
   context.job.waits = null;
   scopeOf(context).status = status;
 }
 
-/** The rest of the job's line is not run. */
+/** Ends a job with a status, without running the rest of its line. */
 export function abandon(context: Context, status: number): void {
   const { job } = context;
   job.frames = [];
@@ -74,7 +74,7 @@ export function guarded(context: Context, work: () => void): boolean {
   }
 }
 
-/** `what` needs the machine. */
+/** Returns the lab's system calls. Outside the lab, it refuses the command `what`. */
 export const systemFor = ({ out }: Context, what: string): System =>
   systemOf(out) ?? refuse(`${what}: only the lab has files and processes. Open the scenario "lab".`, 127);
 

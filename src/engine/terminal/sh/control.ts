@@ -8,11 +8,14 @@ import type { Frame } from './job';
 import { STEPS_PER_COMMAND, spend } from './limits';
 import type { Compound, Node } from './syntax';
 
-/** T18. Commands take no time, so a loop without `sleep` would leave none for the servers, or for Ctrl-C. */
+/**
+ * T18. How many rounds a loop runs without a pause. Commands take no time, so a loop without `sleep` would
+ * leave none for the servers, or for Ctrl-C.
+ */
 const ROUNDS_AT_ONCE = 500;
 const PAUSE_S = 0.1;
 
-/** T17. */
+/** T17. Takes a compound command, such as `if`, `for` or `while`, one step on. */
 export function goOn(context: Context, frame: Frame, command: Compound, values: readonly string[]): void {
   const at = frame.at++;
   const { status } = scopeOf(context);

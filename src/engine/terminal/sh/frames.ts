@@ -58,7 +58,10 @@ export function leaveShell(context: Context, status: number): void {
   else abandon(context, status);
 }
 
-/** A condition, !, && or || of the present script waits for the status, so `set -e` does not apply. */
+/**
+ * Whether a condition, !, && or || of the present script waits for the status, so that `set -e` does not
+ * apply.
+ */
 export function isTested(job: ShellJob): boolean {
   const shell = job.frames.findLastIndex(({ script }) => script.depth < scriptOf(job).depth);
   return job.frames.slice(shell + 1).some(({ node, at, values }) => {

@@ -107,12 +107,12 @@ export interface ShellJob {
   background: { readonly number: number; pid: number | null } | null;
   /** The innermost is last. */
   frames: Frame[];
-  /** Of the subshells that it is in. Without one, it uses the terminal's scope. */
+  /** The scopes of the subshells that it is in. Without one, it uses the terminal's scope. */
   readonly scopes: Scope[];
   /** The text of pipes, substitutions and here-documents. */
   readonly buffers: string[];
   waits: Wait | null;
-  /** Those of the program that it waits for. */
+  /** The streams of the program that it waits for. */
   streams: Streams;
   steps: number;
   /** T19. Set if its line was typed in an earlier release. */

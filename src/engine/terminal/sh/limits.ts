@@ -22,12 +22,15 @@ export const limits = {
 } as const;
 
 export const STEPS_PER_COMMAND = 320;
-/** A line gets these back for each second that it has slept, so a loop with `sleep` can run for ever. */
+/**
+ * The steps that a line gets back for each second that it has slept, so that a loop with `sleep` can run for
+ * ever.
+ */
 export const STEPS_PER_SECOND = 400_000;
-/** What seq prints costs its time also when it goes to /dev/null. */
+/** The steps for each number of seq, which costs its time also when it goes to /dev/null. */
 export const STEPS_PER_NUMBER = 12;
 
-/** The shell does not do this, although bash would. */
+/** The error for something that this shell does not do, although bash would. */
 export class Refused extends Error {
   readonly status: number;
   constructor(message: string, status: number) {

@@ -39,7 +39,7 @@ interface Parser extends Scanner {
 const NOTHING: Node = listOf([]);
 const ENDS: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', '}', ')']);
 
-/** `text` has no line end after its last line. */
+/** Parses a command line. `text` has no line end after its last line. */
 export function parse(text: string, shellRules?: number): Parsed {
   try {
     if (text.length > limits.text) refuse('sh: stopped. A command may be 256 KiB long.');
@@ -170,7 +170,7 @@ function readChain(parser: Parser): Node {
   return items.length === 1 ? first : listOf(items);
 }
 
-/** T20. */
+/** T20. Parses the rest of `time [-p] COMMAND`. */
 function readTimed(parser: Parser): Node {
   const isPortable = take(parser, /[ \t]+-p(?=[ \t\n;])/y) !== null;
   skipBlanks(parser);
@@ -206,7 +206,7 @@ function readCommand(parser: Parser): Node {
   return compound ? { ...compound, redirects: readRedirects(parser) } : readSimple(parser);
 }
 
-/** Null if none begins here. */
+/** Parses a compound command, or returns null if none begins here. */
 function readCompound(parser: Parser, keyword: string): Command | null {
   if (takeKeyword(parser, 'for')) return readFor(parser);
   if (takeKeyword(parser, 'if')) return readIf(parser);

@@ -7,7 +7,7 @@ import type { Expander } from './expand';
 import type { Sink, Streams } from './job';
 import type { Redirect } from './syntax';
 
-/** Null if one cannot be opened. That has been said then. */
+/** Returns the streams after a command's redirections, or null after printing why one cannot be opened. */
 export function redirected(
   expander: Expander,
   redirects: readonly Redirect[],

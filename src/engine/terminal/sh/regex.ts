@@ -4,7 +4,7 @@
 import { limits, refuse, spend } from './limits';
 import type { Meter } from './limits';
 
-/** Jumps are relative, so that a piece of code can be repeated. */
+/** An instruction of a compiled expression. Jumps are relative, so that a piece of code can be repeated. */
 type Instruction =
   | { readonly op: 'byte'; readonly accepts: RegExp; readonly known: (boolean | undefined)[] }
   | { readonly op: 'assert'; readonly holds: (text: string, at: number) => boolean }

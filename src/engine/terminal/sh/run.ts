@@ -18,7 +18,7 @@ import type { Command, Node, Word } from './syntax';
 /** The pids of jobs that are no servers begin here. */
 const JOB_PIDS = 90_000;
 
-/** A job that has ended is removed. */
+/** Runs a job until it waits or ends. A job that has ended is removed. */
 export function advance(context: Context): void {
   const { terminal, job } = context;
   guarded(context, () => {
@@ -68,14 +68,14 @@ function step(context: Context, frame: Frame): void {
   }
 }
 
-/** T20. The shell's programs use no processor time. */
+/** T20. Returns the output of `time`. The shell's programs use no processor time. */
 function timesOf(elapsedUs: number, isPortable: boolean): string {
   const ms = Math.round(elapsedUs / 1000);
   if (isPortable) return `real ${(Math.floor(ms / 10) / 100).toFixed(2)}\nuser 0.00\nsys 0.00\n`;
   return `\nreal\t${Math.floor(ms / 60_000)}m${((ms % 60_000) / 1000).toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`;
 }
 
-/** A command has ended. After `set -e`, its failure ends the script. */
+/** Ends a command with its status. After `set -e`, a failure ends the script. */
 function finish(context: Context, frame: Frame, status = scopeOf(context).status): void {
   const { job } = context;
   const isWholeSubshell = frame.scopes < job.scopes.length;
@@ -119,7 +119,7 @@ function expand(context: Context, frame: Frame, command: Command): void {
   else execute(context, values, streams);
 }
 
-/** $? follows the substitutions as their outputs are used, from left to right. */
+/** Yields the outputs of a command's substitutions. $? follows them as they are used, from left to right. */
 function* outputsOf(
   context: Context,
   { statuses, streams }: Frame,
@@ -159,7 +159,10 @@ function valuesOf(expander: Expander, words: readonly Word[]): string[] {
   return values;
 }
 
-/** The job runs at once until it waits, so that `$!` is the pid of a server that it starts. */
+/**
+ * Starts a background job. It runs at once until it waits, so that `$!` is the pid of a server that it
+ * starts.
+ */
 function startInBackground(context: Context, node: Node, streams: Streams): void {
   const { terminal, job: parent } = context;
   if (streams.output.to === 'buffer' || streams.errors.to === 'buffer')
@@ -189,7 +192,7 @@ function announce(context: Context, { number, pid }: Background): void {
   if (context.job.scopes.length === 0) say(context, `[${number}] ${pid}`);
 }
 
-/** The server that holds the window goes on as if its command had ended with &. */
+/** Moves the server that holds the window to the background, as if its command had ended with &. */
 export function release(context: Context): void {
   const { terminal, job } = context;
   if (job.waits?.for !== 'server') return;

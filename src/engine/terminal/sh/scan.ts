@@ -8,7 +8,7 @@ export interface Scanner {
   readonly text: string;
   at: number;
   depth: number;
-  /** T19. */
+  /** T19. Whether the line follows the syntax of rules 4. */
   readonly isRules4: boolean;
   readonly isBeforeRules7: boolean;
   /** The first thing that the shell does not do. Reading goes on, so that a command of several lines is refused as a whole. */
@@ -17,7 +17,10 @@ export interface Scanner {
   readonly readInner: (scanner: Scanner, text?: string) => Node;
 }
 
-/** The command goes on in the next line. `delimiter` is the line that an open here-document waits for. */
+/**
+ * The error for a command that goes on in the next line. `delimiter` is the line that an open here-document
+ * waits for.
+ */
 export class Incomplete extends Error {
   readonly delimiter: string | null;
   constructor(delimiter: string | null = null) {
@@ -51,7 +54,7 @@ export function nested<T>(scanner: Scanner, read: () => T): T {
   return result;
 }
 
-/** An empty word means that none begins here. */
+/** Reads one word. An empty one means that none begins here. */
 export function readWord(scanner: Scanner): Word {
   const parts: Part[] = [];
   for (;;) {

@@ -1,7 +1,7 @@
 // The syntax tree of a command line. Source: the grammar of bash, as far as Redis tutorials use it.
 // Boundary: nodes never change, so checkpoints share them.
 
-/** A quoted part is not split into words, and has no patterns or braces. */
+/** A piece of a word. A quoted one is not split into words, and has no patterns or braces. */
 export type Part = { readonly quoted: boolean } & (
   | { readonly type: 'text'; readonly text: string }
   /** `otherwise` is what follows in ${NAME:-…}. */
@@ -57,7 +57,7 @@ export type Command = {
 
 export type Compound = Exclude<Command, { readonly type: 'simple' | 'subshell' }>;
 
-/** `after`: it runs only if the status so far is this, as after && and ||. */
+/** A command in a list. With `after`, it runs only if the status so far is this, as after && and ||. */
 export interface Item {
   readonly after: 'any' | 'success' | 'failure';
   readonly node: Node;
