@@ -94,8 +94,9 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/log': ['engine/versions'],
   'engine/lua': [],
   'engine/ipAddress': [],
+  'engine/rangeCheck': ['engine/ipAddress', 'type:engine/actions/ranges'],
   'engine/config': [
-    'engine/ipAddress',
+    'engine/rangeCheck',
     'engine/kernel',
     'engine/versions',
     'engine/names',

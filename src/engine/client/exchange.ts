@@ -4,10 +4,10 @@
 import { NO_NOTE } from '../kernel/process';
 import type { NoteNumber, Outbox } from '../kernel/process';
 import { after, milliseconds } from '../kernel/time';
-import type { Instant } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
 import { createRequest } from '../server/resp';
 import { keySlot } from '../server/keyspace/slot';
+import { countFailure, end, giveUp } from './failures';
 import { memberFor, watchAge } from './group';
 import type { ClientGroup } from './groupState';
 import { firstKey, isWrite } from './keys';
@@ -328,14 +328,6 @@ export function onNodeLost(
   pause(client, exchange, out);
 }
 
-/** C77. Marks the waiting SHUTDOWN commands as successful when the server has closed the connection. */
-export function markShutdowns(client: ClientState, waiting: readonly number[]): void {
-  if (client.kind !== 'plain') return;
-  for (const exchange of client.exchanges)
-    if (waiting.includes(exchange.number) && exchange.request.argv[0]?.toUpperCase() === 'SHUTDOWN')
-      exchange.hasShutDown = true;
-}
-
 function turnAway(client: ClientState, exchange: Exchange): void {
   exchange.lost = nodeAt(client, exchange.node);
   exchange.next = 'another';
@@ -356,54 +348,4 @@ export function onRetry(client: ClientState, number: number, out: Outbox): void 
   if (exchange.next === 'table' || client.group !== null) askByTable(client, exchange, out);
   else if (exchange.next === 'master') ask(client, exchange, nodeFor(client, -1, out), out);
   else ask(client, exchange, randomNode(client, exchange.lost, out), out);
-}
-
-/** C27. Fails an exchange whose time is up. */
-export function expire(client: ClientState, exchange: Exchange, cause: NoteNumber | null, out: Outbox): void {
-  end(client, exchange, exchange.node < 0 ? 'unreachable' : 'timeout', cause, out);
-}
-
-/** C27. Ends an exchange as failed. If an error has made the client pause, that error is the reply. */
-function end(client: ClientState, exchange: Exchange, why: Why, cause: NoteNumber | null, out: Outbox): void {
-  const { refusal } = exchange;
-  if (!refusal) return giveUp(client, exchange, why, cause, out);
-  countFailure(
-    client,
-    exchange,
-    refusal.reply.type === 'error' ? (refusal.reply.text.split(' ', 1)[0] ?? '') : 'timeout',
-    out,
-  );
-  forgetExchange(client, exchange.number);
-  if (client.kind === 'client')
-    say(exchange, { type: 'reply', from: refusal.from, reply: refusal.reply, causes: [refusal.cause] }, out);
-}
-
-type Why = Extract<ClientNote, { type: 'gaveUp' }>['why'];
-
-function giveUp(
-  client: ClientState,
-  exchange: Exchange,
-  why: Why,
-  cause: NoteNumber | null,
-  out: Outbox,
-): void {
-  if (!exchange.hasShutDown) countFailure(client, exchange, why, out);
-  forgetExchange(client, exchange.number);
-  if (client.kind !== 'workload' && !exchange.quiet)
-    say(exchange, { type: 'gaveUp', after: exchange.attempts, why, causes: [cause ?? NO_NOTE] }, out);
-}
-
-/** C77, W10. Counts failures by the error's first word, or by why there was no reply. Failed writes are kept for the ledger. */
-function countFailure(client: ClientState, exchange: Exchange, word: string, out: Outbox): void {
-  const { request, askedAt, meantFor } = exchange;
-  if (meantFor >= 0) linkAt(client, meantFor).failed += 1;
-  trace(client, exchange, out.now, 1);
-  client.errors += 1;
-  client.errorsBy.set(word, (client.errorsBy.get(word) ?? 0) + 1);
-  if (isWrite(request.argv)) failWrite(client, request.argv, askedAt, word);
-}
-
-/** W10. Records a write that was not acknowledged, for the ledger. */
-function failWrite(client: ClientState, argv: readonly string[], sentAt: Instant, why: string): void {
-  client.failed.push({ immutable: true, key: firstKey(argv) ?? '', sentAt, why });
 }

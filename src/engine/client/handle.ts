@@ -11,14 +11,13 @@ import {
   askByTable,
   beginExchange,
   dequeued,
-  expire,
-  markShutdowns,
   onAnswer,
   onNodeLost,
   onPoolTimeout,
   onRetry,
   sendQueued,
 } from './exchange';
+import { expire, markShutdowns } from './failures';
 import { SLOTS_ANSWER, closeLink, forgetConnection, learnNode, linkAt } from './links';
 import { LISTEN_TIMER, commandsAgain, isOver, listenAgainSoon } from './listening';
 import { POOL_TIMER, connectionsOf } from './pool';

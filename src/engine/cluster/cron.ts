@@ -11,20 +11,11 @@ import { sendPing } from './gossip';
 import { addressText, connectTo, dropLink, peerAddress, reconnectLimit } from './links';
 import { expireManualFailover, stepManualFailover } from './manual';
 import { expireHandshakes, meetMyself } from './meet';
+import { eachOldPong } from './oldPongs';
 import { stepReplicaMigration } from './orphans';
 import { NOBODY } from './slots';
 import { updateState } from './state';
-import {
-  HANDSHAKE,
-  LINKED,
-  MYSELF,
-  NOADDR,
-  NO_CONNECTION,
-  addressOf,
-  eachOldPong,
-  hasFlag,
-  pongReceived,
-} from './table';
+import { HANDSHAKE, LINKED, MYSELF, NOADDR, NO_CONNECTION, addressOf, hasFlag, pongReceived } from './table';
 import { meetOneSided } from './meetAgain';
 import { cronForMigrations } from './migration/watch';
 

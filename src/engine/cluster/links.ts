@@ -5,8 +5,9 @@ import type { ConnectionId, Outbox } from '../kernel/process';
 import { traitsOf } from '../versions';
 import type { ClusterState, NodeState } from './cluster';
 import { clock } from './cluster';
+import { forgetOldestPong } from './oldPongs';
 import type { PeerTable } from './table';
-import { LINKED, NO_CONNECTION, addressOf, clearFlag, forgetOldestPong, hasFlag, setFlag } from './table';
+import { LINKED, NO_CONNECTION, addressOf, clearFlag, hasFlag, setFlag } from './table';
 
 export interface NodeAddress {
   readonly ip: string;
