@@ -3,62 +3,62 @@ import { expect, test } from 'vitest';
 import { createAsking } from './testdata/asking';
 
 test('[C92] [C93] a server at its limit says so, and its rates fall when the load ends', () => {
-  const { simulation, wait, figure } = createAsking({
+  const { simulation, wait, metric } = createAsking({
     deployment: 'standalone',
     'command-time': 10_000,
     connections: 4,
     rate: 140,
   });
   wait(3000);
-  expect(figure('n1', 'instantaneous_ops_per_sec')).toBeCloseTo(100, -1);
-  expect(figure('n1', 'used_cpu_user') / (simulation.now / 1e6)).toBeCloseTo(1, 1);
-  for (const way of ['input', 'output']) expect(figure('n1', `instantaneous_${way}_kbps`)).toBeGreaterThan(0);
+  expect(metric('n1', 'instantaneous_ops_per_sec')).toBeCloseTo(100, -1);
+  expect(metric('n1', 'used_cpu_user') / (simulation.now / 1e6)).toBeCloseTo(1, 1);
+  for (const way of ['input', 'output']) expect(metric('n1', `instantaneous_${way}_kbps`)).toBeGreaterThan(0);
   simulation.act({ type: 'workload', rate: 0 });
   wait(6000);
-  expect(figure('n1', 'instantaneous_ops_per_sec')).toBe(0);
+  expect(metric('n1', 'instantaneous_ops_per_sec')).toBe(0);
 });
 
 test('[C92] bytes count from CONFIG RESETSTAT on, and outlast their connection', () => {
-  const { ask, info, figure } = createAsking({ deployment: 'standalone' });
+  const { ask, info, metric } = createAsking({ deployment: 'standalone' });
   for (const line of ['INFO', 'CONFIG RESETSTAT', 'SET a hello', 'GET a']) ask('n1', line);
   expect(info('n1', 'stats')).toMatchObject({ total_net_input_bytes: '76', total_net_output_bytes: '21' });
   for (const line of ['CONFIG RESETSTAT', 'GET a']) ask('n1', line);
   ask('c1', 'CLIENT KILL TYPE normal');
-  expect(figure('c1', 'total_net_output_bytes')).toBe('+OK\r\n$5\r\nhello\r\n:1\r\n'.length);
+  expect(metric('c1', 'total_net_output_bytes')).toBe('+OK\r\n$5\r\nhello\r\n:1\r\n'.length);
 });
 
 test('[C92] a replica counts the stream and the full copy that its master has sent', () => {
-  const { ask, wait, figure } = createAsking({ deployment: 'replication', replicas: 1, preload: 100 });
+  const { ask, wait, metric } = createAsking({ deployment: 'replication', replicas: 1, preload: 100 });
   const counts = () => [
-    figure('n1', 'total_net_repl_output_bytes'),
-    figure('n2', 'total_net_repl_input_bytes'),
+    metric('n1', 'total_net_repl_output_bytes'),
+    metric('n2', 'total_net_repl_input_bytes'),
   ];
-  const offset = figure('n1', 'master_repl_offset');
+  const offset = metric('n1', 'master_repl_offset');
   for (let i = 0; i < 20; i++) ask('n1', 'INCR a');
   wait(10);
-  const stream = figure('n1', 'master_repl_offset') - offset;
+  const stream = metric('n1', 'master_repl_offset') - offset;
   expect(counts()).toEqual([stream, stream]);
-  expect(figure('n2', 'total_commands_processed')).toBeGreaterThan(20);
-  for (const line of ['REPLICAOF NO ONE', `REPLICAOF n1 ${figure('n1', 'tcp_port')}`]) ask('n2', line);
+  expect(metric('n2', 'total_commands_processed')).toBeGreaterThan(20);
+  for (const line of ['REPLICAOF NO ONE', `REPLICAOF n1 ${metric('n1', 'tcp_port')}`]) ask('n2', line);
   wait(8000);
   const [sent, received] = counts();
   expect(sent).toBeGreaterThan(stream + 1000);
   expect(received).toBe(sent);
-  expect(figure('n1', 'used_cpu_user_children')).toBeGreaterThan(0);
+  expect(metric('n1', 'used_cpu_user_children')).toBeGreaterThan(0);
 });
 
 test('[C93] sleep is no processor time, and only a restart clears the times', () => {
-  const { simulation, ask, wait, figure } = createAsking({
+  const { simulation, ask, wait, metric } = createAsking({
     deployment: 'standalone',
     version: 'valkey-9.1',
     parameters: { 'enable-debug-command': 'yes' },
   });
   for (const line of ['DEBUG SLEEP 0.5', 'CONFIG RESETSTAT']) ask('n1', line);
-  expect(figure('n1', 'used_cpu_user')).toBe(0.000_02);
-  expect(figure('n1', 'used_active_time_main_thread')).toBeCloseTo(0.5);
+  expect(metric('n1', 'used_cpu_user')).toBe(0.000_02);
+  expect(metric('n1', 'used_active_time_main_thread')).toBeCloseTo(0.5);
   for (const type of ['kill', 'restart'] as const) simulation.act({ type, id: 'n1' });
   wait(100);
-  expect(figure('n1', 'used_cpu_user')).toBeCloseTo(0, 5);
+  expect(metric('n1', 'used_cpu_user')).toBeCloseTo(0, 5);
 });
 
 test.each([

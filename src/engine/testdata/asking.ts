@@ -23,6 +23,6 @@ export function createAsking(config: Readonly<Record<string, unknown>>) {
     const fields = String(ask(id, `INFO ${section}`)).matchAll(/^(\w+):(.*)/gm);
     return Object.fromEntries([...fields].map(([, name = '', value = '']) => [name, value]));
   }
-  const figure = (id: string, field: string): number => Number(info(id)[field]);
-  return { simulation, wait, ask, info, figure };
+  const metric = (id: string, field: string): number => Number(info(id)[field]);
+  return { simulation, wait, ask, info, metric };
 }

@@ -92,8 +92,8 @@ function inOrder(all: readonly number[], { argv, process: { server } }: NodeCall
       return error('ERR Multiple filters of the same type are disallowed.');
   }
   const sorted = all
-    .map((slot) => ({ slot, figure: metric.of(server, slot) }))
-    .toSorted((a, b) => (signs[0] ?? -1) * (a.figure - b.figure));
+    .map((slot) => ({ slot, value: metric.of(server, slot) }))
+    .toSorted((a, b) => (signs[0] ?? -1) * (a.value - b.value));
   return replyOf(
     server,
     sorted.slice(0, limits[0]).map(({ slot }) => slot),

@@ -1,5 +1,5 @@
 // A message of the bus as the bytes that a real server reads, as a byte string.
-// Source: SPEC G13; clusterBuildMessageHdr, clusterSetGossipEntry. Boundary: the way back is decode.ts; the figures are layout.ts.
+// Source: SPEC G13; clusterBuildMessageHdr, clusterSetGossipEntry. Boundary: the way back is decode.ts; the offsets are in layout.ts.
 import type { Outbox } from '../../kernel/process';
 import { addressText, parseAddress } from '../links';
 import type { NodeAddress } from '../links';

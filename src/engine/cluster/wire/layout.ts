@@ -1,5 +1,5 @@
 // The layout of a packet of the bus, protocol version 1: offsets and bits, all numbers big-endian.
-// Source: struct clusterMsg and the structs of its data. Boundary: figures only.
+// Source: struct clusterMsg and the structs of its data. Boundary: constants only.
 
 export const SIGNATURE = 'RCmb';
 export const VERSION = 1;

@@ -110,9 +110,9 @@ const isOdd = (value: number): boolean => Math.abs(value % 2) === 1;
 /** The digits with a point after the first `places` of them. */
 function shifted(digits: string, places: number): string {
   const sign = digits.startsWith('-') ? '-' : '';
-  const figures = digits.slice(sign.length);
-  if (places < 0) return `${sign}0.${'0'.repeat(-places - 1)}${figures}`;
-  return `${sign}${figures.slice(0, places + 1)}.${figures.slice(places + 1)}`;
+  const unsigned = digits.slice(sign.length);
+  if (places < 0) return `${sign}0.${'0'.repeat(-places - 1)}${unsigned}`;
+  return `${sign}${unsigned.slice(0, places + 1)}.${unsigned.slice(places + 1)}`;
 }
 
 const withoutZeros = (text: string): string => text.replace(/\.?0*$/, '');

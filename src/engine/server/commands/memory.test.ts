@@ -37,23 +37,23 @@ describe('[K25] memory', () => {
 
   test('used memory grows and shrinks with the keys, and its peak stays', () => {
     const { say, run } = dialogue();
-    const figure = (name: string): number =>
+    const metric = (name: string): number =>
       Number(new RegExp(`${name}:(\\d+)`).exec(say('INFO memory'))?.[1]);
-    const before = figure('used_memory');
+    const before = metric('used_memory');
     for (let i = 0; i < 100; i++) say(`SET key:${i} ${'x'.repeat(1000)} EX 100`);
     say('HSET h f v');
-    const full = figure('used_memory');
+    const full = metric('used_memory');
     expect(full - before).toBeGreaterThan(100_000);
     expect(full - before).toBeLessThan(130_000);
     run(1100);
     say('FLUSHALL');
-    expect(figure('used_memory')).toBe(before);
-    expect(figure('used_memory_peak')).toBe(full);
-    expect(figure('used_memory_dataset')).toBe(0);
+    expect(metric('used_memory')).toBe(before);
+    expect(metric('used_memory_peak')).toBe(full);
+    expect(metric('used_memory_dataset')).toBe(0);
     say('SET k v');
     say('GETSET k w');
     say('DEL k');
-    expect(figure('used_memory')).toBe(before);
+    expect(metric('used_memory')).toBe(before);
   });
 
   test('beyond maxmemory commands that may need more are refused, and in a transaction every command', () => {

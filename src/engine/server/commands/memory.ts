@@ -1,5 +1,5 @@
 // MEMORY: how much memory keys and the whole server would take. Source: memoryCommand in object.c; SPEC K25.
-// Boundary: figures of the allocator are not simulated.
+// Boundary: metrics of the allocator are not simulated.
 import { databaseOf } from '../keyspace/changes';
 import { findEntry, keysIn } from '../keyspace/dataset';
 import { memoryUsage } from '../keyspace/memory';
@@ -51,7 +51,7 @@ function stats({ process: { server } }: ServerCall): Reply {
     keysIn(database) === 0 ? [] : [[`db.${db}`, tablesReply(use.tables[db])] as const],
   );
   const peak = Math.max(use.total, server.peakMemory);
-  const figures: readonly Figure[] = [
+  const metrics: readonly Figure[] = [
     ['peak.allocated', integer(peak)],
     ['total.allocated', integer(use.total)],
     ['startup.allocated', integer(use.startup)],
@@ -73,7 +73,7 @@ function stats({ process: { server } }: ServerCall): Reply {
     ['fragmentation', double('1')],
     ...zeros('fragmentation.bytes'),
   ];
-  return map(figures.map(([name, reply]) => [bulk(name), reply]));
+  return map(metrics.map(([name, reply]) => [bulk(name), reply]));
 }
 
 type Figure = readonly [string, Reply];

@@ -16,7 +16,7 @@ const latest = ({ process: { server } }: ServerCall): Reply =>
     [...server.latency].map(([event, { max, sum, count, samples }]) => {
       const { at, ms } = samples.at(-1) ?? { at: 0, ms: 0 };
       const totals = traitsOf(server).sumsLatencies ? [sum, count] : [];
-      return array([bulk(event), ...[at, ms, max, ...totals].map((figure) => integer(figure))]);
+      return array([bulk(event), ...[at, ms, max, ...totals].map((value) => integer(value))]);
     }),
   );
 

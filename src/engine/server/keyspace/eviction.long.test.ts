@@ -6,11 +6,11 @@ const VALUE = 'x'.repeat(1000);
 
 function cache(policy: string) {
   const talk = dialogue({ replicas: 1 });
-  const figure = (name: string): number => Number(new RegExp(`${name}:(\\d+)`).exec(talk.say('INFO'))?.[1]);
+  const metric = (name: string): number => Number(new RegExp(`${name}:(\\d+)`).exec(talk.say('INFO'))?.[1]);
   talk.say('CONFIG SET repl-backlog-size 16kb');
-  const limit = figure('used_memory') + 200_000;
+  const limit = metric('used_memory') + 200_000;
   talk.say(`CONFIG SET maxmemory ${limit} maxmemory-policy ${policy}`);
-  return { ...talk, figure, limit };
+  return { ...talk, metric, limit };
 }
 
 describe('[K26] eviction', () => {
@@ -23,16 +23,16 @@ describe('[K26] eviction', () => {
     'volatile-random',
     'volatile-ttl',
   ])('%s takes every write, stays within the limit, and the replica follows', (policy) => {
-    const { say, run, figure, limit } = cache(policy);
+    const { say, run, metric, limit } = cache(policy);
     for (let i = 0; i < 500; i++) expect(say(`SET k${i} ${VALUE} EX 1000`)).toBe('OK');
-    const counted = figure('used_memory') - figure('mem_not_counted_for_evict');
+    const counted = metric('used_memory') - metric('mem_not_counted_for_evict');
     expect(counted).toBeLessThanOrEqual(limit);
     expect(counted).toBeGreaterThan(limit - 20_000);
-    expect(figure('evicted_keys') + Number(say('DBSIZE'))).toBe(500);
+    expect(metric('evicted_keys') + Number(say('DBSIZE'))).toBe(500);
     run(5);
     expect(say('KEYS *', 2)).toBe(say('KEYS *'));
     say('CONFIG RESETSTAT');
-    expect(figure('evicted_keys')).toBeLessThan(2);
+    expect(metric('evicted_keys')).toBeLessThan(2);
   });
 
   test.each(['allkeys-lru', 'allkeys-lfu'])('%s keeps the keys that are read', (policy) => {
