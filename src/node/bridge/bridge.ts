@@ -59,7 +59,7 @@ export interface Bridge extends Steered {
   readonly config: Config;
   /** The address on which servers listen. The config says which one they announce. */
   readonly host: string;
-  /** By name: n1 → 127.0.0.1:7000. */
+  /** Returns the address of each process by name: n1 → 127.0.0.1:7000. */
   addresses(): Readonly<Record<string, string>>;
   /** Address of the control, or null. */
   readonly control: string | null;
@@ -78,7 +78,7 @@ export interface Bridge extends Steered {
    * session is too long. The servers stand still until it is made.
    */
   timeline(): string | null;
-  /** The same text in pieces. The servers go on between them. */
+  /** Returns the text of `timeline` in pieces. The servers go on between them. */
   timelineInPieces(): AsyncIterable<string> | null;
   /** Microseconds since the beginning. */
   now(): number;
@@ -88,7 +88,7 @@ export interface Bridge extends Steered {
   service(): Service;
   /** Lets so many microseconds pass without waiting for them, or fewer if `isDone` says so. */
   skip(us: number, isDone?: () => boolean): Promise<void>;
-  /** The same up to a note. Null when none comes in time. */
+  /** Skips time up to a matching note, and returns it. Null when none comes in time. */
   skipToNote(awaited: Awaited): Promise<Note | null>;
   /** How many milliseconds the run's next event is late; 0 while it is in time. */
   overdue(): number;
@@ -99,14 +99,14 @@ export interface Bridge extends Steered {
   close(): Promise<void>;
 }
 
-/** The parts of a bridge, which need each other. */
+/** The components of a bridge, which need each other. */
 interface Parts {
   readonly simulation: Simulation;
   readonly seed: number;
   readonly host: string;
   readonly notes: Notes;
   readonly ports: Ports;
-  /** null without real servers on the bus. */
+  /** The real bus ports. Null unless real servers may join. */
   readonly buses: Buses | null;
   broken: string | null;
 }
@@ -162,7 +162,10 @@ export async function startBridge(options: BridgeOptions): Promise<Bridge> {
   }
 }
 
-/** Virtual 0 is a whole second, so a run of today begins with the fraction that has passed. Null = it is one of another day. */
+/**
+ * Returns the µs that have passed since the run's start time, a whole second. Null if the run is set on
+ * another day.
+ */
 function sinceStart(config: Config): Instant | null {
   const passed = unixMs() * 1000 - config['start-time'] * 1_000_000;
   return passed >= 0 && passed < MAX_HASTE_US ? (passed as Instant) : null;
@@ -197,7 +200,7 @@ async function openPorts({ simulation, ports, buses }: Parts, name: string): Pro
   if (buses && process.kind === 'node') await openBus(buses, name, process.addresses.bus.port);
 }
 
-/** Only a running process listens. */
+/** Closes a process's ports when it ends, and opens them when it starts. */
 function followProcess(parts: Parts, note: Note): void {
   switch (note.type) {
     case 'killed':
@@ -268,7 +271,7 @@ interface Frame {
   readonly end: string;
 }
 
-/** What stands before and behind the actions in the transcript of a run that ends now. */
+/** Returns the text before and after the actions in the transcript of a run that ends now. */
 function frameOf(simulation: Simulation): Frame {
   const { config, seed, now: end } = simulation;
   const text = copyRun({ config, seed, timeline: [], end }, `hash ${simulation.hash()}`);
@@ -314,7 +317,10 @@ function endControl(server: Server): Promise<void> {
 const listeners = ({ state: { processes } }: Simulation): Simulation['state']['processes'] =>
   processes.filter(({ kind }) => kind === 'node' || kind === 'server' || kind === 'sentinel');
 
-/** `*` stands for the processes that exist, and that of real programs begins with their first connection. */
+/**
+ * Adds `clients` to a side of a cut that has `*`. That means only the existing processes, and `clients`
+ * begins with the first real connection.
+ */
 function withPrograms(action: Action, { processes }: Simulation): Action {
   if (action.type !== 'cut' || [...processes, ...action.from, ...action.to].includes(CLIENTS)) return action;
   const widened = (side: readonly string[]) => (side.includes(EVERYBODY) ? [...side, CLIENTS] : side);

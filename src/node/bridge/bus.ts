@@ -130,7 +130,7 @@ function onBytes(buses: Buses, wire: Wire, bytes: Buffer): void {
 
 // ── What the nodes want ────────────────────────────────────────────────────────────────────────────────────────
 
-/** Hears every note of the run. */
+/** Carries out a note's effect on the real bus sockets: connect, write or close. Call it with every note. */
 export function onBusNote(buses: Buses, note: Note): void {
   switch (note.type) {
     case 'busSought':

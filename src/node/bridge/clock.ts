@@ -10,26 +10,37 @@ import { append, createTimeline } from './timeline';
 import type { Timeline } from './timeline';
 
 const TURN_MS = 5; // the longest time that one turn computes
-/** So many turns an action waits for the run to reach real time. A busy machine may stop the process in a turn, and so end it. */
+/**
+ * The most turns that an action waits for the run to reach real time. A busy machine may stop the process in
+ * a turn, and so end it.
+ */
 const MOST_TURNS = 10;
-/** What is due so soon is done at once, since another turn of Node's event loop would take longer. */
+/**
+ * Events that are due within this time are done at once, since another turn of Node's event loop would take
+ * longer.
+ */
 const AT_ONCE_US = 20;
 /**
- * Node's timers are late by up to a millisecond, which is more than a reply takes. So for a while after an action, the last bit is
- * waited for without a timer. That takes a whole core, so it ends when all replies are out, or after LONG_MS.
+ * After an action, waits shorter than this are polled without a timer: Node's timers are late by up to a
+ * millisecond, more than a reply takes. Polling takes a whole core, so it ends when all replies are out, or
+ * after LONG_MS.
  */
 const NEAR_MS = 1.5;
 const LONG_MS = 50;
 /**
- * When there has been no action for PATIENT_MS, the run may be so late. If a hundred nodes took a turn every few milliseconds, each
- * turn would find the processor's caches cold, and the run would cost several times as much.
+ * How late the run may be once there has been no action for PATIENT_MS. If a hundred nodes took a turn every
+ * few milliseconds, each turn would find the processor's caches cold, and the run would cost several times as
+ * much.
  */
 const IDLE_MS = 50;
 const PATIENT_MS = 10_000;
 
 /** When the run is more than so many milliseconds behind real time, clients are not read until it has caught up or slipped. */
 export const TOO_FAR_BEHIND = 50;
-/** The run tries for so long to catch up before its clock slips. For so long after a slip, it slips without trying. */
+/**
+ * How long the run tries to catch up before its clock slips. For as long after a slip, it slips without
+ * trying.
+ */
 const CATCH_UP_MS = 1000;
 
 const machine = { steadyMs, unixMs };
@@ -43,7 +54,7 @@ export interface WallClock {
   /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skips and slips move both. */
   epoch: number | null;
   stopped: boolean;
-  /** MOST_TURNS were not enough, and the run has not been in time since. */
+  /** Whether `MOST_TURNS` were not enough to catch up, and the run has not been in time since. */
   isOverloaded: boolean;
   /** Since when no turn has done all that was due, or null; and when the clock last slipped, or -Infinity. */
   lateSince: number | null;
@@ -54,15 +65,15 @@ export interface WallClock {
   immediate: NodeJS.Immediate | null;
   /** When the latest action came, or -Infinity. */
   askedAt: number;
-  /** Somebody waits for a reply to it. */
+  /** Whether a client waits for a reply to that action. */
   isAsked: boolean;
   /** Why the latest refused action was refused. */
   refused: Refusal;
   /** Runs after every turn, so that replies of the run can go out. */
   readonly afterTurn: () => void;
-  /** The clock has slipped for the first time. */
+  /** Called when the clock slips for the first time. */
   readonly onSlip?: () => void;
-  /** The engine threw: the run has ended. */
+  /** Called when the engine throws, which ends the run. */
   readonly onPanic: (error: unknown) => void;
 }
 
@@ -142,7 +153,10 @@ export function actNow(clock: WallClock, written: Action): string | null {
   return refusal;
 }
 
-/** All replies have gone out. What else follows from the latest action, such as a published message, is still to come. */
+/**
+ * Ends the polling for replies, once all have gone out. Other effects of the latest action, such as a
+ * published message, may still come.
+ */
 export function rest(clock: WallClock): void {
   clock.isAsked = false;
 }
@@ -156,7 +170,7 @@ export function catchUp(clock: WallClock): void {
   clock.isOverloaded = true;
 }
 
-/** Does what has come of the latest actions by now, and sets the next turn. */
+/** Computes the events that are due after the latest actions, and schedules the next turn. */
 export function follow(clock: WallClock): void {
   if (clock.immediate !== null) clearImmediate(clock.immediate);
   turn(clock);
@@ -184,7 +198,10 @@ function moveBy(clock: WallClock, ms: number): void {
 export const isSlipping = ({ clocks, slippedAt }: WallClock): boolean =>
   clocks.steadyMs() - slippedAt < CATCH_UP_MS;
 
-/** A turn has left something undone. If the run cannot catch up, real time goes on from where the run is. */
+/**
+ * Handles a turn that has left work undone. If the run cannot catch up, the clock slips: real time goes on
+ * from where the run is.
+ */
 function fallBehind(clock: WallClock): void {
   const now = clock.clocks.steadyMs();
   clock.lateSince ??= now;

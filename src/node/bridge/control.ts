@@ -25,7 +25,7 @@ export interface Steered {
   lastRefusal(): Refusal;
   /** Returns what becomes JSON. */
   state(): object;
-  /** Null when the session is too long. */
+  /** Returns the session's transcript in pieces, or null when the session is too long. */
   timelineInPieces(): AsyncIterable<string> | null;
 }
 
@@ -74,7 +74,10 @@ export function createControl(controlled: Controlled): Server {
   });
 }
 
-/** null when the answer is a stream, which writes itself. */
+/**
+ * Routes a request, and returns its answer. Null when the handler writes the response itself, as a stream
+ * does.
+ */
 function route(
   { steered, feed, site }: Controlled,
   request: IncomingMessage,
@@ -137,7 +140,9 @@ function takeAction(
   });
 }
 
-/** The page has its own words for a refusal, so it gets the reason. */
+/**
+ * Carries out the action in a request's body. The page gets a refusal as data, since it has its own texts.
+ */
 function act(steered: Steered, body: Uint8Array, isForPage: boolean): Answer {
   const text = readText(body);
   if (isNotText(text)) return wrong(400, 'expected JSON in UTF-8 or UTF-16');
@@ -154,7 +159,7 @@ function act(steered: Steered, body: Uint8Array, isForPage: boolean): Answer {
   return 'error' in result ? wrong(400, result.error) : { status: 200, body: result };
 }
 
-/** One line a note, for as long as the client listens and as fast as it reads. */
+/** Streams the notes as JSON lines, for as long as the client listens and as fast as it reads. */
 function stream({ notes, seed }: Steered, response: ServerResponse, from: number | null): Answer | null {
   let next = from ?? notes.last() + 1;
   if (notes.isForgotten(next)) return wrong(410, FORGOTTEN);
@@ -186,7 +191,10 @@ function stream({ notes, seed }: Steered, response: ServerResponse, from: number
 /** A longer piece than this ends the turn. */
 const LONG = 10_000;
 
-/** null for a piece that is too long for a string. An exception here would end the run, which is in the middle of an event. */
+/**
+ * Returns the next piece of a line, or null if it is too long for a string. An exception here would end the
+ * run, which is in the middle of an event.
+ */
 function nextOf(line: Iterator<string>): IteratorResult<string> | null {
   try {
     return line.next();

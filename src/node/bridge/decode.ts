@@ -5,7 +5,10 @@ import { splitArguments } from '../../runs/rediscli';
 
 const MAX_LINE = 64 * 1024; // PROTO_INLINE_MAX_SIZE
 const MAX_ARGUMENTS = 2 ** 31 - 1;
-/** Half of proto-max-bulk-len (512 MiB), since a JavaScript string is a little shorter and has to hold more than one argument. */
+/**
+ * The longest argument: half of proto-max-bulk-len (512 MiB), since a JavaScript string is a little shorter
+ * and has to hold more than one argument.
+ */
 const MAX_BULK = 256 * 1024 * 1024;
 const LEAST_LIMIT = 1024 * 1024; // proto-max-bulk-len cannot be less
 /** The limit of all arguments together; the server's client-query-buffer-limit is twice as high. */
@@ -14,12 +17,12 @@ const MAX_HELD = 512 * 1024 * 1024;
 const STRANGER = { arguments: 10, bulk: 16_384 };
 const ARGUMENT = 48; // bytes that the shortest argument takes
 
-/** Bytes that have arrived and make no whole command yet. */
+/** The parser's state for one connection: the bytes that have arrived and make no whole command yet. */
 export interface Decoder {
   pieces: Buffer[];
   /** Bytes in all pieces. */
   length: number;
-  /** Decoding again is of no use until so many bytes have arrived. */
+  /** How many bytes must have arrived before decoding again is of any use. */
   needed: number;
   argv: string[];
   /** The bytes that `argv` takes. */
@@ -78,7 +81,10 @@ export function decode(decoder: Decoder, bytes: Buffer): Decoded[] {
   return found;
 }
 
-/** null = something was read, and more may follow. 'more' = bytes are missing. */
+/**
+ * The result of one parsing step. Null means that something was read, and more may follow; 'more' that bytes
+ * are missing.
+ */
 type Step = Decoded | null | 'more';
 
 interface Place {
@@ -90,7 +96,7 @@ const saying = (what: string): string => `ERR Protocol error: ${what.replaceAll(
 const wrong = (what: string): Decoded => ({ error: saying(what) });
 const stranger = (what: string): Decoded => ({ stranger: saying(`unauthenticated ${what}`) });
 
-/** The first line of a command: a number of arguments, or a whole inline command. */
+/** Reads the first line of a command: a number of arguments, or a whole inline command. */
 function readStart(decoder: Decoder, bytes: Buffer, place: Place): Step {
   if (place.at >= bytes.length) return 'more';
   const isArray = bytes[place.at] === 0x2a; // *
@@ -114,7 +120,10 @@ function readStart(decoder: Decoder, bytes: Buffer, place: Place): Step {
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 
-/** The server searches a C string, which ends at a zero byte, so it never finds a line end behind one. */
+/**
+ * Returns the index of the line end, or -1. Like the server, which searches a C string, it finds none after a
+ * zero byte.
+ */
 function endOfLine(bytes: Buffer, from: number, mark: number): number {
   const end = bytes.indexOf(mark, from);
   return end !== -1 && bytes.subarray(from, end).includes(0) ? -1 : end;
@@ -150,7 +159,9 @@ function readArguments(decoder: Decoder, bytes: Buffer, place: Place): Step {
   return decoder.left > 0 ? null : { argv: decoder.argv };
 }
 
-/** The length of nearly every argument: up to three digits, all there. Null if `readLength` has to look. */
+/**
+ * Reads an argument's length of up to three digits, as a fast path. Returns null if `readLength` is needed.
+ */
 function shortLength(bytes: Buffer, place: Place): number | null {
   const { at } = place;
   if (bytes[at] !== 0x24) return null;
@@ -166,7 +177,7 @@ function shortLength(bytes: Buffer, place: Place): number | null {
   return length;
 }
 
-/** -1 = no digit. */
+/** Returns the value of an ASCII digit, or -1. */
 const digit = (byte = 0): number => (byte >= 0x30 && byte <= 0x39 ? byte - 0x30 : -1);
 
 function readLength(decoder: Decoder, bytes: Buffer, place: Place): number | Decoded | 'more' {
@@ -184,7 +195,7 @@ function readLength(decoder: Decoder, bytes: Buffer, place: Place): number | Dec
   return length;
 }
 
-/** string2ll: an exact integer, without blanks or leading zeros. */
+/** Parses an integer as string2ll does: exactly, without spaces or leading zeros. */
 function integer(text: string): number | null {
   return /^(?:0|-?[1-9]\d{0,15})$/.test(text) ? Number(text) : null;
 }

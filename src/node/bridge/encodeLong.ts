@@ -3,7 +3,7 @@
 import { encode } from './encode';
 import type { Reply } from './encode';
 
-/** What is encoded in one turn. */
+/** The most items and bytes that are encoded in one turn. */
 const ITEMS = 1000;
 const BYTES = 512 * 1024;
 
@@ -36,7 +36,7 @@ function insideOf(reply: Reply): Inside | null {
 
 const listed = (mark: Mark, items: readonly Reply[]): Inside => ({ mark, length: items.length, items });
 
-/** Makes only so many items as are encoded in one turn. */
+/** Yields all items of a lazy list, and makes only as many at a time as one turn encodes. */
 function* allOf({ length, part }: Long): Generator<Reply> {
   for (let at = 0; at < length; at += ITEMS) yield* part(at, at + ITEMS);
 }
@@ -56,7 +56,7 @@ export function isLong(reply: Reply): boolean {
   return bytes > BYTES;
 }
 
-/** The bytes of a reply, one turn's work after the other. */
+/** Yields the bytes of a reply, one turn's work at a time. */
 export function* encodeInTurns(reply: Reply): Generator<readonly string[]> {
   if (reply.type === 'bulk' && reply.value !== null && isLong(reply)) {
     const { value } = reply;

@@ -13,13 +13,13 @@ import type { Cursor } from './timeline';
 const HEARTBEAT_MS = 40;
 /** How long the end of the servers waits for readers to take the last actions. */
 const LAST_WORDS_MS = 200;
-/** The servers would stand still while a longer command is printed. */
+/** The longest command that is streamed. Printing a longer one would stall the servers. */
 const MOST_BYTES = 16 * 1024 * 1024;
 
 export interface Feed {
   /** Writes to a reader until it hangs up or the run ends. */
   send(reader: Writable): void;
-  /** Call it once the clock has stopped. */
+  /** Waits briefly for readers to take the last actions. Call it once the clock has stopped. */
   finish(): Promise<void>;
 }
 

@@ -13,12 +13,15 @@ import { checkWorld } from '../../runs/transcript/world';
 const BUS_OFFSET = 10_000;
 /** The highest value of the setting `port`. A port up to here also leaves room for the usual bus port. */
 const HIGHEST = 54_000;
-/** Some systems give only higher ports for a long time. */
+/** How often another port is tried. Some systems give only ports above HIGHEST for a long time. */
 const TRIES = 8;
 /** Where a row of ports is looked for: with its bus ports, it is below those that systems give to connections. */
 const ROWS = { from: 10_000, to: 20_000 };
 
-/** `isBusReal`: the nodes will listen on their bus ports, too. Throws the system's error. */
+/**
+ * Returns the configuration with free ports, or throws the system's error. `isBusReal` means that the nodes
+ * will listen on their bus ports, too.
+ */
 export async function onFreePorts(config: Config, host: string, isBusReal: boolean): Promise<Config> {
   const { deployment, formed, spares } = config;
   if (config.servers.length === 0 && deployment === 'cluster' && (!formed || spares > 0))
@@ -49,7 +52,10 @@ export async function onFreePorts(config: Config, host: string, isBusReal: boole
   }
 }
 
-/** Listed nodes all know each other. So a world with others gets free ports that follow each other. */
+/**
+ * Finds consecutive free ports. A world with unjoined nodes needs these, since the nodes of a list all know
+ * each other.
+ */
 async function inRow(config: Config, host: string, isBusReal: boolean): Promise<Config> {
   const count = config.masters * (1 + config.replicas) + config.spares;
   for (let tries = 1; ; tries++) {

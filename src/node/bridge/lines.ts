@@ -15,7 +15,7 @@ export interface Line {
   readonly socket: Socket;
   readonly decoder: Decoder;
   readonly intake: Intake;
-  /** So many bytes arrived at once that more are likely to wait behind them. */
+  /** Whether so many bytes arrived at once that more are likely to follow. */
   isInBurst: boolean;
   /** The replies that go out after this turn, or when the socket has room, as byte strings, and their length. */
   out: string[];
@@ -28,9 +28,9 @@ export interface Line {
   said: number;
   /** Ends the connection once everything has gone out. Null while the server keeps it open. */
   end: (() => void) | null;
-  /** Bytes that may wait for it. */
+  /** How many bytes may wait for the client to read them. */
   limit: number;
-  /** More than that waited when the latest reply came, and it was not the only one. */
+  /** Whether more than `limit` waited when the latest reply came, and that reply was not the only one. */
   isCrowded: boolean;
   /** When its socket last became full, in ms of the steady clock. */
   blockedAt: number;
@@ -38,11 +38,11 @@ export interface Line {
   fullSince: number | null;
   /** The commands that arrive while the bridge carries out a MIGRATE for it; null otherwise. */
   kept: Decoded[] | null;
-  /** It has hung up during that MIGRATE. */
+  /** Whether the client has hung up during that MIGRATE. */
   hungUp: boolean;
   /** How many commands have no reply yet. */
   owed: number;
-  /** The bridge itself waits for a reply, which comes after `left` - 1 others. */
+  /** The bridge's own wait for a reply, which comes after `left` - 1 others. */
   asker: { left: number; readonly done: (reply: Reply | null) => void } | null;
 }
 
@@ -92,7 +92,10 @@ export const clockOf = ({ clock }: Ports): WallClock => {
   return clock;
 };
 
-/** A clock that slips is never far behind. So that commands do not pile up, a long pipeline then waits for its replies. */
+/**
+ * Whether a connection must not be read until its replies have come. A slipping clock is never far behind, so
+ * a long pipeline would otherwise pile up commands.
+ */
 export const isAhead = ({ isInBurst, owed }: Line, clock: WallClock): boolean =>
   isInBurst && owed > 0 && isSlipping(clock);
 

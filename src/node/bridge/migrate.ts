@@ -24,7 +24,10 @@ export type Ask = (argv: readonly string[]) => Promise<Reply | null>;
 
 const USUAL_TIMEOUT_MS = 1000;
 
-/** null for other commands, and for a MIGRATE with wrong arguments: the server itself answers that. */
+/**
+ * Parses the arguments of MIGRATE. Returns null for other commands, and for wrong arguments, which the server
+ * itself answers.
+ */
 export function readOrder(argv: readonly string[]): Order | null {
   if (argv[0]?.toLowerCase() !== 'migrate') return null;
   const [, host = '', port = '', key = '', db = '', timeout = '', ...options] = argv;
@@ -50,7 +53,10 @@ export function readOrder(argv: readonly string[]): Order | null {
   };
 }
 
-/** Nodes of a cluster send RESTORE-ASKING, so that the target accepts a key of a slot that it is still importing. */
+/**
+ * The command that gives a key to the target. Cluster nodes send RESTORE-ASKING, so that it accepts a key of
+ * a slot that it is still importing.
+ */
 export type Restore = 'RESTORE' | 'RESTORE-ASKING';
 
 const CONNECTING = 'IOERR error or timeout connecting to the client';
@@ -58,8 +64,8 @@ const WRITING = 'IOERR error or timeout writing to target instance'; // also for
 const READING = 'IOERR error or timeout reading to target instance';
 
 /**
- * A server of the run found nothing at the address. It says so only when MIGRATE is correct, its turn has come and there
- * are keys.
+ * Whether a reply says that MIGRATE found nothing at the address. A server says so only when the command is
+ * correct, its turn has come and there are keys.
  */
 export const isNobodyThere = (reply: Reply): boolean =>
   reply.type === 'error' && (reply.text === CONNECTING || reply.text === WRITING);
@@ -127,7 +133,8 @@ async function readKeys({ keys }: Order, ask: Ask): Promise<readonly Found[] | R
 
 export interface Target {
   /**
-   * The first line of each answer, in order (all answers here have one line). Fewer when the connection ends or the time is up.
+   * Sends commands, and returns the one-line reply to each, in order. There are fewer if the connection ends
+   * or times out.
    */
   say(commands: readonly (readonly string[])[]): Promise<string[]>;
   end(): void;

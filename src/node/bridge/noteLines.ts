@@ -5,7 +5,7 @@ import { noteToJson } from '../../runs/transcript';
 
 const AT_ONCE = 1000; // words
 
-/** Throws for a piece that is too long for a string. */
+/** Yields a note's JSON line in pieces. Throws for a piece that is too long for a string. */
 export function* lineOf(note: Note, seed: number): Generator<string> {
   const found = longListIn(note);
   if (found === null) return yield `${noteToJson(note, seed)}\n`;

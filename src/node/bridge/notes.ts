@@ -61,7 +61,7 @@ export function createNotes(): Notes {
   };
 }
 
-/** An estimate: only requests and replies of real clients are large. */
+/** Estimates a note's size. Only requests and replies of real clients are large. */
 function bytesOf(note: Note): number {
   if (note.type === 'socketSaid') return note.argv.reduce((sum, { length }) => sum + length, 0);
   if (note.type === 'busHeard') return note.packet.length;

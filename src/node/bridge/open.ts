@@ -9,20 +9,20 @@ import { onFreePorts } from './freePorts';
 import { placesOf } from './places';
 import { WrongWorld, worldOf } from './world';
 
-/** A program in JavaScript may pass other values than strings. */
+/** The address options. A program in JavaScript may pass other values than strings. */
 type Addresses = Partial<Record<'host' | 'ip' | 'join', string | number | boolean>>;
 
 export interface Opened extends Bridge {
-  /** The same world from its beginning, on the same ports. This one must be closed first. */
+  /** Starts the same world again from its beginning, on the same ports. This bridge must be closed first. */
   openAgain(): Promise<Opened>;
 }
 
-/** With `port: 0`: another program may take a port between the moments when it is found and used. */
+/** How often free ports are searched for with `port: 0`. Another program may take one before it is used. */
 const TRIES = 5;
 
 /**
- * Throws WrongWorld, or the system's error when it cannot listen. `controlOf` returns the control's port for that of the
- * first server, which is 0 if the system chooses.
+ * Starts a bridge from options by name. Throws WrongWorld, or the system's error when it cannot listen.
+ * `controlOf` returns the control's port for that of the first server, which is 0 if the system chooses.
  */
 export async function openBridge(
   { host, ip, join, ...options }: Addresses & Readonly<Record<string, unknown>>,

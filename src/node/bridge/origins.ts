@@ -11,7 +11,10 @@ export function isForeign({ headers }: IncomingMessage): boolean {
   return (site !== 'none' && site !== 'same-origin') || (origin !== undefined && origin !== `http://${host}`);
 }
 
-/** A person follows a link to the page. The page with the link learns nothing, and no address makes this one act. */
+/**
+ * Whether a request is a person following a link to the page. That is safe: the linking page learns nothing,
+ * and no address makes this one act.
+ */
 export const isVisit = ({ method, headers }: IncomingMessage, { pathname }: URL): boolean =>
   method === 'GET' && pathname === '/' && headers['sec-fetch-dest'] === 'document';
 

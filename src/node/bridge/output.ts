@@ -12,8 +12,9 @@ import type { Line, Ports } from './lines';
 import { nextTurn, steadyMs, unixMs } from './realTime';
 
 /**
- * A client that does not read is disconnected when more bytes than this wait for it, whatever client-output-buffer-limit says,
- * since one process serves all. A single reply may be larger, as long as the client has read those before it.
+ * The most bytes that may wait for a client that does not read, whatever client-output-buffer-limit says,
+ * since one process serves all. It is then disconnected. A single reply may be larger if the client has read
+ * those before it.
  */
 export const OUTPUT_LIMIT = 32 * 1024 * 1024;
 /** A client counts as not reading after this time. */

@@ -6,7 +6,9 @@ const SIGNATURE = Buffer.from('RCmb');
 const LENGTH_AT = 4;
 const HEAD = 8; // signature and length
 const SHORTEST = 2256;
-/** A real server takes up to 4 GB, but nothing on the bus is that long. */
+/**
+ * The longest packet that is accepted. A real server takes up to 4 GB, but nothing on the bus is that long.
+ */
 const LONGEST = 64 * 1024 * 1024;
 
 export interface Cut {

@@ -11,10 +11,10 @@ export interface Places {
   readonly ip: string;
 }
 
-/** Servers that listen on all addresses announce loopback, since a client cannot connect to "all". */
+/** The address to announce for each wildcard host: loopback, since a client cannot connect to "all". */
 const everywhere: Readonly<Record<string, string>> = { '0.0.0.0': '127.0.0.1', '::': '::1' };
 
-/** Throws WrongWorld. */
+/** Resolves the address to listen on and the one to announce, from either or both. Throws WrongWorld. */
 export async function placesOf(said: Partial<Places>): Promise<Places> {
   const ip = said.ip === undefined ? undefined : canonical(said.ip);
   if (ip !== undefined && Object.hasOwn(everywhere, ip))
@@ -30,6 +30,6 @@ async function addressOf(host: string): Promise<string> {
   return found.address;
 }
 
-/** As inet_ntop writes it, since servers compare addresses as texts. */
+/** Writes an IP address as inet_ntop does, since servers compare addresses as texts. */
 const canonical = (ip: string): string =>
   isIP(ip) === 6 && !ip.includes('%') ? new URL(`http://[${ip}]`).hostname.slice(1, -1) : ip;

@@ -19,7 +19,7 @@ import { OUTPUT_LIMIT, flush, put, putBytes, writeRest } from './output';
 import { clearTimeout, setImmediate, setTimeout } from './realTime';
 import { createIntake, endSocket, isReset, onArrived } from './unread';
 
-/** The server's limit for a program that copies it. */
+/** The output limit for a real program that replicates a server. */
 const COPY_LIMIT = 256 * 1024 * 1024;
 
 const BURST = 16 * 1024; // bytes in one read
@@ -118,7 +118,10 @@ function onBytes(ports: Ports, line: Line, bytes: Buffer): void {
   ports.paused.add(line);
 }
 
-/** In the middle of a long command, the other clients get a turn. Otherwise Node would read all that has arrived of it. */
+/**
+ * Pauses a socket for one turn in the middle of a long command, so that other clients are served. Otherwise
+ * Node would read all that has arrived of it.
+ */
 function pauseForTurn({ socket, decoder }: Line): void {
   socket.pause();
   setImmediate(() => {
@@ -173,8 +176,8 @@ const ask = (ports: Ports, line: Line, argv: readonly string[]): Promise<Reply |
 const PATIENCE = 1000;
 
 /**
- * The server itself finds out that its target is not in the run, once it is MIGRATE's turn. Then the bridge takes over;
- * later commands wait.
+ * Carries out a MIGRATE to a real server. The simulated server first finds out that the target is not in the
+ * run, then the bridge takes over. Later commands wait.
  */
 async function carryOver(ports: Ports, line: Line, order: Order, argv: readonly string[]): Promise<void> {
   line.kept = [];
@@ -201,7 +204,10 @@ async function carryOver(ports: Ports, line: Line, order: Order, argv: readonly 
   flush(ports);
 }
 
-/** An HTTP request to Redis is cut off without an answer, because a browser may have been tricked into sending it. */
+/**
+ * Whether a command is really an HTTP request. Redis cuts it off without an answer, because a browser may
+ * have been tricked into sending it.
+ */
 const isFromAnotherProtocol = (argv: readonly string[]): boolean => /^(?:post|host:)$/i.test(argv[0] ?? '');
 
 function onHungUp(ports: Ports, line: Line): void {
@@ -219,7 +225,7 @@ function onHungUp(ports: Ports, line: Line): void {
   actNow(clock, { type: 'socket', socket: line.number, does: 'close' }); // refused when its node has ended it already
 }
 
-/** Hears every note of the run. */
+/** Passes a note's reply, replication data or close on to the real connection. Call it with every note. */
 export function onNote(ports: Ports, note: Note): void {
   if (note.type !== 'socketReply' && note.type !== 'socketCopied' && note.type !== 'socketClosed') return;
   const line = ports.lines.get(note.socket);

@@ -7,11 +7,14 @@ import type { Ports } from './lines';
 import type { Notes } from './notes';
 import { nextTurn, steadyMs } from './realTime';
 
-/** So many turns without traffic mean that clients have nothing more to say. */
+/** After this many turns without traffic, clients count as quiet. */
 const QUIET_TURNS = 3;
-/** One skip waits for clients at most so many turns and milliseconds, since some never rest. */
+/** The most turns and milliseconds that one skip waits for clients, since some are never quiet. */
 const PATIENCE = { turns: 400, ms: 500 };
-/** And besides, while a long pipeline is being read. 256 reads are 16 MiB, more than a system keeps for a connection. */
+/**
+ * How much longer a skip waits while a long pipeline is being read. 256 reads are 16 MiB, more than a system
+ * keeps for a connection.
+ */
 const BACKLOG = { reads: 256, ms: 60_000 };
 
 /**
@@ -48,7 +51,7 @@ export async function skip(ports: Ports, us: number, isDone = (): boolean => fal
   } while (!isDone() && clock.simulation.now < until);
 }
 
-/** Between two turns, Node has looked at all sockets. */
+/** Waits for two turns of the event loop, between which Node has polled all sockets. */
 async function poll(): Promise<void> {
   await nextTurn();
   await nextTurn();

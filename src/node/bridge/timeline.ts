@@ -7,13 +7,13 @@ import { deflateRaw, inflateRaw, inflateRawSync } from 'node:zlib';
 import type { TimedAction } from '../../engine/record';
 import { nextTurn } from './realTime';
 
-/** What is packed and unpacked at once: a few milliseconds' work. */
+/** The most actions and bytes that are packed and unpacked at once: a few milliseconds' work. */
 const BATCH = 1000;
 const BATCH_BYTES = 256 * 1024;
-/** What a reader gets in one turn. To print an action takes longer than to unpack it. */
+/** How many actions a reader gets in one turn. Printing an action takes longer than unpacking it. */
 const READ_AT_ONCE = 200;
 const FASTEST = { level: 1 };
-/** As a transcript it must fit into one string. */
+/** The limits of a session that is kept. Its transcript must fit into one string. */
 const MAX_ACTIONS = 2_000_000;
 const MAX_BYTES = 128 * 1024 * 1024; // before packing
 
@@ -30,7 +30,7 @@ export interface Timeline {
   /** Totals, before packing. */
   actions: number;
   bytes: number;
-  /** The session was too long, so it cannot be replayed. */
+  /** Whether the session became too long, so that it cannot be replayed. */
   overflowed: boolean;
 }
 
@@ -107,7 +107,10 @@ async function* someAtOnce(actions: readonly TimedAction[]): AsyncGenerator<read
   }
 }
 
-/** A reader's place. The latest actions become the next batch, so it holds when they are packed. */
+/**
+ * A reader's position in the timeline. It stays valid when the latest actions are packed, since they become
+ * the next batch.
+ */
 export interface Cursor {
   batch: number;
   offset: number;
@@ -127,6 +130,6 @@ export async function readFrom(
   return { actions: actions.slice(offset), isAll: false };
 }
 
-/** An estimate: only what real clients send is large. */
+/** Estimates an action's size. Only what real clients send is large. */
 const bytesOf = ({ action }: TimedAction): number =>
   'argv' in action ? action.argv.reduce((sum, { length }) => sum + length, 64) : 64;

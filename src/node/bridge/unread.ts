@@ -6,13 +6,16 @@ import type { Simulation } from '../../engine';
 import type { Note } from '../../engine/record';
 
 export interface Intake {
-  /** The commands that the latest bytes have completed. A server reads them at once, though it runs them one by one. */
+  /**
+   * How many commands the latest bytes have completed. A server reads them at once, though it runs them one
+   * by one.
+   */
   latest: number;
-  /** Its server is frozen, and bytes have arrived since. They need not be a whole command. */
+  /** Whether bytes have arrived since its server was frozen. They need not be a whole command. */
   hasStalled: boolean;
-  /** Bytes have arrived that the run has not been given yet. */
+  /** Whether bytes have arrived that the run has not been given yet. */
   isArriving: boolean;
-  /** Null while its server has not been killed. */
+  /** Whether the server had read all input when it was killed. Null until then. */
   atKill: 'read' | 'unread' | null;
 }
 
@@ -29,7 +32,7 @@ interface Line {
   readonly intake: Intake;
 }
 
-/** Bytes with so many commands are given to the run. */
+/** Records that bytes with this many commands are given to the run. */
 export function onArrived({ state }: Simulation, { to, intake }: Line, commands: number): void {
   intake.isArriving = false;
   intake.latest = commands;
@@ -37,7 +40,10 @@ export function onArrived({ state }: Simulation, { to, intake }: Line, commands:
   if (intake.atKill !== null) intake.atKill = 'unread';
 }
 
-/** Hears every note. That of a kill comes while the server still has its input. */
+/**
+ * Updates each connection's state when its server is killed or thawed. A kill's note comes while the server
+ * still has its input.
+ */
 export function followIntake({ state }: Simulation, lines: ReadonlyMap<number, Line>, note: Note): void {
   if (note.type !== 'killed' && note.type !== 'thawed') return;
   for (const { number, to, intake } of lines.values()) {
@@ -50,7 +56,10 @@ export function followIntake({ state }: Simulation, lines: ReadonlyMap<number, L
   }
 }
 
-/** Like a process that ends: a client that still writes gets a reset, and after a kill also one whose bytes Node has yet to read. */
+/**
+ * Closes a socket as an ending process does. A client that still writes gets a reset, and after a kill also
+ * one whose bytes Node has yet to read.
+ */
 export function endSocket(socket: Socket, { atKill }: Intake): void {
   if (atKill !== null && socket.writableLength === 0) socket.destroy();
   else socket.destroySoon();

@@ -20,7 +20,10 @@ type Exact =
   | 'seed'
   | 'parameters';
 
-/** A released program may give the other options a value of `ServeOptions`, of which it knows no more than this. */
+/**
+ * The world's options, most of them with any scalar value. A released program may pass a value of
+ * `ServeOptions`, whose type says no more than that.
+ */
 type Lenient = {
   readonly [Name in keyof WorldOptions]:
     | WorldOptions[Name]
@@ -46,8 +49,8 @@ export class WrongWorld extends Error {}
 const network: readonly string[] = ['latency', 'jitter', 'loss', 'duplicate'];
 
 /**
- * Throws WrongWorld. By default the time of day is the machine's, and programs are near the servers unless an option is about the
- * network.
+ * Builds the configuration and seed of a served world from options, or throws WrongWorld. By default the time
+ * of day is the machine's, and programs are near the servers unless an option is about the network.
  */
 export function worldOf(options: object): {
   readonly config: Config;
@@ -68,13 +71,16 @@ export function worldOf(options: object): {
   }
 }
 
-/** All servers listen on this machine, one port after the other. */
+/** Removes a listed server's address. All servers listen on this machine, on consecutive ports. */
 function withoutAddress(server: unknown): unknown {
   if (typeof server !== 'object' || server === null) return server;
   return Object.fromEntries(Object.entries(server).filter(([name]) => !['ip', 'port', 'bus'].includes(name)));
 }
 
-/** The timeline is a transcript, in which a directive such as cluster-node-timeout is the setting of that name. */
+/**
+ * Moves directives such as cluster-node-timeout from `parameters` to the settings of that name, as the
+ * timeline's transcript has them.
+ */
 function hoistSettings({ parameters, ...settings }: ReturnType<typeof readOptions>['settings']): object {
   const directives = Object.entries(parameters);
   const hoisted = directives.filter(([name]) => isField(name) && isParameter(name));
@@ -88,7 +94,10 @@ function hoistSettings({ parameters, ...settings }: ReturnType<typeof readOption
   };
 }
 
-/** A transcript writes a space as a comma, and reads it back only in a list. */
+/**
+ * Throws for a parameter that a transcript could not read back. It writes a space as a comma, and undoes that
+ * only in a list.
+ */
 function checkPrintable(parameters: Config['parameters']): void {
   for (const [name, text] of Object.entries(parameters)) {
     if (textOf(name, text) !== text)

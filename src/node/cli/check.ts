@@ -37,7 +37,9 @@ import { parseRange, UsageError } from './options';
 import type { Arguments } from './options';
 import { warnIgnored } from './output';
 
-/** Nothing is drawn meanwhile, so a run may be replayed in one go. */
+/**
+ * How long the engine may compute at a time. Nothing is drawn meanwhile, so a run may be replayed in one go.
+ */
 const SLICE_MS = 60_000;
 
 export async function check(args: Arguments): Promise<number> {
@@ -94,7 +96,10 @@ const printQuestions = (
 ): readonly string[] =>
   tallies.map((each) => print([[titleOf(each, tallies, texts)]]) + print(questionTable(each, texts)));
 
-/** The files come from different programs, so --encoding is only for those that need it. */
+/**
+ * Reads the links, the class list and the lessons. They come from different programs, so --encoding applies
+ * only to files that need it.
+ */
 async function readFiles(args: Arguments) {
   const { files, values, lists } = args;
   const encoding = values.get('encoding');
@@ -124,7 +129,10 @@ interface Lessons extends Pick<Course, 'versionsOf' | 'own'> {
   readonly builtIn: ReadonlyMap<string, Lesson>;
 }
 
-/** Lessons from files replace the built-in ones. Links name them by their file, or by their fingerprint. */
+/**
+ * Returns the lessons to mark by: those in the files, or else the built-in ones. Links name them by their
+ * file, or by their fingerprint.
+ */
 async function lessonsIn(files: readonly string[], read: (file: string) => Input): Promise<Lessons> {
   if (files.length === 0) return { versionsOf, builtIn: builtInLessons('en') };
   const named: (readonly [string, Lesson])[] = [];
@@ -149,7 +157,7 @@ function aligned(table: Table): string {
   return lines.map((line) => `${line.trimEnd()}\n`).join('');
 }
 
-/** Korean letters are two columns wide. */
+/** Returns a text's width in terminal columns. Korean letters take two. */
 const widthOf = (text: string): number =>
   text.length + (text.match(/[ᄀ-ᅟ⺀-꓏가-힣豈-﫿︰-﹏＀-｠]/g)?.length ?? 0);
 const padded = (text: string, width: number): string => text + ' '.repeat(width - widthOf(text));

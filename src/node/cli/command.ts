@@ -6,7 +6,7 @@ interface Option {
   /** What the help calls the value. A flag has none. */
   readonly value?: string;
   readonly repeats?: boolean;
-  /** A default is in brackets. */
+  /** The option's description, with its default in brackets. */
   readonly help: string;
 }
 
@@ -15,7 +15,7 @@ export interface Command {
   readonly usage: readonly string[];
   readonly help: string;
   readonly files?: Allowed['files'];
-  /** `NAME` allows any other option with a value. */
+  /** The options by name. The key `NAME` allows any other option with a value. */
   readonly options: Readonly<Record<string, Option>>;
   /** Advice for options that it does not have. */
   readonly instead?: Readonly<Record<string, string>>;

@@ -14,7 +14,7 @@ const assume = {
 
 const CHOOSE_VERSION = "the version is a setting of the transcript's first line, such as version=valkey-9.1";
 
-/** For reading a real deployment. */
+/** The options for reading a real deployment. */
 const reported = {
   assume,
   zones: { value: 'PATTERN', help: 'finds the zone in host names or addresses, such as "az-*"' },

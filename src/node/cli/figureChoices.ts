@@ -12,7 +12,10 @@ export function withChoices(args: Arguments, input: FigureInput, isMermaid: bool
   const { options = {}, marks = [], run } = input;
   const query = parseQuery(new URLSearchParams(options).toString(), marks);
   const values = new Map(args.values);
-  /** Without a `value`, a picture cannot follow the option. */
+  /**
+   * Takes a figure's option as the argument `name`, unless that is given. Without a `value`, it warns that
+   * the option does not apply.
+   */
   function take(option: string, value: string | null | undefined, name = option): void {
     if (options[option] === undefined || values.has(name)) return;
     if (value) values.set(name, value);

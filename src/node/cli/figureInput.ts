@@ -23,14 +23,14 @@ import { checkSavedHash, warnIfOther } from './savedRun';
 
 export interface FigureInput {
   readonly run: SharedRun;
-  /** Of a transcript: its lines without comments and results. */
+  /** The lines without comments and results, if the input is a transcript. */
   readonly transcript?: readonly string[];
   readonly marks?: readonly Mark[];
-  /** Of a link: the key that it follows. */
+  /** The key that a link follows. */
   readonly follow?: string | null;
-  /** Of a link: the view that it opens. */
+  /** The view that a link opens. */
   readonly view?: View | null;
-  /** Of a figure: its choices. */
+  /** The options of a figure, if the input is one. */
   readonly options?: Options;
 }
 

@@ -10,7 +10,7 @@ import { NO_SERVICE_WORKER, SERVICE_WORKER } from '../../runs/share/siteFiles';
 
 export interface Options {
   readonly folder: string;
-  /** With 0, the system picks a port, on IPv4 only. */
+  /** The port. With 0, the system picks one, on IPv4 only. */
   readonly port?: number;
   /** The path under which the folder appears. It begins and ends with a slash. */
   readonly base?: string;
@@ -37,7 +37,10 @@ export async function serveOnFreePort(options: Options, port = FIRST_PORT): Prom
   }
 }
 
-/** A port that is taken on either loopback address counts as taken, since `localhost` may mean either. */
+/**
+ * Serves a folder on both loopback addresses. It fails if the port is taken on either, since `localhost` may
+ * mean either.
+ */
 export async function serveFiles({
   folder,
   port = 0,
@@ -65,13 +68,14 @@ export async function serveFiles({
   return { port: bound, url: `http://127.0.0.1:${bound}${base}`, close };
 }
 
-/** Windows answers EACCES for a port that it has reserved. */
+/** Whether an error means that a port is taken. Windows answers EACCES for one that it has reserved. */
 export const isTaken = (error: unknown): boolean =>
   ['EADDRINUSE', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '');
 
 /**
- * `missing` answers in its place when there is no such file. With `isKept`, a browser may use the files whose names have their
- * hash without asking again, so that a page can start a worker when this server has ended.
+ * Returns a request handler for a folder's files. It calls `missing` when there is no such file. With
+ * `isKept`, a browser may cache the files whose names have their hash, so that a page can start a worker when
+ * this server has ended.
  */
 export function respondFrom(folder: string, base = '/', { isKept = false } = {}) {
   const sendFile = sirv(folder, {
@@ -105,7 +109,9 @@ export function respondFrom(folder: string, base = '/', { isKept = false } = {})
   };
 }
 
-/** Null if the path is malformed, or could lead out of the folder or to another host. */
+/**
+ * Decodes a URL's path. Returns null if it is malformed, or could lead out of the folder or to another host.
+ */
 function decodePath(address: string): string | null {
   try {
     const path = decodeURIComponent(address);

@@ -5,14 +5,17 @@ import { describeNotText, isNotText, readText } from '../../runs/transcript';
 import { codeOf, UsageError, withoutSecret } from './options';
 
 export interface Input {
-  /** As messages name it. */
+  /** The input's name in messages. */
   readonly name: string;
   readonly text: string;
-  /** If lines were taken out: the number that each of the others had. */
+  /** The original number of each line, if some were taken out. */
   readonly numbers?: readonly number[];
 }
 
-/** `-` is standard input. Reading stops one byte after `mostBytes`, so that `read` can refuse it. */
+/**
+ * Reads a file as text, or standard input for `-`. Reading stops one byte after `mostBytes`, so that `read`
+ * can refuse it.
+ */
 export function textIn(file: string, encoding?: string, read = readText, mostBytes = Infinity): Input {
   const name = file === '-' ? 'standard input' : file;
   const text = read(contentOf(file, mostBytes), encoding);
@@ -20,7 +23,7 @@ export function textIn(file: string, encoding?: string, read = readText, mostByt
   return { name, text };
 }
 
-/** "ENOENT (no such file or directory)" */
+/** Describes a system error, such as "ENOENT (no such file or directory)". */
 function reasonOf(error: unknown): string {
   const [code, text] = getSystemErrorMap().get((error as NodeJS.ErrnoException).errno ?? 0) ?? [];
   return code ? `${code} (${text})` : String(error);
@@ -41,7 +44,10 @@ function contentOf(file: string, mostBytes: number): Uint8Array {
   }
 }
 
-/** A pipe has no size. The part of its buffer that stays unwritten takes no memory. */
+/**
+ * Reads up to `most` bytes. A pipe has no size, and gets a buffer of that many; its unwritten rest takes no
+ * memory.
+ */
 function readAtMost(descriptor: number, most: number): Uint8Array {
   const found = fstatSync(descriptor);
   const buffer = Buffer.allocUnsafe(Math.min(most, (found.isFile() && found.size) || most));

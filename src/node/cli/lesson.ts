@@ -38,7 +38,7 @@ export function lesson({ files: [file = '-'], values }: Arguments): number {
   if (holds) process.stdout.write(`${name}: holds under ${seeds} ${seeds > 1 ? 'seeds' : 'seed'}\n`);
   return holds ? 0 : 1;
 
-  /** Each one with the first seed under which it came, and with how many it did. */
+  /** Returns each complaint with the first seed under which it came, and the number of such seeds. */
   function complaintsAbout(input: Lesson, from: number, to: number) {
     const all = new Map<string, { readonly seed: number; readonly count: number }>();
     for (let seed = from; seed <= to; seed++)
@@ -50,7 +50,7 @@ export function lesson({ files: [file = '-'], values }: Arguments): number {
   }
 }
 
-/** What commands contain that their writer hardly meant, such as quotes of a word processor. */
+/** Returns warnings on probable mistakes in the lesson's commands, such as a word processor's quotes. */
 function hintsIn({ parts }: Lesson): readonly Mistake[] {
   const found = parts.flatMap((part) =>
     part.steps.flatMap((_, i) => {

@@ -30,7 +30,10 @@ function unpacked(file: string, bytes: Uint8Array, room: number): Uint8Array {
   }
 }
 
-/** Returns what reads each of these files. The limit is for all of them together, unpacked. */
+/**
+ * Returns a function that reads one of these files, and unpacks gzip. The size limit is for all of them
+ * together, unpacked.
+ */
 export function readerOf(files: readonly string[], encoding?: string): (file: string) => Input {
   refuseIfLarge(files.reduce((sum, file) => sum + sizeOf(file), 0));
   let used = 0;

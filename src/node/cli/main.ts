@@ -9,7 +9,7 @@ import { outliveReader, warn, watchOutput } from './output';
 
 type Name = keyof typeof commands;
 
-/** A command is loaded when it is asked for, so that the help needs no engine. */
+/** The function of each command. It is loaded lazily, so that the help needs no engine. */
 const handlers: Readonly<Record<Name, (args: Arguments) => Promise<number>>> = {
   run: async (args) => (await import('./run')).run(args),
   figure: async (args) => (await import('./figure')).figure(args),
@@ -24,7 +24,7 @@ const handlers: Readonly<Record<Name, (args: Arguments) => Promise<number>>> = {
   bench: async ({ flags }) => (await import('./bench/benchmarks')).bench({ json: flags.has('json') }),
 };
 
-/** Their exit code is a result. */
+/** The commands whose exit code is a result, so they run to their end even if the output is closed. */
 const checks: readonly string[] = ['lesson', 'audit', 'swarm'];
 
 const FOOTER = `

@@ -7,10 +7,13 @@ import type { Options } from './fileServer';
 import { UsageError, parseCount } from './options';
 import type { Arguments } from './options';
 
-/** The package has the site beside this program. `npm run hashslot` runs it from node_modules/.cache/hashslot/NAME in a checkout. */
+/**
+ * Where the built site may be. The package has it beside this program; in a checkout, `npm run hashslot` runs
+ * from node_modules/.cache/hashslot/NAME.
+ */
 const sites = ['site', '../../../../dist'];
 
-/** Undefined in a checkout that is not built. */
+/** Returns the folder of the built site; undefined in a checkout that is not built. */
 export const findSite = (): string | undefined =>
   sites
     .map((path) => join(import.meta.dirname, path))

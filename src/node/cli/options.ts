@@ -5,7 +5,7 @@ import { parseInteger } from '../../runs/transcript/quantities';
 
 export class UsageError extends Error {}
 
-/** Of a system's error, such as ENOENT. */
+/** Returns the code of a system error, such as ENOENT, or else the error as text. */
 export const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : String(error);
 
@@ -30,13 +30,16 @@ export interface Arguments {
 export const isGiven = ({ flags, values, lists }: Arguments, name: string): boolean =>
   flags.has(name) || values.has(name) || lists.has(name);
 
-/** For a message. What is no plain path may be a mistyped address with its password. */
+/** Returns an argument for a message, or a placeholder if it may be a mistyped address with its password. */
 export const withoutSecret = (word: string): string =>
   /@|[,;?&].*=|(?:pass|pwd|auth)\w*[=:]|:\/|:\d+[^\d]/i.test(word.replace(/^[a-z]:/i, ''))
     ? '*** (hidden: it may have a password)'
     : word;
 
-/** Messages name an option without its value, which may be a password. */
+/**
+ * Parses a command's arguments, or throws a UsageError. Messages name an option without its value, which may
+ * be a password.
+ */
 export function parseArguments(argv: readonly string[], allowed: Allowed): Arguments {
   const options = Object.fromEntries(allowed.values.map((name) => [name, { type: 'string' } as const]));
   // The strict mode would refuse values that begin with a dash, such as --list-max-listpack-size -2.
@@ -62,7 +65,9 @@ export function parseArguments(argv: readonly string[], allowed: Allowed): Argum
   return { files, flags, values, lists };
 }
 
-/** A value may follow without a blank, as in -aSECRET. */
+/**
+ * Returns the name of an unknown option without its value, which may follow without a space, as in -aSECRET.
+ */
 function optionIn(word: string, known: readonly string[]): string {
   if (word.startsWith('--')) return /^--(?:pass(?:word)?|[\w-]*)/.exec(word)?.[0] ?? '--';
   const [name = ''] = word.slice(1).split('=', 1);
@@ -81,7 +86,7 @@ export function parseCount(name: string, text: string, range = { min: 0, max: MA
   throw new UsageError(`--${name} takes ${range.min} to ${range.max}, not ${text}`);
 }
 
-/** `1..200`, both ends included. */
+/** Parses a range such as `1..200`, both ends included, or throws. */
 export function parseRange(name: string, text: string): { first: number; last: number } {
   const [, from, to] = /^([\d,]+)(?:\.\.|-|…)([\d,]+)$/.exec(text) ?? [];
   if (from === undefined || to === undefined) throw new UsageError(`--${name} takes A..B, not ${text}`);

@@ -3,7 +3,10 @@ import { closeSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { codeOf, isGiven, UsageError } from './options';
 import type { Arguments } from './options';
 
-/** Names come from files and servers, and their control characters could drive the terminal. */
+/**
+ * Replaces control characters by `?`. Names come from files and servers, and could otherwise drive the
+ * terminal.
+ */
 export const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, '?');
 
 export function warn(lines: readonly string[]): void {
@@ -17,7 +20,10 @@ export function warnIgnored(args: Arguments, names: readonly string[], why: stri
 
 const output = { isOptional: false };
 
-/** A reader such as head or less may close the pipe early, which is no error. Windows may call that EOF. */
+/**
+ * Handles errors of standard output. A reader such as head or less may close the pipe early, which is no
+ * error; Windows may call that EOF.
+ */
 export function watchOutput(): void {
   process.stderr.on('error', () => undefined);
   process.stdout.on('error', (error) => {
@@ -29,12 +35,18 @@ export function watchOutput(): void {
   });
 }
 
-/** For a command whose result is also its exit code or a file: it goes on to its end when its output is no longer read. */
+/**
+ * Lets the command go on to its end when its output is no longer read. Use it where the result is also an
+ * exit code or a file.
+ */
 export function outliveReader(): void {
   output.isOptional = true;
 }
 
-/** Checked before an hour of simulation, not after it. A pipe is not opened, since its reader would see it end. */
+/**
+ * Throws unless a file can be written, so that this shows before an hour of simulation. A pipe is not opened,
+ * since its reader would see it end.
+ */
 export function mustBeWritable(file: string): void {
   try {
     const found = statSync(file, { throwIfNoEntry: false });

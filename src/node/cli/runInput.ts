@@ -17,24 +17,27 @@ import { warn } from './output';
 import { savedRunIn } from './savedRun';
 
 export interface RunInput extends Input {
-  /** Null if the text is a transcript. */
+  /** The saved or linked run. Null if the text is a transcript. */
   readonly saved: SharedRun | null;
-  /** Of a link: the key that it follows. */
+  /** The key that a link follows. */
   readonly follow?: string | null;
-  /** Of a link: the view that it opens. */
+  /** The view that a link opens. */
   readonly view?: View | null;
-  /** Of a figure: its choices. */
+  /** The options of a figure, if the input is one. */
   readonly options?: Options;
 }
 
-/** What stands before a link, and the link. Mail may have broken it into lines. */
+/** Matches a link with any address before it. Mail may have broken it into lines. */
 const LINK = /^\s*(?:\S*#|)([dfjl]\d+(?::|%(?:25)*3a)[^]*)$/i;
 
 export const isAddress = (file: string): boolean => /^https?:\/\//i.test(file);
 
 export const isLink = (file: string): boolean => LINK.test(file);
 
-/** `file` may be the link itself. `read` is its text, if that has been read already. */
+/**
+ * Reads a transcript, a saved run, a link or a figure. `file` may be the link itself. `read` is its text, if
+ * that has been read already.
+ */
 export async function runInputOf(file: string, encoding?: string, read?: Input): Promise<RunInput> {
   if (isAddress(file) && !isLink(file))
     throw new UsageError('this address has no run in it; open it, and copy the link under Share');

@@ -11,7 +11,7 @@ import type { Input } from './input';
 import { UsageError } from './options';
 import { warn } from './output';
 
-/** Null if the text is no JSON object, and so may be a transcript. */
+/** Parses a saved run, or throws. Returns null if the text is no JSON object, and so may be a transcript. */
 export function savedRunIn({ name, text }: Input): SharedRun | null {
   if (!/^\s*\{/.test(text)) return null;
   const saved = readFile(text);
@@ -30,7 +30,7 @@ export function savedRunIn({ name, text }: Input): SharedRun | null {
 const unknownIn = (written: object, known: object): readonly string[] =>
   Object.keys(written).filter((field) => !Object.hasOwn(known, field));
 
-/** The page says more about a saved run that is refused. */
+/** Describes briefly why a saved run is refused. The page says more. */
 function describeRefusal(refusal: ShareRefusal): string {
   if (refusal.why === 'wrongJson') return `line ${refusal.line}, column ${refusal.column}: this is no JSON`;
   if (refusal.why === 'wrongAction')
@@ -40,7 +40,9 @@ function describeRefusal(refusal: ShareRefusal): string {
   return 'expected a transcript, or a run that the page has saved';
 }
 
-/** A transcript does not name its rules. */
+/**
+ * Warns if a run's hash is not the saved one. `rules` is absent for a transcript, which does not name them.
+ */
 export function warnIfOther(
   name: string,
   hash: string,
@@ -54,7 +56,10 @@ export function warnIfOther(
   warn([`${name}: this run does not match its saved hash (${hash}, not ${saved.hash}): ${why}`]);
 }
 
-/** Replays the run up to its instant. A command may use other seeds, or go on to later actions. */
+/**
+ * Replays a saved run up to its instant, and warns if its hash differs. The command's own run may have other
+ * seeds, or later actions.
+ */
 export function checkSavedHash(name: string, saved: SharedRun): void {
   if (saved.hash === null) return;
   const player = createPlayer(create, { config: saved.config, seed: saved.seed, actions: saved.timeline });

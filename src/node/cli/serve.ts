@@ -70,7 +70,7 @@ function warnOfUnused(args: Arguments, { deployment, servers }: Config): void {
     warnIgnored(args, ['version'], 'each of these servers has its own version');
 }
 
-/** Options are the settings of a transcript's first line. */
+/** Returns the hints that the options would get as settings in a transcript's first line. */
 const hintsOn = ({ deployment = 'cluster', ...rest }: Readonly<Record<string, string>>): readonly Hint[] =>
   hintsOnWorld(
     [deployment, ...Object.entries(rest).map((pair) => pair.join('='))].map((text) => ({ text, column: 1 })),
@@ -105,14 +105,20 @@ async function open(
   }
 }
 
-/** 7000-7005. Ports that do not follow each other, as with --port 0, are listed in the order of their servers. */
+/**
+ * Prints consecutive ports as a range: 7000-7005. Others, as with --port 0, are listed in the order of their
+ * servers.
+ */
 function printPorts(list: readonly number[]): string {
   const first = Math.min(...list);
   const last = Math.max(...list);
   return first < last && last - first + 1 === list.length ? `${first}-${last}` : list.join();
 }
 
-/** ready 127.0.0.1:7000-7005 sentinels 127.0.0.1:26379-26381 control 127.0.0.1:7100 seed 7 */
+/**
+ * Returns the line printed once all ports listen, such as:
+ * ready 127.0.0.1:7000-7005 sentinels 127.0.0.1:26379-26381 control 127.0.0.1:7100 seed 7
+ */
 function readyLine(bridge: Bridge): string {
   const portsOf = (sentinel: boolean): number[] =>
     Object.entries(bridge.addresses())

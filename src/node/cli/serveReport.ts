@@ -7,7 +7,7 @@ import type { Bridge } from '../bridge';
 
 type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
 
-/** Scripts can invent errors without end. */
+/** The most different things that are reported as not simulated. Scripts can invent errors without end. */
 const MOST_NAMES = 1000;
 const MOST_KINDS = 5;
 
@@ -58,7 +58,7 @@ function pauseIn({ longestPause, currentPause }: ClientTotals): string {
   return `longest pause ${formatDuration(longestPause)}${longestPause === currentPause ? ' (not over)' : ''}`;
 }
 
-/** A shorter wait is an ordinary round trip. */
+/** The shortest wait that the summary names. A shorter one is an ordinary round trip. */
 const MIN_REPORTED_WAIT_US = 100_000;
 
 /**

@@ -82,7 +82,10 @@ function optionsOf(config: Config): ServedWorld['options'] {
   };
 }
 
-/** A run of the same world and seed turns the lines into actions, with the node ids that the served ones have. */
+/**
+ * Carries out the reported damage on the served world, in real time. A run of the same world and seed turns
+ * the lines into actions, with the right node ids.
+ */
 export async function applyDamage(bridge: Bridge, lines: readonly string[]): Promise<void> {
   if (lines.every((line) => line.startsWith('run '))) return;
   const script = parseTranscript(

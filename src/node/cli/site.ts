@@ -10,7 +10,10 @@ import type { Arguments } from './options';
 import { printable } from './output';
 
 const LIST = 'hashslot-files.json';
-/** A figure links to the whole page, so that comes along. The service worker does not: the folder is somebody else's. */
+/**
+ * Matches the files that are copied. A figure links to the whole page, so that is among them; the service
+ * worker is not, since the folder is on another site.
+ */
 const OWN_NAME = /^(?:hashslot\.js|embed\.html?|index\.html|LICENSE|NOTICE|assets\/\w[\w.-]*)$/;
 
 type Hashes = ReadonlyMap<string, string>;
@@ -22,7 +25,10 @@ export function site({ files: [folder] }: Arguments): number {
   return 0;
 }
 
-/** Returns the number of files. If one is in the way, nothing is changed. */
+/**
+ * Copies the player's files into a folder, and returns their number. If a foreign file is in the way, it
+ * throws and changes nothing.
+ */
 export function copySite(from: string, to: string): number {
   const names = [...readdirSync(from), ...readdirSync(join(from, 'assets')).map((name) => `assets/${name}`)];
   const contents = new Map(
@@ -55,7 +61,7 @@ export function copySite(from: string, to: string): number {
   return fresh.size;
 }
 
-/** The page loses the tags that name files which are not copied. */
+/** Reads a file to copy. index.html loses the tags that name files which are not copied. */
 function contentOf(folder: string, name: string): Buffer {
   const content = readFileSync(join(folder, name));
   if (name !== 'index.html') return content;
@@ -70,11 +76,13 @@ const inTheWay = (path: string): UsageError =>
 
 const entryAt = (path: string) => lstatSync(path, { throwIfNoEntry: false });
 
-/** Git may have changed the line ends of a copy that is checked in. */
+/** Hashes a file, ignoring CRLF: Git may have changed the line ends of a copy that is checked in. */
 const hashOf = (content: Buffer): string =>
   createHash('sha256').update(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1').digest('hex');
 
-/** What an earlier call wrote. A name that this command never writes is ignored. */
+/**
+ * Reads the hashes of the files that an earlier call wrote. A name that this command never writes is ignored.
+ */
 function listIn(folder: string): Hashes {
   const path = join(folder, LIST);
   const entry = entryAt(path);

@@ -4,7 +4,7 @@ import { DEFAULT_VERSION, versionName, versionsAmong } from '../../engine/versio
 import type { Version } from '../../engine/versions';
 import type { Script } from '../../runs/transcript';
 
-/** Those with which servers begin, and those which they get later. */
+/** Returns all versions in a transcript: those with which servers begin, and those that they get later. */
 export function versionsOfScript({ world, lines }: Script): readonly Version[] {
   const later = lines.flatMap(({ statement }) => {
     const action = statement && 'action' in statement ? statement.action : null;
@@ -13,7 +13,9 @@ export function versionsOfScript({ world, lines }: Script): readonly Version[] {
   return versionsAmong([...versionedIn(world.config), ...later]);
 }
 
-/** Formats that are older than the versions stay as they were for such a run. */
+/**
+ * Whether a run has only the default version. Output formats then name none, as before there were versions.
+ */
 export const isDefault = (versions: readonly Version[]): boolean =>
   versions.every((version) => version === DEFAULT_VERSION);
 

@@ -23,7 +23,7 @@ import { printReport } from './text';
 import { measure, usualRuns } from './trials';
 import { reportOfLogs, reportWithoutModel } from './unmodelled';
 
-/** These options work on the model of a deployment. */
+/** The options that need a model of the deployment. */
 const modelOptions = ['strict', 'runs', 'script', 'assume', 'zones'];
 const NEEDS_STATE = "it needs the servers' state, such as the output of CLUSTER NODES or INFO";
 
@@ -76,7 +76,10 @@ const besideOutput = ({ story, isJson }: Output, topology: Topology): Output => 
   isJson,
 });
 
-/** `text` is what a person reads about the present state. Returns the exit code. */
+/**
+ * Prints the report as text or JSON, and returns the exit code. `text` is what a person reads about the
+ * present state.
+ */
 function print(report: Report, text: string, { story, isJson }: Output): number {
   const told = story ? `${text === '' ? '' : '\nLogs\n\n'}${printLogs(story)}` : '';
   const logs = report.logs ?? (story && logsOf(story));

@@ -10,14 +10,14 @@ import type { Arguments } from '../options';
 import type { Reported } from '../reported/read';
 import { isTroubledNow } from '../reported/remarks';
 
-/** Each includes those before it. */
+/** The levels of --fail-on. Each includes those before it. */
 const levels = ['now', 'server', 'host', 'zone', 'pair'] as const;
 type Level = (typeof levels)[number];
 
 export interface Threshold {
-  /** Null: every server, and the hosts and zones that are known. */
+  /** The level of --fail-on. Null means every server, and the hosts and zones that are known. */
   readonly level: Level | null;
-  /** Every gap counts, not only those that leave no basis for a verdict. */
+  /** Whether every gap counts, not only those that leave no basis for a verdict. */
   readonly isStrict: boolean;
 }
 
@@ -41,7 +41,7 @@ const levelOf = ({ of }: Loss): Level => (of === 'host' || of === 'zone' || of =
 
 const LONGEST_VALUE = 60;
 
-/** `isGrave`: a pass would mean nothing. */
+/** Something that could not be judged. If it `isGrave`, a pass would mean nothing. */
 interface Gap {
   readonly text: string;
   readonly isGrave: boolean;
@@ -75,7 +75,10 @@ function failuresIn(audit: Audit, results: readonly LossResult[]): readonly stri
     .map(({ loss, summary }) => yours.ifLost(audit, loss, summary));
 }
 
-/** Trouble that the model does not have, and guesses that only more text can replace. */
+/**
+ * Returns the gaps from trouble that the model does not explain, and from guesses that only more text can
+ * replace.
+ */
 function gapsInEvidence(audit: Audit): readonly Gap[] {
   const guesses = audit.deciding.filter(({ isGuess, alternatives }) => isGuess && alternatives.length === 0);
   const grave = [
@@ -140,7 +143,10 @@ function gapsInPlacement({ isPlaced, model, layout }: Audit, threshold: Threshol
   ];
 }
 
-/** A damaged line of a known output may be a whole server. */
+/**
+ * Returns the gaps from unread lines and refused commands. A damaged line of a known output is grave, since
+ * it may be a whole server.
+ */
 function gapsInText(reported: Reported): readonly Gap[] {
   const { unread } = reported.model.topology;
   const damaged = unread.find(({ why }) => !['unknown', 'log', 'error'].includes(why));

@@ -20,7 +20,10 @@ const LONGEST_NAME = 9;
 
 const placeOf = ({ source, number }: Quoted): string => `${source}:${number}`;
 const stamp = (at: number): string => `${dayOf(at)}T${timeOf(at)}`;
-/** Programs rely on the time of each event. A refused setting may have none, and its outcome tells of it. */
+/**
+ * Returns the events that have a time, on which programs rely. A refused setting may have none, and is
+ * reported by its outcome.
+ */
 const timedIn = ({ events }: Story) => events.filter(({ at }) => timeOf(at) !== '');
 
 export const logsOf = (story: Story) => ({
@@ -49,7 +52,10 @@ export const logsOf = (story: Story) => ({
   unknown: { count: story.unknownCount, places: story.unknown.map(placeOf) },
 });
 
-/** Trouble that has ended is history. If it has not, nothing says whether the logs or the output are newer. */
+/**
+ * Sets exit code 3 if the logs end in trouble and nothing has failed otherwise. Nothing says whether the logs
+ * or the output are newer.
+ */
 export function besideLogs(gate: Gate, story: Story | null): Gate {
   if (!story?.isOpen || gate.exitCode === 1) return gate;
   const gap = `the logs end in trouble: ${titleOf(story.outcomes[0], texts)}. If that is over, leave them out.`;
@@ -64,7 +70,10 @@ function lanesOf({ dots, tips, span, states }: Row, pitch: number): string {
   return cells.join('');
 }
 
-/** A long name keeps the first of these that no other name has: its part before a dot, its end, its start. Or it stays whole. */
+/**
+ * Shortens long names for column headings. Each keeps the first of these that is unique: its part before a
+ * dot, its end, its start. Otherwise it stays whole.
+ */
 export function headsOf(names: readonly string[]): string[] {
   const endOf = (name: string): string =>
     name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;

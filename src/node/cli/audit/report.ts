@@ -75,7 +75,10 @@ const LOST: readonly Finding['type'][] = [
   'openSlots',
 ];
 
-/** For a person: a finding about lost slots or a lost master knows its case best, so the verdict gives no advice before it. */
+/**
+ * Removes the verdict's advice from a report for a person, if a finding about lost slots or a lost master has
+ * more exact advice.
+ */
 export function withAdviceOnce(report: Report, audit: Audit): Report {
   const remedy = yours.remedyNow(audit);
   if (

@@ -17,7 +17,7 @@ const indent = (lines: Lines): Lines => lines.flatMap((line) => (line === '' ? [
 const section = (title: string, lines: Lines): Lines =>
   lines.length > 0 ? ['', title, ...indent(lines)] : [];
 
-/** `howToApply` says how to run the script of the fix, if it is saved. */
+/** Formats a report as text. `howToApply` says how to run the script of the fix, if it is saved. */
 export function printReport(report: Report, howToApply: Lines | undefined): string {
   const { verdict, ignored, unread, refused } = report;
   const losses = section('Losses', lossLines(report));
@@ -52,7 +52,7 @@ function rulesLine({ rules, assumptions }: Report): string {
   return `${yours.rules(rules)} The version of ${who} is only assumed, which can change the result: see Assumptions.`;
 }
 
-/** Their names are in none of the texts. */
+/** Lists the sentinels with their addresses, since their names are in none of the user's texts. */
 function sentinelLines({ servers }: Report): Lines {
   const sentinels = servers.filter(({ role }) => role === 'sentinel');
   const unnamed = sentinels.flatMap(({ name, ip }) => (ip ? [] : name));
@@ -78,7 +78,9 @@ function lossLines({ losses }: Report): Lines {
   ];
 }
 
-/** `afterwards` is the end of the advice, which is read below the commands. */
+/**
+ * Splits advice into the lines before and after the commands. `afterwards` is its end, which goes below them.
+ */
 function adviceLines(advice: string, afterwards: string): { readonly before: Lines; readonly after: Lines } {
   const steps = stepsOf(advice);
   const cut = advice.length - afterwards.length;
@@ -116,7 +118,7 @@ function fixLines(
   ];
 }
 
-/** The trials of an audit have no workload and no restarts. */
+/** The assumptions that are not shown, since an audit's trials have no workload and no restarts. */
 const unused: Lines = ['rate', 'lag-ms', 'restart-ms'];
 
 function assumptionLines({ assumptions }: Report): Lines {

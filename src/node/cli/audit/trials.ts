@@ -12,7 +12,10 @@ import type { Done } from '../study/plan';
 import { showProgress } from '../study/progress';
 import { runAll } from '../study/threads';
 
-/** The time of a run grows with the square of the number of servers. */
+/**
+ * Returns the default number of runs for each loss. It falls with size, since a run's time grows with the
+ * square of the number of servers.
+ */
 export function usualRuns({ config: { servers } }: Model): number {
   if (servers.length <= 50) return 5;
   return servers.length <= 200 ? 1 : 0;

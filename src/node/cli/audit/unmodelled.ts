@@ -16,7 +16,7 @@ function typeOf({ refusal }: NoModelError, { level }: Threshold): Report['verdic
   return level !== 'now' && bareMasters(refusal.counts) > 0 ? 'fatal' : null;
 }
 
-/** Null if the text shows no failure that counts. */
+/** Returns the report for a text that gives no model. Null if it shows no failure that counts. */
 export function reportWithoutModel(error: NoModelError, threshold: Threshold): Report | null {
   const type = typeOf(error, threshold);
   if (type === null) return null;
@@ -25,7 +25,10 @@ export function reportWithoutModel(error: NoModelError, threshold: Threshold): R
   return { ...bare({ type, title, text: rest.join('. '), guess: false }, deployment), managed };
 }
 
-/** Logs never show that all is well now. `gap` says why the other texts did not help. */
+/**
+ * Returns the report for logs alone, which never show that all is well now. `gap` says why the other texts
+ * did not help.
+ */
 export function reportOfLogs({ outcomes: [first], deployment, isOpen }: Story, gap?: string): Report {
   const title = titleOf(first, logTexts.en);
   const text = textOf(first, logTexts.en);

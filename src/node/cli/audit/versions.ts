@@ -7,10 +7,13 @@ export const VERSIONS_FILE = 'versions.txt';
 export const unaskedOf = ({ unasked = [], isAnswered }: Assumption): readonly string[] =>
   isAnswered ? [] : unasked;
 
-/** A host name comes from a server's reply, and these lines are pasted into a shell. */
+/** Whether a host name is safe to paste into a shell. It comes from a server's reply. */
 const isPlain = (host: string): boolean => /^[\w:][\w.:-]*$/.test(host);
 
-/** Empty if the texts lack the addresses. */
+/**
+ * Returns shell commands that collect the versions of the `unasked` servers. Empty if the texts lack the
+ * addresses.
+ */
 export function versionCommands(model: Model, unasked: readonly string[]): readonly string[] {
   if (unasked.length === 0) return [];
   const cli = cliOf(model);

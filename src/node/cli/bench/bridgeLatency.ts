@@ -87,7 +87,7 @@ async function beside(name: string, at: number, question: string): Promise<Measu
   ];
 }
 
-/** A reader asks for all notes of a run that has nearly as many as are kept. */
+/** Measures PING latency while a reader asks for all notes of a run that has nearly as many as are kept. */
 export async function measureNotesFromStart(): Promise<Measurement[]> {
   const port = await freePorts();
   const world = worldOf({ deployment: 'standalone', port, seed: 7 });
@@ -104,7 +104,10 @@ export async function measureNotesFromStart(): Promise<Measurement[]> {
   }
 }
 
-/** n1 has all keys. n2 has none: a server that is busy with KEYS answers nobody, as a real one, and all others do. */
+/**
+ * Measures the cost of new keys, and PING latency beside long requests. n1 has all keys, and n2 none: a
+ * server that is busy with KEYS answers no client, like a real one, but all other servers do.
+ */
 export async function measureBridgeLatency(): Promise<Measurement[]> {
   const port = await freePorts();
   const world = worldOf({ masters: 1, replicas: 0, spares: 1, port, seed: 7 });

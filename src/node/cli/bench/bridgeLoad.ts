@@ -25,7 +25,10 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** Commands a second by test: SET, GET. Rejects without redis-benchmark. */
+/**
+ * Runs redis-benchmark, and returns the commands a second for SET and GET. Rejects if that program is
+ * missing.
+ */
 async function load(port: number, requests = REQUESTS): Promise<ReadonlyMap<string, number>> {
   const words = [
     '-p',

@@ -51,7 +51,7 @@ function shareSince(before: NodeJS.CpuUsage, ms: number): number {
 
 const HUNDRED = { masters: 50, replicas: 1, 'cluster-node-timeout': 5000 };
 
-/** What `hashslot run` takes for a second of the same run. */
+/** Measures the share of a core that the same hundred nodes take without a bridge, as in `hashslot run`. */
 function hundredNodesAlone(): number {
   const simulation = create(HUNDRED, 7);
   simulation.runUntil((SETTLE_MS * 1000) as Instant);

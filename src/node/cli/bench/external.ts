@@ -14,7 +14,7 @@ export interface Measurement {
 const PLAYWRIGHT = 'node_modules/@playwright/test/cli.js';
 const CONFIG = 'e2e/bench/playwright.config.ts';
 
-/** npm sets the package's folder; a program that was started by hand is at the root. */
+/** Returns the repository's root: the package's folder under npm, or else the working directory. */
 const rootFolder = (): string =>
   process.env.npm_package_json ? dirname(process.env.npm_package_json) : process.cwd();
 

@@ -13,7 +13,7 @@ export function elapsedMs(work: () => unknown): number {
   return performance.now() - began;
 }
 
-/** After a garbage collection. No process that times a whole run calls this. */
+/** Returns the bytes in use after a garbage collection. No process that times a whole run calls this. */
 export function heldBytes(): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;

@@ -37,7 +37,7 @@ const client = (ports: readonly number[]): string => `
     process.exit();
   })();`;
 
-/** None without redis-server. */
+/** Measures the round trip of a GET at both servers. Returns nothing without redis-server. */
 export async function roundTrips(): Promise<Measurement[]> {
   if (spawnSync('redis-server', ['--version']).status !== 0) return [];
   const port = await freePorts();

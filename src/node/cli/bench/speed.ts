@@ -21,7 +21,7 @@ interface Job {
   readonly engine?: string;
 }
 
-/** In the child process: simulated seconds a second. */
+/** Times one fixed run in the child process, and returns its simulated seconds a second. */
 export async function rateOf(job: string): Promise<number> {
   const { name, engine } = JSON.parse(job) as Job;
   const { config, seconds, timeline = [] } = fixedRuns.find((run) => run.name === name) as FixedRun;
@@ -44,7 +44,10 @@ function inNewProcess(job: Job): number {
   return Number(execFileSync(process.execPath, process.argv.slice(1), { env, encoding: 'utf8' }));
 }
 
-/** Another version takes turns with this one, so that a change in the computer's speed hits both. */
+/**
+ * Reports the speed of each fixed run. The version `against` takes turns with this one, so that a change in
+ * the computer's speed hits both.
+ */
 export function measureSpeed(report: Report, against?: string): void {
   for (const { name } of fixedRuns) {
     const rounds = Array.from({ length: PROCESSES }, () => ({

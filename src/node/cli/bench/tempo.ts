@@ -10,7 +10,7 @@ const FRAMES_PER_SECOND = 60;
 const LONGEST_SECONDS = 60;
 const RUN = 1;
 
-/** Infinity when no replica takes over. */
+/** Returns the wall seconds that the page takes to show a failover; Infinity when no replica takes over. */
 export function storySeconds(seed: number): number {
   const received: { frame: Frame | null } = { frame: null };
   const post = (message: FromWorker): void => {

@@ -25,19 +25,21 @@ interface Wait {
 }
 
 interface Visit {
-  /** Each headline that an event has ended. A figure that grows makes no new headline. */
+  /**
+   * Each headline that an event has ended, with its duration. A growing number in it makes no new headline.
+   */
   readonly waits: readonly Wait[];
-  /** From the visitor's step to the first lost write; Infinity if none is lost. */
+  /** The wall seconds from the visitor's step to the first lost write; Infinity if none is lost. */
   readonly untilLoss: number;
 }
 
 const RUN = 1;
-/** While nothing is awaited, longer ticks save time. Wall ms. */
+/** The length of a tick, in wall ms. While nothing is awaited, longer ticks save time. */
 const TICK_MS = 50;
 const CALM_TICK_MS = 1000;
 /** The visitor takes the next step after so many wall seconds without news. */
 const PATIENCE = 45;
-/** Or after so many in all, where the same events repeat for ever. */
+/** The most wall seconds between two steps, for runs in which the same events repeat for ever. */
 const LONGEST_STEP = 70;
 /** A headline that changes later than this after an event has only grown old, wall seconds. */
 const AFTER_EVENT = 1.5;

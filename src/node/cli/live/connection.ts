@@ -85,7 +85,10 @@ interface Waiting {
   readonly failed: (error: Error) => void;
 }
 
-/** One command at a time. A server may refuse a connection before it is asked: what it said then is the reply. */
+/**
+ * Returns a function that sends one command at a time, and resolves with its reply. If a server refuses a
+ * connection before it is asked, what it said then is the reply.
+ */
 function asking(socket: Socket, name: string, isSecure: boolean): Connection['ask'] {
   const held: { heard: string; waiting: Waiting | null; over: string | null } = {
     heard: '',
@@ -128,7 +131,7 @@ function asking(socket: Socket, name: string, isSecure: boolean): Connection['as
     });
 }
 
-/** Null while the reply is not complete, 'none' if it cannot become one. */
+/** Parses the first reply. Returns null while it is incomplete, and 'none' if it cannot become one. */
 function readWhole(heard: string): Read | 'none' | null {
   try {
     return readReply(heard, 0);

@@ -37,7 +37,10 @@ export async function readLive(place: ConnectionTarget): Promise<Printed> {
   }
 }
 
-/** Returns false if no reply names the servers. Without INFO, the kind of server shows in the commands that it answers. */
+/**
+ * Asks a server all that its kind can tell, and returns false if no reply names the servers. Without INFO,
+ * its kind shows in the commands that it answers.
+ */
 async function askAll(dialogue: Dialogue, master: string | null): Promise<boolean> {
   const info = await ask(dialogue, ['INFO']);
   if (!info) return (await askCluster(dialogue)) || askSentinel(dialogue, master);
@@ -64,7 +67,10 @@ async function askCluster(dialogue: Dialogue): Promise<boolean> {
   return true;
 }
 
-/** One at a time, as Redis 6 wants it. A server answers an unknown name with nothing; before Redis 5, names said `slave`. */
+/**
+ * Reads parameters with CONFIG GET, one at a time as Redis 6 needs. An unknown name gets an empty reply, and
+ * is tried again with `slave`, as before Redis 5.
+ */
 async function askParameters(dialogue: Dialogue, names: readonly string[]): Promise<void> {
   const items: Reply[] = [];
   parameters: for (const name of names)
@@ -106,7 +112,7 @@ async function askSentinel(dialogue: Dialogue, wanted: string | null): Promise<b
 
 const isLoopback = (host: string): boolean => /^(?:127\.|::1$|localhost$)/.test(host);
 
-/** A sentinel lists the others only. */
+/** Prints an entry of SENTINEL SENTINELS for the asked sentinel, which lists only the others. */
 function ownRecord({ name, ip, port }: Connection): string {
   const pairs = ['name', name, 'ip', ip, 'port', String(port), 'flags', 'sentinel'];
   return pairs.map((word, i) => `${i + 1}) "${word}"`).join('\n');
@@ -116,7 +122,7 @@ const itemsOf = (reply: Reply | null): readonly Reply[] =>
   reply?.type === 'array' ? (reply.items ?? []) : [];
 const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
 
-/** Null if the server refuses this command. One that refuses the whole connection ends the reading. */
+/** Sends a command, and returns null if the server refuses it. Throws if it refuses the whole connection. */
 async function ask({ connection, refused }: Dialogue, argv: readonly string[]): Promise<Reply | null> {
   const reply = await connection.ask(argv);
   if (reply.type !== 'error') return reply;
@@ -138,8 +144,9 @@ function record({ texts }: Dialogue, argv: readonly string[], reply: Reply): voi
 }
 
 /**
- * The prompts say whose settings these are: behind a tunnel, a node has another address than the one that was dialled. The first
- * has the dialled name, which may show a provider.
+ * Joins the replies into one text with redis-cli's prompts, which say whose settings these are. Behind a
+ * tunnel, a node has another address than the dialled one. The first prompt has the dialled name, which may
+ * show a provider.
  */
 function withPrompts({ connection: { name, ip, port }, texts }: Dialogue): string {
   const myself = /^[\da-f]{40} ([^\s@,]+):(\d+)\S* myself/m.exec(texts.join('\n'));

@@ -9,13 +9,13 @@ export interface ConnectionTarget {
   readonly port: number;
   readonly user: string | null;
   readonly password: string | null;
-  /** Null without TLS. */
+  /** The TLS settings, or null without TLS. */
   readonly tls: Tls | null;
-  /** Of a sentinel: the master that is meant. */
+  /** The name of the master to ask a sentinel about. */
   readonly master: string | null;
 }
 
-/** Certificates and the key are the contents of their files. */
+/** The settings of a TLS connection. Certificates and the key are the contents of their files. */
 export interface Tls {
   readonly ca?: string;
   readonly cert?: string;
@@ -31,7 +31,10 @@ const tlsOptions = ['cacert', 'cert', 'key', 'sni', 'insecure'];
 
 export const connectionOptions: readonly string[] = ['user', 'pass', 'tls', ...tlsOptions];
 
-/** Also with a mistyped scheme: as the name of a missing file, it would be printed with its password. */
+/**
+ * Whether an argument is a server's URL, even with a mistyped scheme. Taken for a missing file, it would be
+ * printed with its password.
+ */
 export const isAddress = (word: string): boolean => /^(?:(?:redis|valkey)s?:|[\w+-]{2,}:\/\/)/i.test(word);
 
 export function placeIn(url: string, args: Arguments): ConnectionTarget {
@@ -51,7 +54,7 @@ export function placeIn(url: string, args: Arguments): ConnectionTarget {
   };
 }
 
-/** Without a colon, all of it is the password. */
+/** Splits `user:password` from a URL. Without a colon, all of it is the password. */
 function loginIn(login: string | undefined): readonly [user: string | null, password: string | null] {
   if (login === undefined) return [null, null];
   const colon = login.indexOf(':');

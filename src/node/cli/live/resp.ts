@@ -16,7 +16,10 @@ export interface Read {
   readonly end: number;
 }
 
-/** Null while the reply is not complete. Throws a RangeError if it is none. */
+/**
+ * Parses the reply that begins at `start`. Returns null while it is incomplete, and throws a RangeError if it
+ * is invalid.
+ */
 export function readReply(text: string, start: number): Read | null {
   const lineEnd = text.indexOf('\r\n', start);
   if (lineEnd === -1) return null;

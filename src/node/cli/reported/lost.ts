@@ -5,7 +5,7 @@ import { isSentinelName } from '../../../engine/names';
 import type { PlacedServer } from '../../../engine/servers';
 import { UsageError } from '../options';
 
-/** With the address that the texts have; in the model, no two may share one. */
+/** A process with the address that the user's texts give it. In the model, no two may share one. */
 interface Process extends Pick<PlacedServer, 'name' | 'ip' | 'port' | 'master' | 'host' | 'zone'> {
   readonly hostname: string;
   readonly id: string;
@@ -30,7 +30,10 @@ export function lostIn(model: Model, lose: readonly string[]): readonly string[]
   return [...new Set(found)];
 }
 
-/** The first meaning that fits counts, so `host-` and `zone-` tell a place from a server of the same name. */
+/**
+ * Returns the processes that a word of --lose means. The first meaning that fits counts, so `host-` and
+ * `zone-` tell a place from a server of the same name.
+ */
 function meantBy(wanted: string, processes: readonly Process[]): readonly Process[] {
   const having = (namesOf: (one: Process) => readonly (string | null)[]): readonly Process[] =>
     processes.filter((one) => namesOf(one).includes(wanted));

@@ -16,16 +16,22 @@ import { warnIgnored } from '../output';
 import { answersIn, checkAnswers } from './answers';
 
 export interface Reported {
-  /** As messages name it. */
+  /** The names of the inputs, for messages. */
   readonly name: string;
   readonly model: Model;
-  /** Where a line of all the texts is. The line itself is never shown, since it may contain a secret. */
+  /**
+   * Returns the file and line for a line number of the joined texts. The line itself is never shown, since it
+   * may contain a secret.
+   */
   placeOf(line: number): string;
   /** The commands that a live server has refused. */
   readonly refused: readonly string[];
 }
 
-/** The texts were read, and are not enough for a model. `place` is that of the line that the refusal is about. */
+/**
+ * The error for texts that were read but are not enough for a model. `place` is that of the line that the
+ * refusal is about.
+ */
 export class NoModelError extends UsageError {
   readonly refusal: NoModel;
   readonly topology: Topology;
@@ -39,7 +45,7 @@ export class NoModelError extends UsageError {
   }
 }
 
-/** Each source is a file, `-` or the address of a server. */
+/** Reads a user's deployment, and builds its model. Each source is a file, `-` or the address of a server. */
 export async function readReported(sources: readonly string[], args: Arguments): Promise<Reported> {
   const answers = answersIn(args);
   const { inputs, refused } = await readInputs(sources, args);

@@ -18,7 +18,10 @@ export const isTroubledNow = ({ type }: AuditVerdict): boolean =>
   type === 'unreached' ||
   type === 'twoMasters';
 
-/** `isVersionSet`: an option gives the run a version, so the rules of the text are not those of the result. */
+/**
+ * Returns the remarks to print beside a result: present trouble, guesses and unread lines. `isVersionSet`
+ * means that an option gives the run a version, so the text's own is not named.
+ */
 export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false): readonly string[] {
   const { model, verdict, deciding } = audit;
   const { title, line } = yours.verdict(audit);
@@ -79,7 +82,7 @@ const unreadLines = (reported: Reported): readonly string[] =>
     ({ line, why }) => `${reported.placeOf(line)} is left out: ${yours.why[why]}`,
   );
 
-/** The first few names of each kind. */
+/** Describes the ignored facts, with the first few names of each kind. */
 export function ignoredInShort(ignored: readonly IgnoredFact[]): readonly string[] {
   return [...new Set(ignored.map(({ what }) => what))].flatMap((kind) => {
     const facts = ignored.filter(({ what }) => what === kind);

@@ -10,7 +10,7 @@ import { differenceOf, inOrder, keyOf, otherSettings, tasksOf, hasSameRules } fr
 import type { Done, Shard, Study, Task } from './plan';
 
 export interface Book {
-  /** Of another version, if that one has finished all runs. */
+  /** The study. It is that of another version if that one has finished all runs. */
   readonly study: Study;
   /** The runs that are still to be done. */
   readonly left: readonly Task[];
@@ -24,9 +24,12 @@ export interface Keeping {
   /** The file of --keep, or null. */
   readonly file: string | null;
   readonly isPrinted: boolean;
-  /** What is printed begins with the line that names the study. */
+  /** Whether the output begins with the line that names the study. */
   readonly hasHead: boolean;
-  /** With --from, for a file of another version, whose transcripts differ even if the command is the same. */
+  /**
+   * Compares a kept study of another version with this one. It is needed with --from, where transcripts
+   * differ even if the command is the same.
+   */
   readonly likeness?: (earlier: Study) => Likeness;
 }
 
@@ -39,7 +42,7 @@ export function openBook(wanted: Study, shard: Shard, keeping: Keeping): Book {
   const done = new Map(before.map((one) => [keyOf(one), one]));
   const left = tasks.filter((task) => !done.has(keyOf(task)));
   let printed = 0;
-  /** Each line waits for those before it, so that their order is always the same. */
+  /** Prints the finished runs that are next in order, so that the output's order is always the same. */
   const printNext = (): void => {
     if (!isPrinted) return;
     for (let next = nextOf(); next; next = nextOf()) {
@@ -65,7 +68,10 @@ export function openBook(wanted: Study, shard: Shard, keeping: Keeping): Book {
   };
 }
 
-/** Earlier releases studied every reported deployment by the rules of 7.0. */
+/**
+ * Whether a study's transcripts name a version. Earlier releases studied every reported deployment by the
+ * rules of 7.0.
+ */
 const namesVersion = ({ blocks }: Study): boolean =>
   blocks.some(({ transcript }) => / version=/.test(transcript));
 

@@ -8,7 +8,10 @@ import { isMistake, parseTranscript } from '../../../runs/transcript';
 import type { Trial } from './from';
 import type { Study } from './plan';
 
-/** `changed`: made with --from, but not for this deployment and loss, as far as can be told. */
+/**
+ * How a kept study compares with the wanted one. `changed` means made with --from, but not for this
+ * deployment and loss, as far as can be told.
+ */
 export type Likeness = 'same' | 'changed' | 'unrelated';
 
 export function likenessOf({ blocks: [first] }: Study, model: Model, { fault, lost, vary }: Trial): Likeness {
@@ -32,7 +35,10 @@ export function likenessOf({ blocks: [first] }: Study, model: Model, { fault, lo
   return isSame ? 'same' : 'changed';
 }
 
-/** By the name that a server had. Both the way to shorten names and the addresses that are made up may have changed. */
+/**
+ * Maps each server's earlier name to today's. Both the way to shorten names and the made-up addresses may
+ * have changed.
+ */
 function namesToday(before: Config, today: Config): ReadonlyMap<string, string> {
   const addressOf = ({ ip, port }: PlacedServer): string => (ip.startsWith('10.255.') ? '' : `${ip}:${port}`);
   return new Map(
@@ -47,7 +53,10 @@ function namesToday(before: Config, today: Config): ReadonlyMap<string, string> 
   );
 }
 
-/** Today more servers may be read from the same text, and leftover nodes without slots are left out. */
+/**
+ * Whether today's deployment contains the earlier one. More servers may now be read from the same text, and
+ * leftover nodes without slots are left out.
+ */
 function isPartOf(before: Config, today: Config, names: ReadonlyMap<string, string>): boolean {
   const servers = new Map(today.servers.map((server) => [server.name, server]));
   const isThere = ({ name, master, slots }: PlacedServer): boolean => {

@@ -25,7 +25,9 @@ export const runLine = ({ blocks }: Study, done: Done): string => {
 
 const HEAD = '{"study"';
 
-/** Null if the file is not there yet, or empty. A file that is appended to must be UTF-8. */
+/**
+ * Reads a study's file, or returns null if it is missing or empty. A file that is appended to must be UTF-8.
+ */
 export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | null {
   if (!existsSync(file)) return null;
   const all = contentOf(file, isAppendedTo).split(/\r\n?|\n/);
@@ -103,7 +105,7 @@ function contentOf(file: string, isAppendedTo: boolean): string {
   }
 }
 
-/** The line begins with a brace. */
+/** Parses a JSON line that begins with a brace. Returns null if it is invalid. */
 function parse(line: string): object | null {
   try {
     return JSON.parse(line) as object;

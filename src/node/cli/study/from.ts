@@ -46,7 +46,10 @@ export interface Trial {
   readonly vary: readonly string[];
 }
 
-/** CONFIG GET also lists what only its own version has. At its default, such a line must not keep another version from starting. */
+/**
+ * Drops directives at their default that a varied version does not have. CONFIG GET lists them, and they
+ * would keep that version from starting.
+ */
 function withoutOwnDefaults(config: Config, vary: readonly string[]): Config {
   const varied = vary.flatMap((text) => /^version=(.+)/.exec(text)?.[1]?.split(',') ?? []).filter(isVersion);
   const isNeeded = ([name, value]: readonly [string, string]): boolean =>
@@ -56,7 +59,10 @@ function withoutOwnDefaults(config: Config, vary: readonly string[]): Config {
   return varied.length === 0 ? config : { ...config, servers, parameters: needed(config.parameters) };
 }
 
-/** Each value of --vary gets a scenario of its own, because the length of a run depends on the settings. */
+/**
+ * Returns the transcripts of a trial. Each value of --vary gets its own, because the length of a run depends
+ * on the settings.
+ */
 export function blocksFrom(name: string, given: Model, { fault, lost, vary }: Trial): readonly Block[] {
   const world = printScenario({
     config: { ...withoutOwnDefaults(given.config, vary), rate: given.rate },

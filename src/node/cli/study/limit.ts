@@ -24,14 +24,19 @@ export function parseLimit(text: string): Limit {
   );
 }
 
-/** A time without a unit is in microseconds, which people hardly mean. */
+/**
+ * Returns a warning if a time has no unit, or else null. It is then in microseconds, which is rarely meant.
+ */
 export function unitWarning({ text, quantity, number }: Limit): string | null {
   const isTime = quantity === 'outage' || quantity === 'agreement';
   if (!isTime || number === 0 || parseInteger(text.split(' ').at(-1) ?? '') === null) return null;
   return `--fail "${text}" has no unit, so it means ${number} microseconds (µs); write ${number}s for seconds, or ${number}us`;
 }
 
-/** A limit on `lost` is usually meant to catch any loss of data. */
+/**
+ * Warns if initial keys were lost but the limits count only writes. A limit on `lost` is usually meant to
+ * catch any loss of data.
+ */
 export function keysWarning(limits: readonly Limit[], done: readonly Done[]): readonly string[] {
   const has = (word: Limit['quantity']): boolean => limits.some(({ quantity }) => quantity === word);
   return has('lost') && !has('keys-lost') && done.some(({ keysLost = 0 }) => keysLost > 0)
@@ -39,7 +44,7 @@ export function keysWarning(limits: readonly Limit[], done: readonly Done[]): re
     : [];
 }
 
-/** What never ended took longer than any limit. */
+/** Returns a run's value for a limit's quantity. A time that never ended is Infinity. */
 function numberOf({ quantity }: Limit, done: Done): number {
   switch (quantity) {
     case 'lost':
@@ -81,7 +86,7 @@ export function failureIn(study: Study, limits: readonly Limit[], done: readonly
   return null;
 }
 
-/** Of equal ones, the first seed counts. */
+/** Whether a run is worse than another by a limit. In a tie, the lower seed counts as worse. */
 function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
   const a = sign * numberOf(limit, one);
   const b = sign * numberOf(limit, before);
@@ -90,7 +95,10 @@ function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
   );
 }
 
-/** The first line that is no comment sets up the world. Without any show=…, `hashslot run` would print no results. */
+/**
+ * Returns a run's transcript with its seed. It adds a show=… if there is none, since `hashslot run` would
+ * print no results.
+ */
 function transcriptOf({ blocks }: Study, { block, seed }: Done): string {
   const text = blocks[block]?.transcript ?? '';
   const lines = text.split('\n');

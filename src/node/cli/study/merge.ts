@@ -31,7 +31,7 @@ export function merge(files: readonly string[]): Merged {
   return { study: first.study, done: inOrder(saved.flatMap(wantedIn)) };
 }
 
-/** The shells of Windows leave the * in a file name to the program. */
+/** Expands a * in a file name, which the shells of Windows leave to the program. */
 function expand(file: string): readonly string[] {
   const folder = dirname(file);
   if (existsSync(file) || !existsSync(folder) || !statSync(folder).isDirectory()) return [file];
@@ -85,7 +85,10 @@ function unfinished(saved: Saved): readonly string[] {
     : [`${nameOf(saved)} (${saved.file}) lacks ${lacking} of its ${wanted} runs; ${advice}`];
 }
 
-/** A run may be there twice if its shard was ended and started again. Both are the same. */
+/**
+ * Returns a shard's finished runs in order, each once. A run may be there twice, with the same result, if its
+ * shard was started again.
+ */
 export function wantedIn({ study, shard, done }: Omit<Saved, 'file'>): readonly Done[] {
   const byKey = new Map(done.map((one) => [keyOf(one), one]));
   return tasksOf(study, shard).flatMap((task) => byKey.get(keyOf(task)) ?? []);

@@ -6,21 +6,24 @@ import { RULES } from '../../../runs/share/rules';
 import type { Outcome } from '../../../runs/study/outcome';
 
 export interface Block {
-  /** `cluster-node-timeout=2000`, or '' if nothing is compared. */
+  /** The compared setting, such as `cluster-node-timeout=2000`, or '' if nothing is compared. */
   readonly setting: string;
   readonly transcript: string;
-  /** Only with --from: what is assumed for the count of lost writes, or null if the trial cannot lose any. */
+  /**
+   * The load that the count of lost writes assumes, or null if the trial cannot lose any. Set only with
+   * --from.
+   */
   readonly load?: string | null;
 }
 
 export interface Study {
-  /** Another version may come to other metrics. */
+  /** The release and rules that computed the study. Another may give other results. */
   readonly by: string;
   readonly blocks: readonly Block[];
-  /** Only with --from: what a reader of the results must know about the deployment. */
+  /** What a reader of the results must know about the deployment. Set only with --from. */
   readonly remarks?: readonly string[];
   readonly firstSeed: number;
-  /** For each block. */
+  /** The number of runs for each block. */
   readonly runs: number;
 }
 
@@ -37,7 +40,9 @@ export const WHOLE: Shard = { index: 1, count: 1 };
 
 export const maker = `hashslot ${version}, rules ${RULES}`;
 
-/** Releases with the same rules compute the same runs. Each text has the form of `maker`. */
+/**
+ * Whether two makers have the same rules, and so compute the same runs. Each text has the form of `maker`.
+ */
 export const hasSameRules = (by: string, other = maker): boolean =>
   by.replace(/^.*, rules /, '') === other.replace(/^.*, rules /, '');
 
@@ -59,7 +64,10 @@ export interface Limit {
   readonly number: number;
 }
 
-/** Seeds go round the shards, so that any of them is a fair sample. Each seed is run for every block before the next one. */
+/**
+ * Returns the runs of one shard, each seed for every block in turn. Seeds go round the shards, so that each
+ * is a fair sample.
+ */
 export function tasksOf({ blocks, firstSeed, runs }: Study, { index, count }: Shard): readonly Task[] {
   const tasks: Task[] = [];
   for (let i = index - 1; i < runs; i += count)
@@ -69,7 +77,7 @@ export function tasksOf({ blocks, firstSeed, runs }: Study, { index, count }: Sh
 
 export const keyOf = ({ block, seed }: Task): string => `${block} ${seed}`;
 
-/** In the order in which one machine would run them. */
+/** Sorts runs by seed and block, the order in which one machine would run them. */
 export const inOrder = (done: readonly Done[]): readonly Done[] =>
   done.toSorted((a, b) => a.seed - b.seed || a.block - b.block);
 

@@ -15,7 +15,10 @@ import type { Block, Done, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly summary: Summary;
-  /** Empty if the transcript cannot be read, and in a study of rules 3 or less, which is printed as it was. */
+  /**
+   * The Redis versions in the transcript. Empty if it cannot be read, and in a study of rules 3 or less,
+   * which is printed as it was.
+   */
   readonly versions: readonly Version[];
   /** In how many runs the time to agreement is `never`, and what that means. Null if in none. */
   readonly unagreed: string | null;
@@ -26,7 +29,10 @@ function versionsIn(transcript: string): readonly Version[] {
   return isMistake(script) ? [] : versionsOfScript(script);
 }
 
-/** The opposite of what runs/study/observe.ts waits for. */
+/**
+ * What a run without agreement looks like in each deployment: the opposite of what runs/study/observe.ts
+ * waits for.
+ */
 const disagreements: Readonly<Record<Config['deployment'], string>> = {
   cluster:
     'running nodes named different owners, one had cluster_state:fail, or a slot had no running master',
@@ -75,7 +81,7 @@ export function sizeOf(study: Study, done: readonly Done[]): string {
   return `${runs(study.runs)}${each}, seeds ${study.firstSeed} to ${last}${part}`;
 }
 
-/** What a reader must know about the metrics of another version; nothing for those of this one. */
+/** Returns the warning lines for results that another version has computed; none for this version's. */
 export function versionLabel({ by }: Study): readonly string[] {
   if (hasSameRules(by)) return [];
   const isByMasters = Number(/rules (\d+)/.exec(by)?.[1]) < SERVICE_BY_CLIENTS_SINCE;
@@ -89,7 +95,10 @@ export function versionLabel({ by }: Study): readonly string[] {
   ];
 }
 
-/** The same for JSON and CSV, which always have a count of lost writes. */
+/**
+ * Returns lines on what the count of lost writes assumes. They go with JSON and CSV, which always have that
+ * count.
+ */
 export function loadLabel({ blocks }: Study): readonly string[] {
   const lines = blocks.flatMap(({ load }) => {
     if (load === undefined) return [];
@@ -119,10 +128,10 @@ function linesOf(row: Row): readonly string[] {
   ];
 }
 
-/** What the cells of a metric are, after its name. */
+/** The column headings of a metric, after its name. */
 export const columns = ['median', '10 %', '90 %', 'worst', 'seed'] as const;
 
-/** Each metric with its name. */
+/** Returns the table's cells for each metric, its name first. */
 export function cellsOf({ summary, load }: Row): readonly (readonly [string, ...string[]])[] {
   const { outage, readOutage, lost, keysLost, agreement } = summary;
   const cells = (name: string, metric: Metric, print: (value: number | null) => string) => {

@@ -15,7 +15,10 @@ const forms: Readonly<Record<string, (document: Document) => string>> = {
   '.md': markdownOf,
 };
 
-/** Refuses a name before the runs begin, since they may take hours. */
+/**
+ * Returns the function that prints a report in a file's format. It throws for other endings, so call it
+ * before runs that may take hours.
+ */
 export function formOf(file: string): (document: Document) => string {
   const [ending = ''] = /\.\w+$/.exec(file.toLowerCase()) ?? [];
   const form = forms[ending];

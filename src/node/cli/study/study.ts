@@ -95,7 +95,7 @@ async function readFrom(source: string, { args, limits }: StudyOptions): Promise
   return { blocks, remarks, likeness: (earlier) => likenessOf(earlier, model, trial) };
 }
 
-/** Returns false if Ctrl-C, or the machine, has ended it early. */
+/** Runs all remaining tasks. Returns false if Ctrl-C or SIGTERM has ended them early. */
 async function carryOut(wanted: Study, book: Book, threads: number): Promise<boolean> {
   const interrupt = new AbortController();
   const stop = (): void => interrupt.abort();

@@ -19,7 +19,10 @@ interface Wrong {
   readonly wrong: string;
 }
 
-/** Ends when all runs are done, or when the signal comes. Rejects with a Refused if a run cannot be carried out. */
+/**
+ * Runs the tasks in worker threads, until all are done or the signal aborts. Rejects with a `Refused` if a
+ * run cannot be carried out.
+ */
 export async function runAll({ study, tasks, threads, onDone }: Work, signal: AbortSignal): Promise<void> {
   const left = tasks.values();
   const workers = Array.from({ length: Math.min(threads, tasks.length) }, () => startThread(study));
@@ -58,10 +61,13 @@ export async function runAll({ study, tasks, threads, onDone }: Work, signal: Ab
   }
 }
 
-/** An action of the transcript makes no sense under some seed. */
+/** The error for a transcript with an action that is refused under some seed. */
 export class Refused extends Error {}
 
-/** The thread runs the built file that contains this module, and begins at the module's last line. */
+/**
+ * Starts a worker thread. It runs the built file that contains this module, and begins at the module's last
+ * line.
+ */
 const startThread = (study: Study): Worker => new Worker(new URL(import.meta.url), { workerData: { study } });
 
 /** The thread's side: gets tasks, answers with what came of them. */
@@ -80,7 +86,7 @@ function carryOut(study: Study, { block, seed }: Task, runners: Map<number, Runn
   return { wrong: `${describeMistake(result)} (${setting && `${setting}, `}seed ${seed})` };
 }
 
-/** A run that breaks the simulation is named, so that it can be repeated. */
+/** Runs one seed. If the simulation throws, the error names the seed, so that it can be repeated. */
 function named(seed: number, run: Runner): ReturnType<Runner> {
   try {
     return run(seed);

@@ -14,7 +14,10 @@ interface Varied {
   readonly values: readonly string[];
 }
 
-/** `name` is what messages call the transcript. Several --vary are combined, each value with each. */
+/**
+ * Returns a transcript for each combination of the values of all --vary. `name` is what messages call the
+ * transcript.
+ */
 export function blocksOf(name: string, text: string, vary: readonly string[]): readonly Block[] {
   const lines = linesOf(text);
   const script = parseTranscript(text);
@@ -61,13 +64,16 @@ function varied(
   return { setting: setting === '' ? pair : `${setting} ${pair}`, transcript: lines.join('\n') };
 }
 
-/** The transcript was right before its setting was changed. */
+/** Throws if a varied setting has made a valid transcript invalid. */
 function check({ setting, transcript }: Block): void {
   const script = parseTranscript(transcript);
   if (isMistake(script)) throw new UsageError(`--vary ${setting}: ${script.message}`);
 }
 
-/** No seed lets Redis 8 and Valkey share a cluster. Whether they are there at the same time, only a run can tell. */
+/**
+ * Throws if Redis 8 and Valkey would share a cluster, which no seed allows. Only a run can tell whether they
+ * are there at the same time.
+ */
 function checkVersions(name: string, { setting, transcript }: Block): void {
   const script = parseTranscript(transcript);
   if (isMistake(script) || script.world.config.deployment !== 'cluster') return;

@@ -18,7 +18,7 @@ const drawParameters = (chance: Chance): Readonly<Record<string, string>> => ({
   'cluster-allow-replica-migration': pick(chance, ['yes', 'yes', 'no']) ?? 'yes',
 });
 
-/** A fix waits so long, which is enough after the worst fault plan. */
+/** How long the plan waits before its `fix`, which is enough after the worst faults. */
 const FIX_AFTER_US = 20_000_000;
 
 export function drawClusterPlan(seed: number, chance: Chance): FaultPlan {

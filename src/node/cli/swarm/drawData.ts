@@ -17,7 +17,10 @@ const said = (id: string, ...lines: readonly string[]): Command[] =>
 
 const policies = ['allkeys-lru', 'allkeys-lfu', 'allkeys-random', 'volatile-lru', 'volatile-ttl'];
 
-/** The server evicts all that its policy allows, and then has no limit again; or a client uses a stream or a bitmap. */
+/**
+ * Draws random commands: either the server evicts all that its policy allows and drops its limit again, or a
+ * client uses a stream or a bitmap.
+ */
 export function drawData(chance: Chance, server: string): readonly Command[] {
   const evicting = [
     `CONFIG SET maxmemory 1 maxmemory-policy ${pick(chance, policies)}`,
@@ -42,7 +45,7 @@ export function drawData(chance: Chance, server: string): readonly Command[] {
 
 const STREAM = 0xda7a_0000;
 
-/** About half of the plan's actions get such commands shortly before them. */
+/** Adds commands of `drawData` shortly before about half of a plan's actions. */
 export function withData(plan: FaultPlan): FaultPlan {
   const chance = chanceFrom(plan.seed + STREAM);
   const { nodes } = create(plan.config, plan.seed).survey();

@@ -11,7 +11,10 @@ import { drawSentinelPlan } from './sentinelPlan';
 import { drawServersPlan } from './serversPlan';
 import { withMigrations } from './drawMigration';
 
-/** Tests name the runs of lower seeds, which are 7.0. So is one in seven of the others. */
+/**
+ * The first seed that gets other versions than 7.0, since tests name the runs of lower ones. One in seven
+ * later seeds is 7.0, too.
+ */
 const FIRST_VERSIONED_SEED = 61;
 const ONLY_OLD_EVERY = 7;
 /** From this seed on, one plan in four has evictions, streams and bitmaps. */

@@ -46,7 +46,9 @@ export function drawMigration({ nodes }: Pick<Survey, 'nodes'>, chance: Chance):
 
 const STREAM = 0x51a7_0000;
 
-/** Some of the plan's actions get a migration shortly before them. Slow snapshots end with the other faults. */
+/**
+ * Adds a slot migration shortly before some of a plan's actions. Slow snapshots end with the other faults.
+ */
 export function withMigrations(plan: FaultPlan): FaultPlan {
   if (!plan.peopleAtWork || (plan.config.deployment ?? 'cluster') !== 'cluster') return plan;
   const chance = chanceFrom(plan.seed + STREAM);

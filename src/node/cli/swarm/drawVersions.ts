@@ -10,7 +10,10 @@ export interface DrawnVersions {
   readonly config: Partial<Config>;
   /** The version beside 7.0, or of all servers. */
   readonly newer: Version;
-  /** The same action, or a restart that is an upgrade. There are no downgrades: 7.0 cannot read newer files. */
+  /**
+   * Turns some restarts into upgrades, and returns other actions unchanged. There are no downgrades: 7.0
+   * cannot read newer files.
+   */
   withUpgrade(action: Action): Action;
 }
 
@@ -29,7 +32,10 @@ export function drawVersions(seed: number, config: Partial<Config>): DrawnVersio
   };
 }
 
-/** The same world as a list, in which about every second server is newer. A list cannot say what the first line asks about. */
+/**
+ * Lists a world's servers, and gives about every second one the newer version. A world that a list cannot
+ * describe stays as it is.
+ */
 function withEachServer(given: Partial<Config>, newer: Version, chance: Chance): Partial<Config> {
   if (given.lab || given.zones || given.spares || given.formed === false) return given;
   const { nodes, sentinels } = create(given, 1).survey();

@@ -15,7 +15,10 @@ export interface FaultPlan {
   readonly quietAt: Instant;
   /** The instant by which everything must have recovered. */
   readonly deadline: Instant;
-  /** Without a cluster, a person has to say in the end which master each server copies (null: it is one). By name. */
+  /**
+   * The master that each server must copy in the end, or null if it is one. Without a cluster, a person has
+   * to set these.
+   */
   readonly plan: readonly (readonly [id: string, master: string | null])[];
   /** The version that some servers have, or get at a restart. Without it, all are 7.0. */
   readonly newer?: Version;
@@ -27,7 +30,10 @@ export const QUIET_US = 60_000_000;
 const CHAOS_EVERY = 5;
 const may: readonly ChaosAction[] = ['kill', 'restart', 'cut', 'heal', 'freeze', 'thaw', 'link', 'failover'];
 
-/** Chaos lasts until the quiet. Its faults are not known in advance, so runFaultPlan.ts undoes them. */
+/**
+ * Turns the engine's chaos on until the quiet, for some seeds. Its faults are not known in advance, so
+ * runFaultPlan.ts undoes them.
+ */
 export function withChaos(seed: number, timeline: readonly TimedAction[]): readonly TimedAction[] {
   if (seed % CHAOS_EVERY !== 0) return timeline;
   return [
@@ -38,7 +44,7 @@ export function withChaos(seed: number, timeline: readonly TimedAction[]): reado
   ];
 }
 
-/** A minute of faults. `work` draws what people do, or is null. */
+/** Draws a minute of faults, and the actions that undo them. `work` draws what people do, or is null. */
 export function drawTimeline(scene: Scene, work: (() => Action | null) | null): TimedAction[] {
   const { chance } = scene;
   const timeline: TimedAction[] = [];

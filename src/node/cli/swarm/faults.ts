@@ -76,7 +76,10 @@ export function drawFault(scene: Scene): Action | null {
   }
 }
 
-/** A disk may be lost only where the other processes bring everything back by themselves. */
+/**
+ * Draws a restart, which may lose the disk only where the other processes bring everything back by
+ * themselves.
+ */
 function drawRestart({ chance, dead, mayLoseDisks }: Scene, id: string): Action {
   dead.delete(id);
   return mayLoseDisks && chance(4) === 0 ? { type: 'restart', id, disk: false } : { type: 'restart', id };

@@ -7,7 +7,10 @@ import type { Simulation } from '../../../engine';
 import type { Action, TimedAction } from '../../../engine/record';
 import type { FaultPlan } from './faultPlan';
 
-/** A command that ends a server. A frozen, paused or cut-off server may have had it in its buffers until now. */
+/**
+ * Whether an action is a command that ends this server. A frozen, paused or cut-off server may have had it in
+ * its buffers until now.
+ */
 const isLast = ({ action }: TimedAction, id: string): boolean =>
   action.type === 'command' &&
   action.id === id &&
@@ -36,7 +39,10 @@ export function undone({ state, config }: Simulation): Action[] {
   ];
 }
 
-/** `done` are the actions so far. A server is restarted at most as often as a command has ended it. */
+/**
+ * Returns the repairs that a person makes now. `done` are the actions so far. A server is restarted at most
+ * as often as a command has ended it.
+ */
 export function repair(simulation: Simulation, faultPlan: FaultPlan, done: readonly TimedAction[]): Action[] {
   const { quietAt, deadline, timeline } = faultPlan;
   const { state, now } = simulation;
@@ -61,7 +67,10 @@ export function repair(simulation: Simulation, faultPlan: FaultPlan, done: reado
 
 const EVERY_US = 5_000_000;
 
-/** U2. A replica of 7.0 cannot read the full copy of a newer master, and asks for it again and again. */
+/**
+ * U2. Upgrades each 7.0 replica of a newer master. It cannot read the full copy, and would ask for it again
+ * and again.
+ */
 function finishUpgrade(
   simulation: Simulation,
   { newer, quietAt }: FaultPlan,
@@ -81,9 +90,9 @@ function finishUpgrade(
 }
 
 /**
- * R18. A FAILOVER without a time limit waits for ever for a replica that is gone. Meanwhile it lets no other replica in and
- * refuses a sentinel's SLAVEOF, so it is aborted. Then every server that copies another master than planned is told the right
- * one, as often as it takes, since a restart makes it forget (R14).
+ * R18. Returns the commands that give each server its planned master, as often as it takes, since a restart
+ * makes it forget (R14). Any FAILOVER is aborted first: without a time limit it waits for ever for a replica
+ * that is gone, lets no other replica in, and refuses a sentinel's SLAVEOF.
  */
 function followPlan({ state, now, processes }: Simulation, { config, plan, quietAt }: FaultPlan): Action[] {
   if ((config.deployment ?? 'cluster') === 'cluster' || (now - quietAt) % EVERY_US !== 0) return [];
@@ -100,8 +109,9 @@ function followPlan({ state, now, processes }: Simulation, { config, plan, quiet
 }
 
 /**
- * Q8. A person may have made a master a replica of itself, or of its own replica. Sentinels replace it only if its replicas have
- * been without it for less than ten times down-after by then. After that, no replica is ever good enough for them.
+ * Q8. Promotes the sentinels' master if no server is a master. A person may have made it a replica of itself,
+ * or of its own replica. Sentinels replace it only if its replicas have been without it for less than ten
+ * times down-after by then.
  */
 function makeMaster(simulation: Simulation, { config }: FaultPlan): Action[] {
   if (config.deployment !== 'sentinel') return [];
@@ -110,6 +120,9 @@ function makeMaster(simulation: Simulation, { config }: FaultPlan): Action[] {
   return follows ? [{ type: 'command', id: follows, argv: ['REPLICAOF', 'NO', 'ONE'] }] : [];
 }
 
-/** A sentinel with a new id may read an old hello of its own from a replica's stream. It then lists itself until it is reset. */
+/**
+ * Resets each sentinel that lists itself. One with a new id may have read an old hello of its own from a
+ * replica's stream.
+ */
 const resetSelfWatchers = ({ state }: Simulation): Action[] =>
   selfWatchers(state).map((id) => ({ type: 'command', id, argv: ['SENTINEL', 'RESET', 'mymaster'] }));

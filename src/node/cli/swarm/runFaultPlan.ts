@@ -25,7 +25,10 @@ interface Run {
 
 const POLL_US = 1_000_000;
 
-/** null when the run recovered. An exception in the engine is a failure, too. */
+/**
+ * Runs one seed of the swarm, and returns its failure, or null if it recovered. An exception in the engine is
+ * a failure, too.
+ */
 export function runFaultPlan(seed: number): Failure | null {
   const faultPlan = drawFaultPlan(seed);
   const violations: string[] = [];
@@ -59,7 +62,7 @@ function carryOut({ simulation, done }: Run, action: Action): string | null {
 
 const broken = ({ violations }: Run): string | null => (violations.length > 0 ? violations.join('; ') : null);
 
-/** The minute of faults. */
+/** Runs the minute of faults. Returns what went wrong, or null. */
 function suffer(run: Run): string | null {
   for (const { at, action } of run.faultPlan.timeline) {
     run.simulation.runUntil(at);
@@ -70,7 +73,9 @@ function suffer(run: Run): string | null {
   return broken(run);
 }
 
-/** The quiet after it. */
+/**
+ * Runs the quiet after the faults, with repairs, until all has recovered. Returns what went wrong, or null.
+ */
 function recover(run: Run): string | null {
   const { simulation, faultPlan } = run;
   let missing: true | string = '';

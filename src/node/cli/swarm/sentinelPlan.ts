@@ -23,7 +23,10 @@ const orders: readonly ((scene: Scene) => Action)[] = [
   (scene) => forgetting(scene, ...MONITOR),
 ];
 
-/** Only one sentinel is ever made to forget, so that the others can tell it again. */
+/**
+ * Returns a SENTINEL command for the last sentinel. Only that one is ever made to forget, so that the others
+ * can tell it again.
+ */
 const forgetting = (scene: Scene, ...argv: readonly string[]): Action => ({
   type: 'command',
   id: scene.nodes.at(-1) ?? 's1',

@@ -105,7 +105,7 @@ export function drawServersPlan(seed: number, chance: Chance): FaultPlan {
   };
 }
 
-/** One master. Every other server copies it, or one that comes earlier in the plan, which makes chains. */
+/** Draws the final layout: one master, which every other server copies directly or through a chain. */
 function drawPlan(scene: Scene): FaultPlan['plan'] {
   const [master = 'n1', ...others] = shuffled(scene);
   const chained = scene.chance(2) === 0;

@@ -11,7 +11,7 @@ import { parseCount } from '../options';
 import type { Arguments } from '../options';
 import { drawFaultPlan } from './drawFaultPlan';
 
-/** Wall time; on an idle machine a seed takes half a second. */
+/** The default limit of wall time for a seed. On an idle machine it takes half a second. */
 const LIMIT_S = 120;
 
 export async function swarm({ values }: Arguments): Promise<number> {
@@ -34,7 +34,10 @@ export async function swarm({ values }: Arguments): Promise<number> {
   return failed > 0 ? 1 : 0;
 }
 
-/** The thread runs the built file that contains this module. It gets a seed, and answers with its failure or null. */
+/**
+ * Starts a worker thread on the built file that contains this module. It gets a seed, and answers with its
+ * failure or null.
+ */
 const startWorker = (): Worker => new Worker(new URL(import.meta.url), { workerData: 'swarm' });
 
 if (workerData === 'swarm')
@@ -57,7 +60,10 @@ async function within(worker: Worker, seed: number, limit: number): Promise<Outc
   }
 }
 
-/** It is unknown where the run hangs, so the transcript contains every action that was drawn. */
+/**
+ * Returns the failure for a seed that never ends. It is unknown where the run hangs, so the transcript
+ * contains every action that was drawn.
+ */
 function endless(seed: number, why: string): Outcome {
   const { config, timeline, deadline } = drawFaultPlan(seed);
   const triple = { config: create(config, seed).config, seed, timeline, end: deadline };
