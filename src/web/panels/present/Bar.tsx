@@ -1,4 +1,5 @@
-// The row of controls below a slide's picture. Above it stand the key field, or the counters that are not 0.
+// The toolbar below the picture in Present mode: topics, the key field, the add menu, the view list and the
+// large button. The row above it holds the key field or the non-zero counters.
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { presetNamed } from '../../../runs/share/presets';
@@ -19,7 +20,10 @@ import { NextButton } from './NextButton';
 
 const BackToLesson = part(() => import('../learn').then((parts) => parts.BackToLesson), null);
 
-/** Several scenarios begin with the same picture, so each is named until its first press. */
+/**
+ * Shows the question of the scenario's topic until the first press, because several scenarios begin with the
+ * same picture.
+ */
 function Topic() {
   const words = useWords();
   const preset = useStore(({ run }) => run?.preset);
@@ -36,10 +40,10 @@ function Totals() {
   return (
     <div className="present-totals" data-comparing={comparing}>
       {!comparing && <Topic />}
-      <Counters most={comparing ? 2 : 4} />
+      <Counters max={comparing ? 2 : 4} />
       {comparing ? (
         <RunStoresContext value={beside}>
-          <Counters most={2} />
+          <Counters max={2} />
         </RunStoresContext>
       ) : (
         <RunVersion />
@@ -62,7 +66,10 @@ function OtherRuns() {
 
 const focusField = (row: HTMLElement | null): void => row?.querySelector('input')?.focus();
 
-/** Whether the key field is open. Another scenario begins without it, and without its key. */
+/**
+ * Returns the state and setter for whether the key field is open. Opening another scenario closes the field
+ * and stops following its key.
+ */
 function useKeyField() {
   const [isTyping, setTyping] = useState(false);
   useEffect(

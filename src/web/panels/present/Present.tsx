@@ -1,4 +1,5 @@
-// The page as a slide: sentence, scene, and a bar around a thin track. It has the keys that blank the screen and leave.
+// Present mode, which shows the page as a slide. Renders its toolbar and close button, and handles the keys B
+// (blank the screen), P and Escape (leave).
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
 import { isFree } from '../../ui/keys';

@@ -1,11 +1,11 @@
-// From the end of one topic to the next, and back with Page Up.
+// Navigates between topics in Present mode: forward at the end of a topic, and back with Page Up.
 import type { PresetName } from '../../../i18n';
 import { controls, frames, useStore } from '../../store';
 import { openScenario } from '../act/openScenario';
 
 type Opening = NonNullable<ReturnType<typeof controls.opened>>;
 
-/** For a topic that the clicker has opened: the run that it has left. */
+/** Maps a run that the clicker opened to the run that was open before, so that Page Up can return to it. */
 const left = new WeakMap<object, Opening>();
 
 export function turnTo(scenario: PresetName): void {

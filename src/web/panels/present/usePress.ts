@@ -1,13 +1,17 @@
-// One press of a clicker: takes the offered action, if there is one, and plays a beat.
+// Handles a press of the large button in Present mode.
 import { useRef } from 'react';
 import type { Offer } from '../../../story/offers/offer';
 import { controls, frames, useStore } from '../../store';
 import type { State } from '../../store';
 import { takeStep } from '../act/carryOut';
 
-/** A served run plays on after an action. */
+/**
+ * Returns the press handler. It takes the offered action, if there is one, and plays to the next turning
+ * point. If `isServed` (the run comes from `hashslot serve`), it keeps playing after an action.
+ */
 export function usePress(isServed = false): (next: Offer | 'continue') => void {
-  // A second press may come before the run has reported the first.
+  // The branches at the last press. A quick second press must not repeat an action that the worker has not
+  // yet reported.
   const pressedAt = useRef<State['branches'] | null>(null);
   return (next) => {
     const { branches } = useStore.getState();

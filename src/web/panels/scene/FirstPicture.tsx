@@ -1,4 +1,5 @@
-// The picture from the HTML. It stays until the engine has drawn the same scene, and has carried out an early press of its button.
+// Shows the prerendered picture from the HTML until the engine has drawn the same scene, then fades it out.
+// If its Kill button was pressed before the engine loaded, that kill is carried out here.
 import { useEffect } from 'react';
 import { firstScreen } from '../../firstScreen/take';
 import { controls, useStore } from '../../store';
@@ -16,7 +17,8 @@ function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>)
   button.remove();
   const live = stage.closest('.stage-frame')?.querySelector('.stage');
   if (!live || matchMedia('(prefers-reduced-motion: reduce)').matches) return stage.remove();
-  // The build cannot know this stage's size and fonts, so the live ring grows from the drawn one.
+  // The build cannot know this stage's size and fonts, so the live ring is animated from the prerendered
+  // ring's bounds.
   const [from, to] = [stage, live].map((each) =>
     each.querySelector('.hs-layer-segments')?.getBoundingClientRect(),
   );

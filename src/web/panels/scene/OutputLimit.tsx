@@ -1,4 +1,5 @@
-// The notice that a run sets an output limit which simulated clients do not have, in its world or by any action.
+// A notice for runs whose settings or actions set a client output buffer limit that simulated clients do not
+// obey.
 import { useMemo, useState } from 'react';
 import { outputLimitsOfAction, outputLimitsOfConfig } from '../../../runs/transcript/outputLimits';
 import { Notice } from '../../ui/Notice';

@@ -1,4 +1,4 @@
-// The link to the tour on the first screen. It stays until the person does something there.
+// The link to the tour on the first screen. It is hidden once the user acts, follows a key or compares.
 import { isPressedEarly, tourDoor } from '../../firstScreen/take';
 import { useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';

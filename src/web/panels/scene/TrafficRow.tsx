@@ -1,4 +1,5 @@
-// The row of the Traffic slider, in worlds that are about load. It has its height before the slider has been loaded.
+// The row that holds the Traffic slider, in scenarios about load. It reserves its height while the slider is
+// lazily loaded.
 import type { Config } from '../../../engine/config';
 import { isAboutLoad } from '../../../runs/share/traffic';
 import { useStore } from '../../store';
@@ -8,7 +9,10 @@ import type { TrafficProps } from '../traffic/TrafficSlider';
 const Slider = part(() => import('../traffic/TrafficSlider').then((parts) => parts.TrafficSlider));
 
 interface Props extends TrafficProps {
-  /** An author's choice. Without one, the world decides. */
+  /**
+   * Forces the row on or off, for an author's figure. If null or absent, it is shown when the run is about
+   * load.
+   */
   readonly isShown?: boolean | null;
 }
 

@@ -1,4 +1,4 @@
-// The notice of what a run leaves out of a pasted cluster.
+// A notice that lists what the simulation leaves out of a cluster that the user pasted into the audit.
 import { useStore } from '../../store';
 import { Notice } from '../../ui/Notice';
 import { useRunState } from '../../ui/runStores';

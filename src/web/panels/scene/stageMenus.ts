@@ -1,4 +1,5 @@
-// What the playground's stage has, and that of a lesson or a figure has not: menus for all things, and no removed servers.
+// Stage behaviour for the playground only, not for lessons or figures: context menus on everything drawn, and
+// hiding servers that were removed from the deployment.
 import type { Catalogue } from '../../../i18n';
 import type { Point } from '../../../scene/diagram/geometry';
 import { isRetired, isServer } from '../../../story/state/servers';
@@ -9,7 +10,11 @@ import type { Target } from '../../../story/state/targets';
 import { controls, panelOf, useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
 
-/** A click on the background first ends what is open. Details keeps its subject, unless the thing has details itself. */
+/**
+ * Returns the callbacks with which the stage titles and opens context menus. A click on the background first
+ * closes any open menu or selection. The Details panel keeps its selection, unless the clicked target has
+ * details of its own.
+ */
 export const stageMenus = ({ menus }: Catalogue, closeNodeMenu: () => void) => ({
   titleOf: ({ kind, name }: HitTarget): string => menus.titles[kind](kind === 'key' ? keyText(name) : name),
   open(target: Target, at: Point, selection: string | null): void {
@@ -24,7 +29,10 @@ export const stageMenus = ({ menus }: Catalogue, closeNodeMenu: () => void) => (
 
 const remaining = new WeakMap<StageInput['nodes'], StageInput['nodes']>();
 
-/** The same array for the same nodes, so that nothing is laid out again. */
+/**
+ * Returns the stage's input without the servers that were removed. The filtered array is cached, so that
+ * unchanged nodes cause no new layout.
+ */
 export function withoutRemoved(input: StageInput): StageInput {
   const { nodes, deployment } = input;
   if (!remaining.has(nodes)) {

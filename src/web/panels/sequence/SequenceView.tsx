@@ -1,4 +1,5 @@
-// The run as a sequence diagram, in the place of the ring. A press on an arrow goes to that message.
+// Shows the run as a sequence diagram, in place of the stage. Clicking an arrow jumps to the instant of that
+// message.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { linkName, messageName } from '../../../story/state/picked';
 import { shardsOf } from '../../../scene/sequence/drawSequence';
@@ -15,7 +16,10 @@ import { useWords } from '../../ui/words';
 import { createSequenceDiagram } from '../../view/sequence';
 import { useSequence } from './useSequence';
 
-/** The instant at which the message is on the wire, and its name there. What a cut holds back is shown with its link. */
+/**
+ * Returns an instant at which the arrow's message is in flight, and the name by which to select it. For a
+ * message held back by a cut, the name is that of its link.
+ */
 function placeOf({ messages: [{ from, to, at, arrived, dueAt }] }: Arrow): { at: number; name: string } {
   const arrivesAt = arrived?.at ?? dueAt;
   if (arrivesAt === null) return { at, name: linkName(from, to) };
@@ -23,7 +27,10 @@ function placeOf({ messages: [{ from, to, at, arrived, dueAt }] }: Arrow): { at:
   return { at: Math.max(Math.floor((at + arrivesAt) / 2), arrivesAt - 100), name };
 }
 
-/** Calls back when time moves on from `at`, or the run changes. */
+/**
+ * Calls `leave` once the run has reached `at` and then moves on, or when the run changes. Returns the
+ * unsubscribe function.
+ */
 function onLeaving({ frames, state }: RunStores, at: number, leave: () => void): () => void {
   let isThere = false;
   const stopFrames = frames.subscribe((latest) => {
@@ -40,7 +47,10 @@ function onLeaving({ frames, state }: RunStores, at: number, leave: () => void):
   };
 }
 
-/** In a lesson, its details stand in for the menu. A slide has no details. */
+/**
+ * Handles a click on a lane's header: opens that node's menu. In a lesson it opens Details instead, and in a
+ * presented lesson nothing.
+ */
 function pressHead(name: string, head: Element): void {
   const { opened, presenting } = useStore.getState();
   const frame = head.closest('.stage-frame')?.getBoundingClientRect();
@@ -58,7 +68,8 @@ function pressHead(name: string, head: Element): void {
 export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: boolean }) {
   const words = useWords();
   const stores = useRunStores();
-  // Going back to a message would fold the diagram up. So it stays, until time moves again.
+  // Jumping back to a clicked message would drop the later rows, so the diagram is frozen until time moves
+  // again.
   const [picked, pick] = useState<Arrow | null>(null);
   const sequence = useSequence(picked !== null, excerpt);
   const hues = useRunState(({ nodes }) => JSON.stringify(shardsOf(nodes)));
@@ -80,7 +91,8 @@ export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: 
     if (looks) controls.select(name);
     return onLeaving(stores, at, () => pick(null));
   }, [picked, looks, stores]);
-  // It is asked for five times a second, and seldom differs.
+  // The sequence is recomputed five times a second but seldom differs, so redraw only when its content
+  // changes.
   const content = JSON.stringify([sequence?.lanes ?? [], sequence?.rows ?? []]);
   const drawn = useRef('');
   useEffect(() => {

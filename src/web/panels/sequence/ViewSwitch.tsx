@@ -1,4 +1,4 @@
-// Chooses the view of a run: a row of buttons where there is room, and a list elsewhere.
+// The control that chooses the view of a run: a row of buttons where there is room, and a select elsewhere.
 import { useRef } from 'react';
 import { controls, useStore } from '../../store';
 import { shownView, usualView } from '../../store/views';
@@ -15,7 +15,10 @@ function useViews() {
   return { shown, offered, show };
 }
 
-/** After a choice by pointer it lets go of the focus, or Space and a clicker's keys would work the list. */
+/**
+ * A select of the available views. After a choice by pointer it gives up the focus, or Space and a clicker's
+ * keys would change the selection.
+ */
 export function ViewList() {
   const isPointed = useRef(false);
   const { views } = useWords().sequence;

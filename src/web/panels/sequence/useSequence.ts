@@ -1,4 +1,5 @@
-// The sequence diagram of the panel's run at its present instant. An engine of its own finds the messages, so the run goes on.
+// Computes the sequence diagram of the run up to its current instant. A second engine traces the messages, so
+// the visible run is not slowed down.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import type { Instant } from '../../../engine/record';
@@ -22,8 +23,11 @@ interface Answered extends Asked {
   readonly trace: Trace;
 }
 
-/** One question at a time. Of those that come meanwhile, only the last is asked. */
-function connect(onAnswer: (answered: Answered | Error) => void) {
+/**
+ * Starts an engine that traces messages, and returns functions to send it a request and to close it. One
+ * request runs at a time; of those that arrive meanwhile, only the last is sent.
+ */
+function connect(onAnswer: (result: Answered | Error) => void) {
   const starting = startEngine();
   starting.catch((reason: unknown) => onAnswer(new Error(String(reason))));
   const engine = buffered(starting);
@@ -43,21 +47,24 @@ function connect(onAnswer: (answered: Answered | Error) => void) {
   }
   engine.listen((message) => {
     if (message.type === 'panic') onAnswer(new Error(message.error));
-    const asked = message.type === 'traced' && queue.shift();
-    if (!asked) return;
-    onAnswer({ ...asked, trace: message.trace });
+    const request = message.type === 'traced' && queue.shift();
+    if (!request) return;
+    onAnswer({ ...request, trace: message.trace });
     send();
   });
   return {
-    ask(asked: Asked): void {
-      queue.splice(1, 1, asked);
+    ask(request: Asked): void {
+      queue.splice(1, 1, request);
       if (queue.length === 1) send();
     },
     close: () => engine.close(),
   };
 }
 
-/** Null until the first answer. While `isHeld`, it stays as it is. */
+/**
+ * Returns the sequence diagram of the current run, or null until the first trace arrives. While `isHeld`, it
+ * is not updated.
+ */
 export function useSequence(isHeld: boolean, { from, only }: Excerpt): Sequence | null {
   const words = useWords();
   const chapters = useChapters();
@@ -65,10 +72,10 @@ export function useSequence(isHeld: boolean, { from, only }: Excerpt): Sequence 
   const timeline = useRunState(({ strip, opened }) => opened?.world.served?.actions ?? strip.actions);
   const key = useRunState(({ followed }) => followed);
   const end = useRunLive(({ at }) => at) as Instant;
-  const [answered, setAnswered] = useState<Answered | Error | null>(null);
+  const [result, setResult] = useState<Answered | Error | null>(null);
   const tracer = useRef<ReturnType<typeof connect> | null>(null);
   useEffect(() => {
-    const connection = (tracer.current = connect(setAnswered));
+    const connection = (tracer.current = connect(setResult));
     return () => connection.close();
   }, []);
   useEffect(() => {
@@ -78,9 +85,9 @@ export function useSequence(isHeld: boolean, { from, only }: Excerpt): Sequence 
   }, [run, timeline, key, end, chapters, isHeld]);
   const number = run?.number;
   return useMemo(() => {
-    if (answered instanceof Error) throw answered;
-    return answered && answered.run === number
-      ? sequenceOf(answered.trace, answered.chapters, words, { from, only })
+    if (result instanceof Error) throw result;
+    return result && result.run === number
+      ? sequenceOf(result.trace, result.chapters, words, { from, only })
       : null;
-  }, [answered, number, words, from, only]);
+  }, [result, number, words, from, only]);
 }

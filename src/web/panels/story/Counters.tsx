@@ -1,4 +1,5 @@
-// The numbers that sum up a run for its clients. They change all the time and go past React.
+// The counters that sum up what clients experienced in a run: outage, errors, lost writes and so on. Their
+// numbers change on every frame, so they are written to the DOM without a React render.
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
@@ -40,7 +41,10 @@ const totalOf: Readonly<
   missed: 'missRatio',
 };
 
-/** The third figure: lost writes, or until a loss is certain, writes at risk. After that they get a counter of their own. */
+/**
+ * Chooses the metric of the writes counter: writes at risk while no loss is certain, otherwise lost writes.
+ * If there are both, writes at risk get a second counter.
+ */
 const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
@@ -70,7 +74,7 @@ function Counter({ of, isBad, children }: CounterProps) {
   );
 }
 
-/** The words below a count. */
+/** Returns the label below a counter's number, in singular or plural. */
 function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['one'] }) {
   const { labels, served } = useWords();
   const hasPrograms = useHasPrograms();
@@ -79,7 +83,10 @@ function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['o
   return (isOne && labels.counters.one[of]) || labels.counters[of];
 }
 
-/** Unless it is zero, it opens the list of all acknowledged writes, with what became of each. */
+/**
+ * The counter of lost writes or of writes at risk. Unless it is zero, its label is a button that opens the
+ * list of acknowledged writes.
+ */
 function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
   const hasTools = useStore((state) => !state.presenting);
@@ -96,14 +103,17 @@ function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   );
 }
 
-/** Reads get a counter of their own when they differ that much from writes. */
+/** Reads get their own outage counter when their outage differs from that of writes by at least this much. */
 const NOTABLE_US = 500_000;
 
-/** From a minute or six digits on, figures need smaller letters. */
+/** Whether a counter has reached a minute or six digits, and so needs a smaller font. */
 const isLong = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
   Math.max(unserved, unreadable) >= 59_900_000 || Math.max(errors, writesLost, writesAtRisk) >= 100_000;
 
-/** Without a workload no client is there to see an outage, and "0 errors" would read as if it had cost nothing. */
+/**
+ * Whether to show the error counter: once there is a workload or an error. Without a workload no client sees
+ * an outage, and "0 errors" would suggest that it cost nothing.
+ */
 function useShowsErrors(): boolean {
   const workloadFrom = useRunState(({ run, strip }) =>
     run?.config.rate === 0
@@ -114,7 +124,7 @@ function useShowsErrors(): boolean {
   return useRunLive(({ at, totals }) => totals.errors > 0 || at >= workloadFrom);
 }
 
-/** The last of these is the first to be left out. */
+/** The counters, most important first. When room is short, the last ones are left out. */
 const byImportance = [
   'unserved',
   'fate',
@@ -126,14 +136,17 @@ const byImportance = [
   'unreadable',
 ] as const;
 
-/** Counters that are 0 give way on a slide, and to the cost of evictions. In a comparison, a 0 is the point. */
+/**
+ * Whether to hide a counter because it is 0. That happens in Present mode, and when evictions need the room.
+ * A presented comparison keeps its zeros, since they are its result.
+ */
 function useYields(count: (totals: Totals) => number): boolean {
   const isSlide = useStore(({ presenting, comparing }) => presenting && !comparing);
   return useRunLive(({ totals }) => (isSlide || totals.keysEvicted > 0) && count(totals) === 0);
 }
 
-/** `most` is the number of counters that have room. */
-export function Counters({ most = Infinity }: { readonly most?: number }) {
+/** Renders the counters that matter in this run, at most `max` of them. */
+export function Counters({ max = Infinity }: { readonly max?: number }) {
   const { counters } = useWords().labels;
   const hasPrograms = useHasPrograms();
   const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
@@ -153,7 +166,7 @@ export function Counters({ most = Infinity }: { readonly most?: number }) {
     atRisk: hasBothFates,
     unreadable: readsDiffer,
   };
-  const shown = new Set(byImportance.filter((of) => wanted[of]).slice(0, most));
+  const shown = new Set(byImportance.filter((of) => wanted[of]).slice(0, max));
   return (
     <dl
       className="counters"

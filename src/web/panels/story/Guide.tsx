@@ -1,4 +1,5 @@
-// What stays in sight whatever panel is open: the latest step, the next actions, Undo and Start again.
+// The strip that stays visible whichever panel is open: the latest step of the story, the suggested actions,
+// Undo and Start again.
 import { useSyncExternalStore } from 'react';
 import type { Chapter } from '../../../story/chapters';
 import { chapterText } from '../../../story/chapters/text';
@@ -46,7 +47,10 @@ function LatestStep({ chapter }: { readonly chapter: Chapter | undefined }) {
   return chapter && <p className="guide-step">{chapterText(chapter, words).title}</p>;
 }
 
-/** `hasStep`: the story, which has the latest step itself, is not shown. */
+/**
+ * Renders the suggested actions and the undo buttons. With `hasStep` it also shows the latest step, for when
+ * the Story panel is hidden.
+ */
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
   const { gestures, menus } = useWords();
   const chapters = useChapters();
@@ -72,7 +76,10 @@ function onResize(listener: () => void): () => void {
   return () => list.removeEventListener('change', listener);
 }
 
-/** On a phone, the counters of real programs have the guide's place, so it is the story's end. */
+/**
+ * Whether the guide must move to the end of the story. That is so on a phone while real programs are
+ * connected, because their counters take its place.
+ */
 export function useIsGuideDisplaced(): boolean {
   const isPhone = useSyncExternalStore(onResize, () => matchMedia(PHONE).matches);
   return useHasPrograms() && isPhone;

@@ -1,4 +1,4 @@
-// The followed key in the story: what became of its value, and how its slot is computed.
+// The story's entries about the followed key: what happened to its value, and how its hash slot is computed.
 import { useState } from 'react';
 import { fateText } from '../../../story/chapters/keyChapters';
 import { keyText } from '../../../story/key/text';

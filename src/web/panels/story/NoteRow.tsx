@@ -1,4 +1,5 @@
-// One note of an opened chapter, in words. "Why?" opens the chain of causes. A click marks the processes that took part.
+// One note of an expanded chapter, as a sentence. Its "Why?" button expands the chain of causes, and its
+// timestamp highlights the processes that took part.
 import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
 import { noteByNumber } from '../../store';

@@ -1,4 +1,4 @@
-// The sentence about the present situation, above the scene, with a quiet line below it.
+// The headline above the picture, which describes the current situation, and the smaller line below it.
 import { useEffect } from 'react';
 import { firstSentence } from '../../firstScreen/take';
 import { useDirection } from '../../store/direction';
@@ -21,7 +21,10 @@ import { hasActed } from '../time/acted';
 import { useStore } from '../../store';
 import { useKnown } from './useKnown';
 
-/** Null while there is nothing to say. */
+/**
+ * Returns the current headline with its second line and subject, or null before there is one. An author's or
+ * a lesson's headline takes precedence. With `isEnd`, at a figure's end, it also mentions lost writes.
+ */
 export function useHeadline(isEnd: boolean): Told | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const isCompared = useStore((state) => state.comparing);
@@ -34,7 +37,7 @@ export function useHeadline(isEnd: boolean): Told | null {
   const own = authored ?? (isFixed ? (ofStep ?? '') : null);
   if (!known) return own === null ? null : { headline: own, line: '', subject: wholeWorld };
   const say = (of: Known): Told => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
-  // The subject of the news would give away the fault of a case.
+  // While a lesson hides the story, the computed headline and its subject would reveal the fault to be found.
   const news = isStoryHidden ? { headline: '', line: '', subject: wholeWorld } : say(known);
   const headline = own ?? news.headline;
   const asked = () => authoredSubject(`${headline} ${question}`, known, news.subject);

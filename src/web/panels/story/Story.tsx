@@ -1,4 +1,5 @@
-// The story of the run in chapters, in reading order. Earlier steps are folded, and those that are still to come are grey.
+// The Story panel: the run's chapters, oldest first. Earlier steps are collapsed, and steps still to come are
+// grey.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Dropped } from '../../../story/chapters/dropped';
@@ -23,10 +24,10 @@ import type { KeyView } from '../../../worker/key/keyView';
 
 const Programs = part(() => import('../served/Programs').then((parts) => parts.ProgramsInBrief), null);
 
-/** If there are more voters, they are counted instead of named. */
+/** Up to this many voters are listed by name. More are only counted. */
 const mostNamed = 5;
 
-/** The nodes that have voted and those that have not, while votes are coming in. */
+/** Lists the masters that have voted and those that have not, while an election is open. */
 function Votes({ summary }: Pick<Chapter, 'summary'>) {
   const texts = useWords().chapters;
   if (summary.type !== 'election' || summary.step !== 'asks') return null;
@@ -61,7 +62,7 @@ interface ChapterProps {
   readonly chapter: Chapter;
   readonly entry: Entry;
   readonly isLast: boolean;
-  /** The key whose slot it explains. */
+  /** The followed key, if this chapter should explain how its slot is computed. */
   readonly explains: KeyView | null;
   readonly dropped: readonly Dropped[] | undefined;
   readonly onOpen: () => void;
@@ -130,7 +131,10 @@ function ToCome({ coming: { ahead, never } }: { readonly coming: Coming }) {
   );
 }
 
-/** The last chapter of the key's last command. After a redirect that is the answer, and a small panel shows only that one. */
+/**
+ * Returns the last chapter of the followed key's latest command. After a redirect that is the chapter of the
+ * final reply, the only one that a small panel shows.
+ */
 function endOfKeyRequest(chapters: readonly Chapter[], view: KeyView): Chapter | undefined {
   const asked = chapters.findLast((each) => isKeyChapter(each, view));
   const command = asked?.notes[0];
@@ -140,7 +144,7 @@ function endOfKeyRequest(chapters: readonly Chapter[], view: KeyView): Chapter |
 }
 
 interface AllStepsProps {
-  /** How many steps it folds. */
+  /** The number of steps that are hidden while the list is collapsed. */
   readonly count: number;
   readonly isOpen: boolean;
   readonly onPress: () => void;
@@ -156,7 +160,7 @@ function AllSteps({ count, isOpen, onPress }: AllStepsProps) {
   );
 }
 
-/** `children` follow its last step. */
+/** Renders the list of chapters, and `children` after its last step. */
 export function Story({ children }: { readonly children?: ReactNode }) {
   const { labels } = useWords();
   const chapters = useChapters();

@@ -1,11 +1,14 @@
-// Shows on the stage which processes took part in a note.
+// Highlights on the stage the processes that took part in a note.
 import { participantsOf } from '../../../story/chapters/rows';
 import { controls } from '../../store';
 import type { Note, RunStores } from '../../store';
 
-/** Marks these processes on the stage, or removes the marks if they are there already. */
-export function showParticipants(stores: RunStores, note: Note, inOrder: (n: number) => Note | null): void {
+/**
+ * Toggles the highlight on the processes that took part in `note`. `findNote` looks up its causes by their
+ * number.
+ */
+export function showParticipants(stores: RunStores, note: Note, findNote: (n: number) => Note | null): void {
   const isShown = stores.state.getState().highlight?.note === note.n;
-  const processes = participantsOf(note, inOrder);
+  const processes = participantsOf(note, findNote);
   controls.highlight(isShown ? null : { note: note.n, at: note.at, processes }, stores);
 }

@@ -1,4 +1,5 @@
-// The subject of the headline that is shown for each world. Whoever shows the headline sets it, and the stage reads it.
+// A store for the subject of the visible headline (the nodes, link or key that it is about), one for each run
+// on the page. The headline component writes it, and the stage reads it.
 import { useLayoutEffect } from 'react';
 import { createStore } from 'zustand';
 import { wholeWorld } from '../../../story/headline/subject';
@@ -7,7 +8,7 @@ import type { RunStores } from '../../store';
 
 export const subjects = createStore<ReadonlyMap<RunStores, Subject>>()(() => new Map());
 
-/** The same object, as long as the subject is the same. */
+/** Returns the subject of a run's headline. The object's identity changes only when the subject does. */
 export const subjectIn = (stores: RunStores): Subject => subjects.getState().get(stores) ?? wholeWorld;
 
 function setSubject(stores: RunStores, subject: Subject): void {
@@ -15,13 +16,18 @@ function setSubject(stores: RunStores, subject: Subject): void {
     subjects.setState(new Map(subjects.getState()).set(stores, subject), true);
 }
 
-/** The stage has it before the headline is painted. Null keeps the last one. */
+/**
+ * Publishes the headline's subject to the stage before the browser paints. Null keeps the previous subject.
+ */
 export function useSubject(stores: RunStores, subject: Subject | null): void {
   useLayoutEffect(() => void (subject && setSubject(stores, subject)), [stores, subject]);
   useLayoutEffect(() => () => setSubject(stores, wholeWorld), [stores]);
 }
 
-/** For the judge of screens, which checks that the picture shows all of it. */
+/**
+ * Returns the `data-subject…` attributes of the headline. The screen tests read them to check that the
+ * picture shows the whole subject.
+ */
 export const subjectAttributes = ({ nodes, link, key, message }: Subject) => ({
   'data-subject': nodes.join(' '),
   'data-subject-link': link?.join(' '),

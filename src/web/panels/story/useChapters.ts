@@ -1,4 +1,4 @@
-// The chapters of the panel's run, and the steps that are still to come.
+// React hooks for the story of a run: its chapters, its opening line, and the steps that are still to come.
 import { useMemo } from 'react';
 import { writesStillLost } from '../../../story/state/facts';
 import type { Dropped } from '../../../story/chapters/dropped';
@@ -28,7 +28,7 @@ export function useChapters(): readonly Chapter[] {
   );
 }
 
-/** There may be 20,000 rows to look at. */
+/** How often to query for overwritten writes. The query may scan 20,000 rows. */
 const LOOK_EVERY_MS = 1000;
 
 export function useDropped(chapters: readonly Chapter[]): ReadonlyMap<string, readonly Dropped[]> {

@@ -1,13 +1,15 @@
-// Keeps the latest chapter and the next suggestions in sight, unless the reader has scrolled back.
+// Auto-scrolls the Story panel, so that the latest chapter and the suggested actions stay visible. It stops
+// when the reader scrolls up or expands a chapter, and resumes at the bottom. All distances are in CSS
+// pixels.
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
-/** Px between the end of the story and the edge below it. */
+/** The gap to leave between the end of the story and the bottom edge. */
 const AIR = 12;
 const LATEST = '.chapter:is([data-chapter], [data-fate])[data-last="true"]';
 const WHY_SLOT = `${LATEST} .key-why > button`;
 
-/** The scrolling element around the story: a small panel scrolls as a whole. */
+/** Returns the element that scrolls the story, if any does. On small screens all panels scroll together. */
 const scrollerOf = (story: HTMLElement): Element | undefined =>
   ['.panel', '.panels']
     .map((selector) => story.closest(selector))
@@ -24,26 +26,26 @@ function floorOf(story: HTMLElement, scroller: Element): number {
   return Math.min(bottom, ...covers(story, '.counters').map(({ top }) => top)) - guide;
 }
 
-/** The boxes of those parts that stay in place while the story moves beneath them. */
-const covers = (story: HTMLElement, parts: string): DOMRect[] =>
-  [...(story.closest('.panels')?.querySelectorAll(parts) ?? [])]
-    .filter((part) => getComputedStyle(part).position === 'sticky')
-    .map((part) => part.getBoundingClientRect());
+/** Returns the bounds of the sticky elements that match `selector`. They cover the story as it scrolls. */
+const covers = (story: HTMLElement, selector: string): DOMRect[] =>
+  [...(story.closest('.panels')?.querySelectorAll(selector) ?? [])]
+    .filter((element) => getComputedStyle(element).position === 'sticky')
+    .map((element) => element.getBoundingClientRect());
 
-/** How many px of the question about the key's slot are below the edge. */
+/** Returns how far the button that explains the key's slot is below the visible area. */
 const whyHiddenOf = (story: HTMLElement, scroller: Element): number =>
   (story.querySelector(WHY_SLOT)?.getBoundingClientRect().bottom ?? -Infinity) -
   (floorOf(story, scroller) - AIR);
 
 /**
- * How many px at the end of the story are hidden below the edge. If there is no room for all of the last chapter, its title and
- * above all the first two buttons stay in sight, or else the question about the key's slot.
+ * Returns how far to scroll down to show the end of the story. If the last chapter does not fit, it prefers
+ * the first two action buttons (or else the slot button), and then the chapter's title.
  */
 function neededOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST)?.getBoundingClientRect();
   if (!latest) return 0;
   const [acts, first, second] = ['.next-acts', '.next-acts > button', '.next-acts > button + button'].map(
-    (part) => story.querySelector(part)?.getBoundingClientRect(),
+    (selector) => story.querySelector(selector)?.getBoundingClientRect(),
   );
   const floor = floorOf(story, scroller) - AIR;
   const ceiling = ceilingOf(story, scroller);
@@ -60,7 +62,10 @@ function hiddenOf(story: HTMLElement, scroller: Element): number {
   return needed <= 0 ? needed : toWholeChapter(story, ceilingOf(story, scroller), needed);
 }
 
-/** In the low drawer the last title stays in place. The heights at which it stands directly above the question about the slot, and above the buttons. */
+/**
+ * Returns the positions at which the last chapter's sticky title is directly above the slot button, and above
+ * the action buttons. The title is sticky only in the collapsed drawer; otherwise the list is empty.
+ */
 function stopsOfTitle(story: HTMLElement): number[] {
   const title = story.querySelector('.chapter:last-child > .chapter-title');
   if (!title || getComputedStyle(title).position !== 'sticky') return [];
@@ -69,12 +74,15 @@ function stopsOfTitle(story: HTMLElement): number[] {
   return [why, end].flat().map((edge) => edge - title.getBoundingClientRect().height);
 }
 
-/** A little more, so that the first thing in sight is the title of a chapter, or else a button or the line above it. */
+/**
+ * Rounds the scroll distance `hidden` up, so that the visible area begins at a chapter's title, or else at a
+ * button or the line above it.
+ */
 function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): number {
   const stops = stopsOfTitle(story);
   const besideWhy = story.querySelector(WHY_SLOT) && stops.length === 0 ? `, ${LATEST} > p, ${WHY_SLOT}` : '';
-  const tops = (parts: string) =>
-    [...story.querySelectorAll(parts)].map((part) => part.getBoundingClientRect().top);
+  const tops = (selector: string) =>
+    [...story.querySelectorAll(selector)].map((element) => element.getBoundingClientRect().top);
   const first = (places: readonly number[], least: number) => places.find((top) => top - ceiling > least);
   const top =
     first(tops(`.chapter${besideWhy}`), hidden - 1) ?? // boxes have fractions of a pixel
@@ -83,7 +91,10 @@ function toWholeChapter(story: HTMLElement, ceiling: number, hidden: number): nu
   return top === undefined ? hidden : top - ceiling;
 }
 
-/** How many px of the first button are above the edge, with the title that fits above it; without a button, of the latest chapter. */
+/**
+ * Returns how far the story is scrolled past the first action button and the title above it. Without a
+ * button, it measures from the latest chapter.
+ */
 function overshootOf(story: HTMLElement, scroller: Element): number {
   const latest = story.querySelector(LATEST);
   const button = story.querySelector('.next-acts > button');
@@ -94,13 +105,16 @@ function overshootOf(story: HTMLElement, scroller: Element): number {
   return button ? above : Math.min(above, Math.max(0, -whyHiddenOf(story, scroller) - AIR));
 }
 
-/** A drawer that is pulled up would fill with what comes after the story. This is the way back to its earlier chapters, px. */
+/**
+ * Returns the (negative) scroll distance that brings earlier chapters back when the drawer is expanded.
+ * Otherwise the drawer would fill with what follows the story.
+ */
 function backOf(story: HTMLElement, scroller: Element): number {
   const hidden = story.getBoundingClientRect().bottom - floorOf(story, scroller);
   return Math.min(0, toWholeChapter(story, ceilingOf(story, scroller), hidden));
 }
 
-/** The height of all open answers to "Why?", px. */
+/** Returns the total height of the expanded answers to "Why?". */
 const answersIn = (story: HTMLElement): number =>
   [...story.querySelectorAll('.why-place')].reduce((sum, { clientHeight }) => sum + clientHeight, 0);
 
@@ -109,60 +123,62 @@ export function useFollowing(): RefObject<HTMLDivElement | null> {
   useEffect(() => {
     const { current } = story;
     if (!current) return;
-    let follows = true;
-    let place = 0;
+    let isFollowing = true;
+    let lastScrollTop = 0;
     let height = 0;
-    let ownPlace = -1; // where the page has scrolled to
-    let room = Infinity; // the height of what scrolls
+    let autoScrollTop = -1; // where the page has scrolled to
+    let lastClientHeight = Infinity; // the height of what scrolls
     let lastWhy: Element | null = null;
-    let answers = 0;
-    const look = ({ target }: Event) => {
+    let lastAnswersHeight = 0;
+    const onScroll = ({ target }: Event) => {
       if (!(target instanceof Element && target.contains(current))) return;
-      // The page notes its own steps in `place`, and a story that gets shorter moves back by itself. Any other step
-      // back is the reader's.
-      const isBack = target.scrollTop < place && target.scrollHeight >= height;
-      [place, height] = [target.scrollTop, target.scrollHeight];
-      if (isBack) follows = false;
-      else if (hiddenOf(current, target) <= AIR) follows = true;
+      // Our own scrolling updates `lastScrollTop`, and a story that shrinks scrolls up by itself. Any other
+      // upward scroll is the reader's.
+      const isScrolledUp = target.scrollTop < lastScrollTop && target.scrollHeight >= height;
+      [lastScrollTop, height] = [target.scrollTop, target.scrollHeight];
+      if (isScrolledUp) isFollowing = false;
+      else if (hiddenOf(current, target) <= AIR) isFollowing = true;
     };
-    const read = ({ target }: Event) => {
-      if (target instanceof Element && target.closest('.chapter, .all-steps')) follows = false; // an opened chapter stays in its place
-      // Who has scrolled to a suggestion and taken it wants to see what comes of it.
+    const onClick = ({ target }: Event) => {
+      if (target instanceof Element && target.closest('.chapter, .all-steps')) isFollowing = false; // an opened chapter stays in its place
+      // A reader who clicks a suggested action wants to see its result.
       const taken = target instanceof Element ? target.closest('.next-acts > button') : null;
       const scroller = scrollerOf(current);
       if (!taken || !scroller || taken.getBoundingClientRect().top > floorOf(current, scroller)) return;
-      ownPlace = place = scroller.scrollTop;
-      follows = true;
+      autoScrollTop = lastScrollTop = scroller.scrollTop;
+      isFollowing = true;
     };
-    const grown = new ResizeObserver(() => {
+    const observer = new ResizeObserver(() => {
       const scroller = scrollerOf(current);
       const hidden = scroller ? hiddenOf(current, scroller) : 0;
-      // The question moves on when the person sends a command, and that shifts the story like a step back.
+      // The slot button moves to a new chapter when the user sends a command, which looks like an upward
+      // scroll.
       const why = current.querySelector(WHY_SLOT);
-      if (hidden <= 0 || (why && why !== lastWhy)) follows = true;
-      if (answersIn(current) > answers) follows = false; // the reader is at that answer
-      [lastWhy, answers] = [why, answersIn(current)];
-      const isPulledUp = scroller?.matches('.panels') === true && scroller.clientHeight > room;
-      room = scroller?.clientHeight ?? Infinity;
-      if (!scroller || !follows) return;
-      // The button that the page has scrolled to may go away, and would leave a small panel blank.
-      const isOwn = scroller.scrollTop <= ownPlace;
-      const back = isPulledUp ? backOf(current, scroller) : -overshootOf(current, scroller);
-      const by = hidden > 0 ? hidden : isOwn ? back : 0;
+      if (hidden <= 0 || (why && why !== lastWhy)) isFollowing = true;
+      if (answersIn(current) > lastAnswersHeight) isFollowing = false; // the reader is at that answer
+      [lastWhy, lastAnswersHeight] = [why, answersIn(current)];
+      const isDrawerExpanded =
+        scroller?.matches('.panels') === true && scroller.clientHeight > lastClientHeight;
+      lastClientHeight = scroller?.clientHeight ?? Infinity;
+      if (!scroller || !isFollowing) return;
+      // The button that we scrolled to may disappear, which would leave a small panel blank.
+      const isAutoScrolled = scroller.scrollTop <= autoScrollTop;
+      const back = isDrawerExpanded ? backOf(current, scroller) : -overshootOf(current, scroller);
+      const by = hidden > 0 ? hidden : isAutoScrolled ? back : 0;
       if (by === 0) return;
       scroller.scrollBy({ top: by });
-      ownPlace = place = scroller.scrollTop;
+      autoScrollTop = lastScrollTop = scroller.scrollTop;
     });
-    // What appears below the panel makes it shorter.
+    // Elements that appear below the panel make it shorter, so they are observed too.
     const panels = current.closest('.panels');
     for (const box of [current, current.closest('.panel'), panels, panels?.querySelector('.guide')])
-      if (box) grown.observe(box);
-    current.addEventListener('click', read);
-    document.addEventListener('scroll', look, { capture: true, passive: true });
+      if (box) observer.observe(box);
+    current.addEventListener('click', onClick);
+    document.addEventListener('scroll', onScroll, { capture: true, passive: true });
     return () => {
-      grown.disconnect();
-      current.removeEventListener('click', read);
-      document.removeEventListener('scroll', look, { capture: true });
+      observer.disconnect();
+      current.removeEventListener('click', onClick);
+      document.removeEventListener('scroll', onScroll, { capture: true });
     };
   }, []);
   return story;

@@ -1,11 +1,14 @@
-// What a headline is chosen from: the present state of the panel's run.
+// Collects from the store the state from which the headline is chosen.
 import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../story/state/servers';
 import { figuresOf, justFrom, recentFrom } from '../../../story/state/facts';
 import type { Known } from '../../../story/state/facts';
 import { useRunLive, useRunState } from '../../ui/runStores';
 
-/** Null until the first frame. */
+/**
+ * Returns the run's current servers, slots, cuts, notes and totals for the headline, or null until the first
+ * frame.
+ */
 export function useKnown(): Known | null {
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);

@@ -1,4 +1,5 @@
-// The subject of a note in the panel's run: an action that comes with the scenario is not the reader's.
+// Names who did what a note reports. An action scripted by the scenario is attributed to the scenario, not to
+// the user.
 import { whoOf } from '../../../i18n/who';
 import { isOfScenario, scriptedIn } from '../../../story/chapters/scripted';
 import type { Note } from '../../store';

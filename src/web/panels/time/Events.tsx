@@ -1,4 +1,4 @@
-// Buttons for the previous and the next turning point of the story.
+// The time bar's buttons that jump to the previous and the next turning point of the story.
 import { beside, useLive, useStateOf, useStore } from '../../store';
 import type { State } from '../../store';
 import { useWords } from '../../ui/words';

@@ -1,5 +1,5 @@
-// Offers the run that was left, in this visit or the last one, for as long as a person may want it back.
-// Also says if the browser keeps no run.
+// A banner that offers to reopen the run that the user left, in this visit or the last one. Also the notice
+// that the browser refuses to store runs.
 import type { ReactNode } from 'react';
 import { versionedIn } from '../../../engine/config';
 import { versionNames } from '../../../engine/versions';
@@ -11,7 +11,10 @@ import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
 import { discard, goOn, goOnServed, offer, servedOffer, storageNotice } from './keeping';
 
-/** The versions with which its servers began, and those that they were given later. */
+/**
+ * Returns the names of the server versions in a saved run, including those of later restarts and added
+ * servers. If a compared run has others, they follow after a slash.
+ */
 function versionsOf({ config, branches, beside }: Kept): string {
   const started = branches
     .flatMap(({ own }) => own)
@@ -56,7 +59,7 @@ export function KeptRun() {
   const { labels, scenarios, time: texts } = useWords();
   const kept = useStore(offer);
   const served = useStore(servedOffer);
-  // The run that was left last comes first.
+  // Offer whichever run was left last.
   if (served && (!kept || kept === served.before))
     return (
       <Offer onOpen={() => void goOnServed()} onDiscard={() => servedOffer.setState(null, true)}>

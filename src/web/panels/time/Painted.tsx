@@ -1,4 +1,5 @@
-// The drawing on the track: where every slot was served and where not, and a dot for each turning point of the story.
+// The SVG of the time bar's track: a band that is red during outages, a dot for each turning point, and the
+// playhead.
 import { memo, useId } from 'react';
 import type { RefObject } from 'react';
 import { useLive, useStateOf, useStore } from '../../store';
@@ -26,13 +27,15 @@ const tones = {
   lost: 'failed',
 } as const satisfies Record<Kind, string>;
 
-/** Elements that move with every frame, past React. */
+/**
+ * Refs to the track's elements that move on every frame. They are updated directly, without a React render.
+ */
 export interface Moving {
   readonly head: RefObject<SVGGElement | null>;
-  /** All known time of the run, and the part beyond the playhead. */
+  /** `known` spans the time computed so far, and `ahead` the part of it after the playhead. */
   readonly known: RefObject<SVGRectElement | null>;
   readonly ahead: RefObject<SVGRectElement | null>;
-  /** The time that the run has, computed or not. */
+  /** Spans the whole length of the run, including time that is not yet computed. */
   readonly reach: RefObject<SVGRectElement | null>;
 }
 
@@ -41,7 +44,7 @@ interface Props {
   readonly width: number;
 }
 
-/** An outage that goes on ends where the known time ends. */
+/** Draws the outages on the band. An ongoing outage extends to the end of the computed time. */
 const Outages = memo(function Outages({ view, width }: Props) {
   const { unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   return unserved.map(([from, to], i) => {
@@ -53,7 +56,10 @@ const Outages = memo(function Outages({ view, width }: Props) {
   });
 });
 
-/** The dots, and a bar below each outage that they hide. It is clear of the playhead, too. */
+/**
+ * Draws the dots of turning points. An outage so short that dots hide it gets a bar below, clear of the
+ * playhead.
+ */
 const Marks = memo(function Marks({ view, width }: Props) {
   const { marks, unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
@@ -96,7 +102,7 @@ const Marks = memo(function Marks({ view, width }: Props) {
   );
 });
 
-/** A small flag below the band for each mark of an author. */
+/** Draws a small flag below the band for each mark that an author has set. */
 const Flags = memo(function Flags({ view, width }: Props) {
   return useStore(marksNow)
     .filter(({ at }) => at >= view.from && at <= view.from + view.span)
@@ -105,14 +111,14 @@ const Flags = memo(function Flags({ view, width }: Props) {
     ));
 });
 
-/** The mark of the note at which the person looks. */
+/** Draws a ring at the instant of the highlighted note. */
 function Chosen({ view, width }: Props) {
   const at = useStateOf(useChosenRun(), ({ highlight }) => highlight?.at ?? -1);
   if (at < view.from || at > view.from + view.span) return null;
   return <circle className="strip-chosen" cx={xOf(view, at, width)} cy={MIDDLE} r="10" />;
 }
 
-/** The mark of the instant at which the branch beside this one parts from it. */
+/** Draws a line at the instant where the compared branch diverges from the current one. */
 function Difference({ view, width }: Props) {
   const pair = usePair();
   if (!pair || pair.parting < view.from || pair.parting > view.from + view.span) return null;

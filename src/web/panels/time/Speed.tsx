@@ -1,4 +1,4 @@
-// How fast time passes: a native list of speeds, whose first entry slows down for events, and the present speed as text.
+// The time bar's playback speed control. Its first option is the automatic pace, which slows down for events.
 import { useCallback } from 'react';
 import { speedText } from '../../../i18n';
 import { controls, useStore } from '../../store';
@@ -8,7 +8,7 @@ import { useWords } from '../../ui/words';
 import { paceText } from '../../ui/clock';
 import { listedSpeeds } from '../../ui/speeds';
 
-/** The list covers the text and is invisible until it is used. */
+/** Shows the current speed as text, under an invisible native select that changes it. */
 export function Speed() {
   const { transport } = useWords().labels;
   const directed = useStore((state) => state.director);

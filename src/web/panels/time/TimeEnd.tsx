@@ -1,4 +1,5 @@
-// The end of the time bar: the menu for rare actions. Its room is reserved from the start.
+// The "More" button at the right end of the time bar. It keeps its room even while it is hidden, so that
+// nothing shifts.
 import { useLive, useStore } from '../../store';
 import { PopoverButton } from '../../ui/PopoverButton';
 import { hasActed } from './acted';

@@ -1,4 +1,5 @@
-// Rare actions on time, each shown when it is of use: starting over, versions, single steps, the track's zoom.
+// The content of the time bar's "More" menu: start again, another seed, undo, branches, single steps and
+// zoom. It also holds the controls that do not fit into a narrow bar.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';

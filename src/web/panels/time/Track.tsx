@@ -1,5 +1,6 @@
-// The track: the run as a line on which a person can drag. The playhead moves past React, and during a drag at once.
-// Boundary: shows what the run says, and asks for instants.
+// The time bar's track: a slider that scrubs through the run. The playhead is moved directly in the DOM, so
+// that it follows a drag at once.
+// Boundary: it only displays the run and requests seeks.
 import { createRef, useEffect, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { frames, front, useStore } from '../../store';
@@ -20,7 +21,7 @@ import type { Moving } from './Painted';
 import { xOf } from './view';
 import { follow, reachOf, showWhole, useView, viewNow } from './window';
 
-/** The width of an element, as it changes. */
+/** Returns an element's width, kept current by a ResizeObserver. */
 function useWidth(element: HTMLElement | null): number {
   const [width, setWidth] = useState(0);
   useEffect(() => {
@@ -71,7 +72,10 @@ function place({ head, known, ahead, reach }: Moving, at: number, end: number, w
   ahead.current?.setAttribute('width', String(Math.max(0, x(end) - x(at))));
 }
 
-/** Sets the slider's value for screen readers. They read every change, so it is set only while the run is paused. */
+/**
+ * Updates the slider's ARIA values. Screen readers announce every change, so its text is not updated while
+ * the run plays and the slider has the focus.
+ */
 function labelSlider(slider: HTMLElement, speech: Speech, { at, end, playing }: Latest, width: number): void {
   const ms = (us: number): string => String(Math.round(us / 1000));
   slider.setAttribute('aria-valuemax', ms(end));
@@ -91,7 +95,10 @@ const createMoving = (): Moving => ({
 
 const GROWS_EVERY_MS = 500;
 
-/** Calls back with each frame. A paused run has none, but the track of a served one grows all the same. */
+/**
+ * Calls `show` with each frame, and returns the unsubscribe function. A paused run sends no frames, but a
+ * served run keeps growing, so that is also polled.
+ */
 function onTime(isServed: boolean, show: (latest: Latest) => void): () => void {
   const stop = frames.subscribe(show);
   if (!isServed) return stop;
@@ -110,7 +117,7 @@ interface Pointed {
   readonly text: string;
 }
 
-/** A text above the track. Its anchor moves with it, so that it never leaves the track. */
+/** The tooltip above the track. Its anchor shifts with `x`, so that it never overflows the track. */
 const Tip = ({ x, text, width }: Pointed & { readonly width: number }) => (
   <span
     className="strip-tip"
@@ -120,7 +127,7 @@ const Tip = ({ x, text, width }: Pointed & { readonly width: number }) => (
   </span>
 );
 
-/** While two worlds are compared, the letter of the one whose events are on the track. */
+/** While two runs are compared, shows the letter (A or B) of the one whose events are on the track. */
 function WhoseTrack() {
   const letter = useChosenRun() === front ? 'A' : 'B';
   return useStore((state) => state.comparing) && <span className="track-letter">{letter}</span>;
@@ -136,8 +143,8 @@ export function Track() {
   const width = useWidth(element);
   useWheel(element);
   const [moving] = useState(createMoving);
-  const put = (at: number, end = frames.current()?.end ?? at): void => place(moving, at, end, width);
-  const { drag, hand } = useDrag(put);
+  const movePlayhead = (at: number, end = frames.current()?.end ?? at): void => place(moving, at, end, width);
+  const { drag, handlers } = useDrag(movePlayhead);
   const isServed = useIsServed();
   useEffect(
     () =>
@@ -148,7 +155,7 @@ export function Track() {
       }),
     [element, texts, words, width, view, drag, moving, isServed],
   );
-  const point = (event: PointerEvent<HTMLElement>): void => {
+  const showTooltip = (event: PointerEvent<HTMLElement>): void => {
     const { clientX, currentTarget } = event;
     const x = Math.min(width, Math.max(0, clientX - currentTarget.getBoundingClientRect().left));
     const at = pointedAt(event);
@@ -166,10 +173,10 @@ export function Track() {
         aria-label={texts.timeline}
         aria-valuemin={0}
         aria-valuenow={0}
-        {...hand}
+        {...handlers}
         onPointerMove={(event) => {
-          hand.onPointerMove(event);
-          point(event);
+          handlers.onPointerMove(event);
+          showTooltip(event);
         }}
         onPointerLeave={() => setTip(null)}
         onKeyDown={onKeyDown}

@@ -20,7 +20,10 @@ export const signs = {
   replay: 'M12 5V1.5L7 6l5 4.5V7a5.5 5.5 0 1 1-5.5 5.5h-2A7.5 7.5 0 1 0 12 5z',
 };
 
-/** With `onReplay` it is the Replay button. It stays the same element, so it keeps the focus. */
+/**
+ * The Play/Pause button. Given `onReplay`, it becomes the Replay button, but stays the same element and so
+ * keeps the focus.
+ */
 export function PlayButton({ onReplay }: { readonly onReplay?: (() => void) | undefined }) {
   const { labels, embed } = useWords();
   const playing = useStore((state) => state.playing);

@@ -1,4 +1,5 @@
-// The versions of the run as a tree: which one is shown, their names, and which two are compared.
+// The tree of the run's branches, which the page calls "versions". The user can switch to one, rename it, or
+// compare it with the current one.
 import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import type { TimeTexts } from '../../../i18n';

@@ -1,5 +1,5 @@
-// Whether a person has done something in the open run: only then is it worth saving. Actions that came with a preset or
-// a link do not count.
+// Tells whether the user has acted in the open run; only then is it worth saving. Actions that came with a
+// scenario or a link do not count.
 import type { BranchList } from '../../store';
 
 export const hasActed = ({

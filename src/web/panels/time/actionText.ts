@@ -1,4 +1,5 @@
-// Actions and branches in a few words. Pure.
+// Short labels for actions and branches, for the undo buttons, the track's tooltip and the list of branches.
+// Pure.
 import type { Catalogue, OfferKind, TimeTexts } from '../../../i18n';
 import { OPERATOR, slotMove } from '../../../i18n/wire';
 import { isOwnProgram } from '../../../runs/timeline/growth';
@@ -17,7 +18,9 @@ const line = (argv: readonly string[]): string => argv.map((word) => toText(word
 const named = ({ offers }: Catalogue, kind: OfferKind, who: string): string =>
   offers.names[kind]({ who, whom: '', amount: 0 });
 
-/** The parts of the address that are new: → 10.0.0.9, → :7009, → 10.0.0.9:7009@7777. */
+/**
+ * Formats the parts of a server's address that a restart changes: → 10.0.0.9, → :7009, → 10.0.0.9:7009@7777.
+ */
 function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): string {
   const text = `${ip}${port === undefined ? '' : `:${port}`}${bus === undefined ? '' : `@${bus}`}`;
   return text && ` → ${text}`;
@@ -25,7 +28,7 @@ function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): 
 
 const isAll = (side: readonly string[]): boolean => side.includes('*');
 
-/** The one process that stands against all others. */
+/** Returns the process that a cut isolates from all others, or undefined if the cut has another shape. */
 const aloneIn = ({ from, to }: Record<'from' | 'to', readonly string[]>): string | undefined =>
   from.length === 1 && isAll(to) ? from[0] : undefined;
 
@@ -76,7 +79,10 @@ export interface Speech {
 
 export type Tree = Pick<Branches, 'all' | 'given'>;
 
-/** The branch's own name, or its first own action. */
+/**
+ * Returns a branch's label: the name that the user gave it, or else the first action in which it differs from
+ * its parent.
+ */
 export function branchName({ words, texts }: Speech, { all, given }: Tree, branch: Branch): string {
   if (branch.name !== '') return branch.name;
   if (branch.parent === null) return texts.original;
@@ -90,11 +96,11 @@ export function branchName({ words, texts }: Speech, { all, given }: Tree, branc
 
 export const treeOf = (branches: BranchList): Tree => revive(branches);
 
-/** Whether the action came with the preset or the link. */
+/** Whether the action came with the scenario or the link, rather than from the user. */
 export const isGiven = ({ all, given }: BranchList, timed: Timed): boolean =>
   all[0]?.own.slice(0, given).some((each) => each.at === timed.at && isSame(each, timed)) ?? false;
 
-/** The actions that people have done. Those of a preset may lie between them. */
+/** Returns the user's actions, without those that came with the scenario or the link. */
 export const ownActions = (branches: BranchList, actions: readonly Timed[]): readonly Timed[] =>
   actions.filter((timed) => !isGiven(branches, timed));
 

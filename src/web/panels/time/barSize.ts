@@ -1,7 +1,10 @@
-// How much room the time bar has. What does not fit is in its menu.
+// The responsive size of the time bar, from media queries. Controls that do not fit move into its menu.
 import { useSyncExternalStore } from 'react';
 
-/** `small`: play, track, clock. `middle`: also the buttons for events. */
+/**
+ * Which controls fit. `small`: play, clock and track. `middle`: also the event buttons. `wide`: also the
+ * speed.
+ */
 type BarSize = 'small' | 'middle' | 'wide';
 
 const small = '(max-width: 640px)';

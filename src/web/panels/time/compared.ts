@@ -1,4 +1,5 @@
-// Two branches side by side: their names, and where they part.
+// Compares two branches of one run side by side: starts the comparison, names both, and describes where they
+// diverge.
 import { controls, useStore } from '../../store';
 import type { Catalogue, TimeTexts } from '../../../i18n';
 import { common, partingOf } from '../../../runs/timeline/branches';
@@ -14,10 +15,10 @@ interface Pair {
   readonly parting: number;
 }
 
-/** The comparison begins so long before the branches part, to show that they are alike until then. */
+/** The comparison starts this long before the branches diverge, to show that they are alike until then. */
 const LEAD_US = 300_000;
 
-/** Shows another branch beside the current one, both from where they part. */
+/** Opens another branch beside the current one, and plays both from just before they diverge. */
 export function compareWithCurrent({ id, actions }: Branch): void {
   const { branches } = useStore.getState();
   const own = treeOf(branches).all.find((branch) => branch.id === branches.current);
@@ -26,7 +27,10 @@ export function compareWithCurrent({ id, actions }: Branch): void {
   controls.show('compare'); // it has the figures of both
 }
 
-/** Null while no other branch of the run stands beside it. */
+/**
+ * Returns the two compared branches and the instant at which they diverge, or null if no branches are
+ * compared.
+ */
 export function usePair(): Pair | null {
   const branches = useStore((state) => state.branches);
   const compared = useStore((state) => state.compared);
@@ -36,7 +40,7 @@ export function usePair(): Pair | null {
   return own && other ? { tree, own, other, parting: partingOf(own.actions, other.actions) } : null;
 }
 
-/** Null when no branches are compared. */
+/** Returns the label of the current or the other compared branch, or null if no branches are compared. */
 export function useBranchName(which: 'own' | 'other'): string | null {
   const pair = usePair();
   const words = useWords();
@@ -44,7 +48,7 @@ export function useBranchName(which: 'own' | 'other'): string | null {
   return pair && branchName({ words, texts }, pair.tree, pair[which]);
 }
 
-/** The first action that differs, in each of the two branches. */
+/** Describes the first action that differs between the two branches. `at` is its time, already formatted. */
 export function differenceText(
   words: Catalogue,
   texts: TimeTexts,

@@ -1,4 +1,5 @@
-// Gestures on the track: one finger or the mouse moves time, two fingers or a wheel zoom.
+// Pointer gestures on the time bar's track: dragging with one finger or the mouse seeks, and pinch or wheel
+// zooms.
 import { useEffect, useRef } from 'react';
 import type { PointerEvent, RefObject } from 'react';
 import { controls, frames, useStore } from '../../store';
@@ -10,11 +11,11 @@ import { holdStill, pan, viewNow, zoom } from './window';
 const embedded = window.self !== window.top;
 
 interface Drag {
-  /** The run was playing when the drag began, and plays on after it. */
+  /** Whether the run was playing when the drag began, and so resumes after it. */
   readonly resume: boolean;
-  /** The instant at which the drag began. A gesture with two fingers returns to it. */
+  /** The instant at which the drag began. A pinch returns to it. */
   readonly from: number;
-  /** The x of each finger in px, by the number of its pointer. */
+  /** The client x of each finger, by pointer id. */
   readonly fingers: Map<number, number>;
   at: number | null;
 }
@@ -31,7 +32,7 @@ const shareOf = (element: Element, clientX: number): number => {
   return (clientX - left) / Math.max(1, width);
 };
 
-/** The instant under the pointer, or that of a mark near it. */
+/** Returns the instant under the pointer, snapped to an author's mark if one is near. */
 export function pointedAt({ currentTarget, clientX }: PointerEvent<HTMLElement>): number {
   const at = instantAt(viewNow(), shareOf(currentTarget, clientX));
   return markNear(marksNow(), viewNow(), at, currentTarget.clientWidth)?.at ?? at;
@@ -49,10 +50,13 @@ function pinch({ fingers }: Drag, { pointerId, clientX, currentTarget }: Pointer
   zoom(before / spread(fingers), instantAt(viewNow(), shareOf(currentTarget, middle)));
 }
 
-/** `show` moves the playhead at once; the picture follows. */
+/**
+ * Returns the pointer handlers for the track, and a ref to the drag in progress. `show` is called to move the
+ * playhead at once, before the picture has caught up.
+ */
 export function useDrag(show: (at: number) => void): {
   readonly drag: RefObject<Drag | null>;
-  readonly hand: Readonly<
+  readonly handlers: Readonly<
     Record<
       'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel',
       (event: PointerEvent<HTMLElement>) => void
@@ -81,7 +85,7 @@ export function useDrag(show: (at: number) => void): {
   };
   return {
     drag,
-    hand: {
+    handlers: {
       onPointerDown(event) {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
@@ -99,7 +103,10 @@ export function useDrag(show: (at: number) => void): {
   };
 }
 
-/** On an embedded page, the wheel scrolls the page around it unless Ctrl is pressed. */
+/**
+ * Zooms and pans the track with the mouse wheel. In an iframe, the wheel scrolls the host page instead,
+ * unless Ctrl is held.
+ */
 export function useWheel(element: HTMLElement | null): void {
   useEffect(() => {
     if (!element) return;

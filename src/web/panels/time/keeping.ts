@@ -1,7 +1,7 @@
-// Saves the run of this tab, at most once a second and when the page is left, in the format of a shared run. Reload and Back
-// return to it. When another run has taken its place, it is offered until the next action.
-// A new tab is offered the run in which a person acted last.
-// Boundary: a run is saved from a person's first action on; store/runStorage.ts knows where.
+// Autosaves this tab's run, once a second and when the page is left, in the format of a shared run. Reload
+// and Back restore it. When another run replaces it, the page offers to reopen it until the user's next
+// action. A new tab is offered the run in which the user acted last.
+// Boundary: a run is saved only after the user's first action; store/runStorage.ts does the storing.
 import type { HandedOver } from '../../store/handOver';
 import { isConfigError } from '../../../engine/config';
 import { presentEntry } from '../../store/yoursEntry';
@@ -31,13 +31,16 @@ import {
 const EVERY_MS = 1000;
 const MOST_LEFT = 8;
 
-/** The run that can be opened again. */
+/** The saved run that the page currently offers to reopen, if any. */
 export const offer = createStore<KeptRun | null>(() => null);
 
-/** The notice that the browser keeps no run. It appears once in a visit. */
+/** The state of the notice that the browser refuses to store runs. It appears once in a visit. */
 export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'none');
 
-/** The run of `hashslot serve` was left, when `offer` had `before`. It is not saved: store/served.ts keeps it. */
+/**
+ * Set while the page offers to return to the run of `hashslot serve`. `before` is the saved run that was on
+ * offer when it was left. A served run is not saved: store/served.ts holds it.
+ */
 export const servedOffer = createStore<{ readonly before: KeptRun | null } | null>(() => null);
 
 function offerServed({ opened }: State, before: State): void {
@@ -50,7 +53,7 @@ export async function goOnServed(): Promise<void> {
   if (opening) controls.open(opening);
 }
 
-/** The runs that were left in this visit, one for each world and version. The latest is first. */
+/** The runs that the user left during this visit, latest first, one for each config and seed. */
 const left = { runs: [] as readonly KeptRun[] };
 
 type World = Pick<KeptRun, 'config' | 'seed'>;
@@ -68,13 +71,15 @@ function forget(run: KeptRun | null): void {
   offer.setState(null, true);
 }
 
-/** A world that starts over is offered its own run rather than the latest one. */
+/**
+ * When a world is opened afresh, offers the run that the user left in that world, rather than the latest one.
+ */
 function offerOwnRun({ run, opened }: State): void {
   const own = run && !opened?.world.branches && left.runs.find((other) => isSameWorld(other, run));
   if (own) offer.setState(own, true);
 }
 
-/** The first that is a run: one that is damaged counts as none. */
+/** Returns the first stored run that can be parsed. Damaged ones are skipped. */
 function findKept(): KeptRun | null {
   for (const text of keptTexts()) {
     const kept = readKept(text);
@@ -93,7 +98,10 @@ export function discard(): void {
   if (!hasActed(useStore.getState())) discardOwn(); // else the present run is saved there
 }
 
-/** Null when no person has done anything, or when the engine threw: it would throw again. */
+/**
+ * Returns the open run in its saved form. Returns null if the user has not acted, in a lesson, or if the
+ * engine threw, since it would throw again.
+ */
 function runOf(state: State): KeptRun | null {
   if (homeOf(state.opened?.world) === 'lesson') return null; // its address begins the task again
   const run = hasActed(state) ? keptRunOf(state, frames) : null;
@@ -102,7 +110,10 @@ function runOf(state: State): KeptRun | null {
   return run && other ? { ...run, beside: other } : run;
 }
 
-/** A run that is left on the way to its saved instant keeps that instant. */
+/**
+ * Returns the saved form of a run that is being replaced. If it was still replaying towards its saved
+ * instant, it keeps that instant.
+ */
 function leftRunOf(state: State): KeptRun | null {
   const run = state.run && runOf(state);
   const at = state.opened?.world.from ?? 0;
@@ -111,7 +122,10 @@ function leftRunOf(state: State): KeptRun | null {
   return { ...run, ...due, ...(run.beside && { beside: { ...run.beside, ...due } }) };
 }
 
-/** The run to which a reload, or Back from another page, returns. A pasted cluster has its own way back: see yoursEntry.ts. */
+/**
+ * Returns the saved run to restore after a reload or after Back from another page, or null. A pasted cluster
+ * is restored by yoursEntry.ts instead.
+ */
 export function runToReturnTo(): HandedOver | null {
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const isReturn = visit?.type === 'reload' || visit?.type === 'back_forward';
@@ -127,7 +141,10 @@ export function runToReturnTo(): HandedOver | null {
   return { first, second, compared: null, setUp: undefined, isFree: true, ...playback };
 }
 
-/** After Back or Forward: opens the run that was left in the world that the address names. False if there is none. */
+/**
+ * Reopens the run that the user left in the world of `opening`, after Back or Forward. Returns false if there
+ * is none.
+ */
 export function returnToRun(opening: Opening): boolean {
   const config = controls.checked(opening);
   const run =
@@ -144,7 +161,10 @@ export function returnToRun(opening: Opening): boolean {
 const actionsIn = ({ all }: Pick<State['branches'], 'all'>): number =>
   all.reduce((sum, { own }) => sum + own.length, 0);
 
-/** A person has added to the run. The actions with which it was opened arrive in the same way, and do not count. */
+/**
+ * Whether the user added an action between two states of the store. The actions with which the run was opened
+ * arrive in the same way, and do not count.
+ */
 function isAct({ branches, opened }: State, before: State): boolean {
   const atFirst = opened?.world.branches ? actionsIn(opened.world.branches) : branches.given;
   return actionsIn(branches) > Math.max(atFirst, actionsIn(before.branches));
@@ -155,16 +175,16 @@ function keep(run: KeptRun | null): void {
   if (isRefused && run.actedAt && storageNotice.getState() === 'none') storageNotice.setState('shown', true);
 }
 
-/** Returns a function that stops saving. */
+/** Starts autosaving the run, and offers a stored one. Returns a function that stops saving. */
 export function keepRuns(): () => void {
-  // A run that is still on the way to its saved instant would be saved with an earlier one.
+  // A run that is still replaying towards its saved instant must not be saved with an earlier one.
   function present(): KeptRun | null {
     const state = useStore.getState();
     const run = runOf(state);
     return run && !hasArrived() && run.at < (state.opened?.world.from ?? 0) ? null : run;
   }
 
-  // A page that has begun with its saved run does not offer it as well.
+  // A page that has restored its saved run does not offer it as well.
   const branches = useStore.getState().opened?.world.branches;
   const found = branches && hasActed({ branches }) ? null : findKept();
   left.runs = found ? [found] : [];
@@ -174,7 +194,7 @@ export function keepRuns(): () => void {
     keep(run);
     const { playing, director, speed } = useStore.getState();
     if (run) keepPlayback(`${playing} ${director} ${speed}`);
-    // Two compared branches are whole in the address.
+    // The address already holds two compared branches in full.
     if (hasArrived()) keepAddress(run && useStore.getState().compared === null ? location.href : null);
   }
   const timer = setInterval(save, EVERY_MS);
@@ -228,7 +248,10 @@ export function goOn(kept: KeptRun): void {
   compareHash(kept);
 }
 
-/** Once the run is at its instant, the page says so if today's rules have made another run of it. */
+/**
+ * Checks a run that was saved under older rules. Once its replay reaches the saved instant, a different hash
+ * makes the page say that the run has changed.
+ */
 export function compareHash({ rules, at, hash }: KeptRun): void {
   if (rules === RULES || hash === null) return;
   const { opened } = useStore.getState();

@@ -1,5 +1,6 @@
-// Keys for time, on the page and in the embed: see the list behind `?`. Boundary: only while no field or other control
-// needs the key.
+// Keyboard shortcuts for moving in time, zooming and undo, in the playground and in embedded figures. The
+// help dialog (`?`) lists them.
+// Boundary: they are ignored while a field or another control needs the key.
 import { useEffect } from 'react';
 import { controls } from '../../store';
 import { isFree } from '../../ui/keys';

@@ -1,4 +1,5 @@
-// Moves in time for buttons and keys. The run is paused at the new instant, so that a person can look at it.
+// Seek and step commands for the time bar's buttons and shortcuts. Each leaves the run paused at the new
+// instant.
 import { controls, frames, useStore } from '../../store';
 import type { StepBy } from '../../store';
 
@@ -11,7 +12,10 @@ export function standAt(at: number): void {
 
 export const moveBy = (by: number): void => standAt(now().at + by);
 
-/** The latest instant that was shown, or the end of the transcript that was opened, or of what the servers have told. */
+/**
+ * Returns the run's last instant: the latest of the time played so far, the end of an opened transcript, and
+ * the time that `hashslot serve` has reported.
+ */
 export function endOfRun(): number {
   const { end = 0, served } = useStore.getState().opened?.world ?? {};
   return Math.max(now().end, end, served?.until ?? 0);
@@ -19,15 +23,15 @@ export function endOfRun(): number {
 
 export const moveToShare = (share: number): void => standAt(endOfRun() * share);
 
-/** Moves to the next or the previous turning point of the story. */
+/** Jumps to the next turning point of the story, or with `back` to the previous one. */
 export const toEvent = (back: boolean): void => controls.step('event', back);
 
-/** The size of a step by keyboard: that of the last step by button. */
-const taken: { by: StepBy } = { by: 'note' };
+/** The unit of the last step taken by button. Keyboard steps use the same unit. */
+const lastStep: { by: StepBy } = { by: 'note' };
 
 export function stepTo(by: StepBy, back: boolean): void {
-  taken.by = by;
+  lastStep.by = by;
   controls.step(by, back);
 }
 
-export const step = (back: boolean): void => controls.step(taken.by, back);
+export const step = (back: boolean): void => controls.step(lastStep.by, back);

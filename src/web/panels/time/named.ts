@@ -1,4 +1,4 @@
-// The nearest mark on the track in words, for the text above the pointer and for screen readers.
+// Describes the events near an instant on the track, for its tooltip and for screen readers.
 import { chosenRun } from '../../store/chosenRun';
 import { marksNow } from '../../store/marks';
 import { useStepScene } from '../../store/stepScene';

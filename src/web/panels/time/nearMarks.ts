@@ -1,11 +1,14 @@
-// Finds an author's marks on the track, for the pointer and the keys. Pure.
+// Snaps the pointer and the keyboard to the marks that an author has set on the track. Pure.
 import type { Mark } from '../../../runs/transcript';
 import { xOf } from './view';
 import type { View } from './view';
 
 const NEAR_PX = 8;
 
-/** The mark that a pointer at that instant means. Of several at one instant, the last has the headline. */
+/**
+ * Returns the mark nearest to the instant `at`, if it is within a few pixels. Of several at one instant it
+ * returns the last, which has the headline.
+ */
 export function markNear(marks: readonly Mark[], view: View, at: number, width: number): Mark | undefined {
   const away = (mark: Mark): number => Math.abs(xOf(view, mark.at, width) - xOf(view, at, width));
   return marks
@@ -14,7 +17,9 @@ export function markNear(marks: readonly Mark[], view: View, at: number, width: 
     .at(-1);
 }
 
-/** Where a move from `at` to `to` stops: at the first mark on its way. */
+/**
+ * Returns the instant of the first mark between `at` and `to`, in either direction, or `to` if there is none.
+ */
 export const stopAtMark = (marks: readonly Mark[], at: number, to: number): number =>
   (to > at
     ? marks.find((mark) => mark.at > at && mark.at < to)

@@ -1,11 +1,12 @@
-// Watching again, starting over, and another seed. None of them throws away a person's actions.
+// Commands to watch a run again, to start it over, and to try another seed. None of them discards the user's
+// actions.
 import { controls } from '../../store';
 
 /** Plays again from just before the last action. */
 export const replay = (): void => controls.watchAgain();
 
-/** The same world and seed from the beginning; the run so far stays as a version. */
+/** Starts the same world and seed from the beginning. The run so far stays as a branch. */
 export const restart = (): void => controls.startOver();
 
-/** The same world with another seed. The run so far is offered again: see keeping.ts. */
+/** Starts the same world with another seed. The page offers to reopen the run so far: see keeping.ts. */
 export const otherChances = (): void => controls.newSeed();

@@ -1,17 +1,20 @@
-// The part of the run that the timeline shows, and the marks on it. Pure.
+// The viewport of the time bar's track: zooming, panning, and converting between instants and pixels. Pure.
 import type { Strip } from '../../store';
 
-/** Between the whole run and one cron tick. */
+/**
+ * The span of virtual time that the track shows, in microseconds: at most the whole run, at least one cron
+ * tick.
+ */
 export interface View {
   readonly from: number;
   readonly span: number;
-  /** It shows the whole run, and grows with it. */
+  /** Whether the viewport shows the whole run, and grows with it. */
   readonly whole: boolean;
 }
 
 const NARROWEST_US = 100_000;
 
-/** The time that the whole track stands for: a round length with room for what is to come. */
+/** The round lengths that the whole track can have. The shortest that leaves 15 % of room is used. */
 const spansSeconds = [30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14_400, 36_000, 86_400];
 
 export function spanFor(endUs: number): number {
@@ -19,12 +22,15 @@ export function spanFor(endUs: number): number {
   return (spansSeconds.find((span) => span >= seconds) ?? seconds) * 1_000_000;
 }
 
-/** A run longer than this can be zoomed. */
+/** Whether a run is long enough to offer zooming. */
 export const isLong = (endUs: number): boolean => endUs > 120_000_000;
 
 export const wholeOf = (end: number): View => ({ from: 0, span: spanFor(end), whole: true });
 
-/** Zooms in (factor < 1) or out, while the instant `around` keeps its place. */
+/**
+ * Returns the viewport zoomed in (factor < 1) or out, with the instant `anchor` at the same place on the
+ * track.
+ */
 export function zoomed(
   view: View,
   { factor, anchor, end }: Readonly<Record<string, number>> & { factor: number; anchor: number; end: number },
@@ -43,7 +49,10 @@ const within = (view: View, end: number): View => ({
   from: Math.round(Math.min(Math.max(0, view.from), Math.max(0, spanFor(end) - view.span))),
 });
 
-/** Moves along with a playhead that leaves the visible part. Returns the same object while nothing changes. */
+/**
+ * Returns the viewport moved so that it contains the playhead at `at`. Returns the same object if nothing
+ * changes.
+ */
 export function followed(view: View, at: number, end: number): View {
   if (view.whole) return view.span === spanFor(end) ? view : wholeOf(end);
   if (at >= view.from && at <= view.from + view.span) return view;
@@ -57,7 +66,10 @@ export const xOf = ({ from, span }: View, at: number, width: number): number => 
 
 type Mark = Strip['marks'][number];
 
-/** The visible marks in their order. Of several in one place, only the last can be seen. */
+/**
+ * Returns the marks inside the viewport with their x in pixels, in order. Of several in one place, the last
+ * is drawn on top.
+ */
 export const marksIn = (
   view: View,
   marks: readonly Mark[],
@@ -66,12 +78,15 @@ export const marksIn = (
   marks.map((mark) => ({ mark, x: xOf(view, mark.at, width) })).filter(({ x }) => x > -8 && x < width + 8);
 
 export const MARK_RADIUS = 6;
-/** A mark covers so much to each side, with its outline, px. */
+/** How far a mark's dot extends to each side, including its outline. */
 const COVERED = MARK_RADIUS + 1;
-/** A narrower stretch of red is not noticed, px. */
+/** An outage with less than this many uncovered pixels would not be noticed. */
 const LEAST_SEEN = 3;
 
-/** The visible outages of which the marks leave too little, in px. `marks` are in px too, from left to right. */
+/**
+ * Returns the pixel ranges of the outages that are hidden behind dots. `marks` are the dots' x positions,
+ * from left to right.
+ */
 export function hiddenOutages(
   view: View,
   outages: Strip['unserved'],

@@ -1,4 +1,4 @@
-// The part of the run that the track shows: chosen on the page, and forgotten when it closes.
+// The store for the track's viewport, with commands to zoom and pan it. It is not saved with the run.
 import { frames, useStore } from '../../store';
 import { marksNow } from '../../store/marks';
 import { createStore, useStore as useValue } from 'zustand';
@@ -11,7 +11,10 @@ const dragging = { still: false };
 export const useView = (): View => useValue(view);
 export const viewNow = view.getState;
 
-/** How far the run goes, also beyond what is computed: to the present of its servers, to the instant that was shared, or to its last mark. */
+/**
+ * Returns how far the track must reach, which may be beyond the computed time `end`: to the present of a
+ * served run, to a link's shared instant, or to an author's last mark.
+ */
 export function reachOf(end: number): number {
   const { opened, shared } = useStore.getState();
   return Math.max(
@@ -26,7 +29,7 @@ function timeNow(): { at: number; end: number } {
   return { at, end: reachOf(end) };
 }
 
-/** Zooms around the playhead, if no instant is given. */
+/** Zooms the track around the instant `anchor`, by default the playhead. */
 export function zoom(factor: number, anchor = timeNow().at): void {
   view.setState(zoomed(view.getState(), { factor, anchor, end: timeNow().end }), true);
 }
@@ -34,12 +37,15 @@ export function zoom(factor: number, anchor = timeNow().at): void {
 export const pan = (by: number): void => view.setState(panned(view.getState(), by, timeNow().end), true);
 export const showWhole = (): void => view.setState(wholeOf(timeNow().end), true);
 
-/** While a person drags, the visible part does not move. */
+/** Stops or resumes the viewport's following of the playhead. It must not move during a drag. */
 export function holdStill(still: boolean): void {
   dragging.still = still;
 }
 
-/** The track of a figure is as long as its transcript, while the run stays within it. */
+/**
+ * Returns the length of a figure's transcript, which is also that of its track while the run stays within it.
+ * Returns 0 for other runs.
+ */
 function figureLength(): number {
   const { isScheduled, timeline, end = 0 } = useStore.getState().opened?.world ?? {};
   return isScheduled && timeline?.length ? end : 0;
@@ -54,7 +60,7 @@ export function follow(at: number, end: number): void {
   if (next !== now) view.setState(next, true);
 }
 
-// Of another run, the whole is shown.
+// A new run starts zoomed out.
 useStore.subscribe(({ run }, before) => {
   if (run?.number !== before.run?.number) view.setState(wholeOf(0), true);
 });

@@ -1,4 +1,5 @@
-// The conditions of something that did not happen: each with its numbers, and whether it is met.
+// The answer to "Why not?": a checklist of the conditions for something that did not happen, such as a
+// failover.
 import { stamp } from '../../../../i18n';
 import type { WhyTexts } from '../../../../i18n';
 import type { AnswerTo } from '../../../store';
@@ -10,7 +11,10 @@ type Condition = AnswerTo<{ readonly kind: 'whyNot'; readonly about: number }>['
 
 const EVERY_MS = 500;
 
-/** The text for this condition; the compiler cannot follow that they match. */
+/**
+ * Returns the sentence for a condition. The cast is needed because the compiler cannot match each text to its
+ * kind.
+ */
 const textOf = ({ condition: texts }: WhyTexts, condition: Condition): string =>
   (texts[condition.what] as (of: Condition) => string)(condition);
 
@@ -33,7 +37,10 @@ function Row({ condition, texts }: { readonly condition: Condition; readonly tex
   );
 }
 
-/** `about` is the number of a note, or the name of a replica. */
+/**
+ * Lists the conditions, each marked as met or not. `about` is the number of a note, or the name of a replica
+ * that has not taken over.
+ */
 export function Conditions({ about, texts }: { readonly about: number | string; readonly texts: WhyTexts }) {
   const seen = useLook({ kind: 'whyNot', about }, EVERY_MS);
   if (!seen) return null;

@@ -1,4 +1,4 @@
-// In the details of a replica: why it does not take over. Folded at first.
+// A collapsible section in a replica's details that explains why it does not take over from its master.
 import { useId, useState } from 'react';
 import { Conditions } from './Conditions';
 import { useWhyTexts } from './texts';

@@ -1,4 +1,4 @@
-// One note within an answer, as a button that marks the processes that took part.
+// One note in the answer to "Why?".
 import { noteText, plain, stamp } from '../../../../i18n';
 import type { Note } from '../../../store';
 import { useRunState, useRunStores } from '../../../ui/runStores';
@@ -6,7 +6,10 @@ import { useWords } from '../../../ui/words';
 import { showParticipants } from '../highlight';
 import { useWho } from '../useWho';
 
-/** `among` are the notes in which its causes are looked up. */
+/**
+ * Renders a note as a button that highlights the processes that took part. Its causes are looked up in
+ * `among`, and `times` counts its repeats.
+ */
 export function Step({
   note,
   among,

@@ -1,5 +1,5 @@
-// Below a line of the story: the notes that led to it, back to the person's action; and if something was prevented, the
-// conditions that it would have needed.
+// The answer to "Why?" below a line of the story: the chain of notes that caused it, back to the user's
+// action. If the line reports something that was prevented, it also lists the conditions that were needed.
 import { useEffect, useState } from 'react';
 import type { WhyTexts } from '../../../../i18n';
 import type { NoteOf } from '../../../../i18n/catalogue';
@@ -19,7 +19,10 @@ type Cause = Seen['cause'];
 
 const all = ({ note, because }: Cause): readonly Note[] => [note, ...because.flatMap(all)];
 
-/** The main chain of causes from `cause` on, with other causes of a step below it. */
+/**
+ * Renders the main chain of causes from `cause` on as list items, with the other causes of each step nested
+ * below it.
+ */
 function Line({ cause, among }: { readonly cause: Cause; readonly among: readonly Note[] }) {
   return stepsOf(cause).map(({ note, besides, times }) => (
     <li key={note.n}>
@@ -66,7 +69,9 @@ function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts 
   );
 }
 
-/** What kept a lost write from the replicas, unless the chain has it. */
+/**
+ * Lists the notes that kept a lost write from reaching the replicas, except those already shown in `among`.
+ */
 function Hindrances({
   loss,
   among,

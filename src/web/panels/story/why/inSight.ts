@@ -1,3 +1,4 @@
-// An answer arrives in parts, after the click. Each part brings the question and what is there of the answer into sight.
+// A ref callback that scrolls a "Why?" question and its answer into view. The answer arrives in pieces after
+// the click, so each piece calls it.
 export const intoSight = (part: HTMLElement | null): void =>
   part?.closest('.note, .why-replica')?.scrollIntoView({ block: 'nearest' });

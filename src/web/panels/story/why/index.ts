@@ -1,3 +1,3 @@
-// "Why" and "why not", as one file that is loaded on demand.
+// The entry point of the lazily loaded chunk for "Why?" and "Why not?".
 export { ReplicaWhyNot } from './ReplicaWhyNot';
 export { Why } from './Why';
