@@ -2,12 +2,12 @@
 export interface ArticleTexts {
   readonly about: string;
   readonly minutes: (n: number) => string;
-  /** Its place among all lessons. */
+  /** A lesson's position among all lessons: "Lesson 2 of 20". */
   readonly place: (n: number, of: number) => string;
   readonly start: string;
   readonly step: string;
   readonly answer: string;
-  /** For a button without a text of its own. */
+  /** The label of a button that has no text of its own. */
   readonly goOn: string;
   readonly goal: string;
   readonly hint: (n: number) => string;

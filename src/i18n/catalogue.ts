@@ -47,7 +47,10 @@ export type NoteOf<K extends NoteType, N = Note> = N extends { readonly type: in
     : never
   : never;
 
-/** What happened, without who did it: `subject` and this make a sentence. */
+/**
+ * The text of each type of note. It says what happened, but not who did it: `subject` and this make a
+ * sentence.
+ */
 export type NoteTexts = { readonly [K in NoteType]: (note: NoteOf<K>) => Text };
 
 /** Notes of an operator's work: nodes that come and go, slots that move, manual failovers. */
@@ -101,11 +104,11 @@ export interface Catalogue {
   readonly slotless: SlotlessTexts;
   readonly lab: LabTexts;
   readonly initialKeys: InitialKeysTexts;
-  /** A headline about a server that has stopped with its whole zone. */
+  /** Puts the zone in front of a headline about a server that has stopped with its whole zone. */
   readonly inLostZone: (zone: string, headline: string) => string;
   readonly situations: SituationTexts;
   readonly trouble: TroubleTexts;
-  /** What can be done now. */
+  /** The names of the actions that the page offers. */
   readonly offers: OfferTexts;
   readonly growth: GrowthTexts;
   readonly topics: TopicTexts;
@@ -171,7 +174,10 @@ export interface TroubleTexts {
   readonly startAgain: string;
   readonly refusedAction: string;
   readonly noWorker: string;
-  /** The engine's worker ended by itself, or is silent. `at` is a time on the clock. */
+  /**
+   * The messages for an engine worker that has ended by itself, or does not answer. `at` is a time on the
+   * clock.
+   */
   readonly lost: {
     readonly goesOn: (at: string) => string;
     readonly stopped: string;
@@ -182,11 +188,11 @@ export interface TroubleTexts {
   /** Why an action was refused: "n1 is dead". */
   readonly actionRefused: (refusal: ActionRefusal) => string;
   readonly configRefused: (error: ConfigError) => string;
-  /** An invalid value in the address, which counts as not given. */
-  /** The address names a release that is not simulated. */
+  /** The message for a URL that names a release that is not simulated. */
   readonly nearestVersion: (given: string, version: string) => string;
   readonly ignoredVersion: (version: string) => string;
   readonly newerVersion: (given: string, version: string) => string;
+  /** The message for an invalid value in the URL, which counts as not given. */
   readonly valueFellBack: (error: ConfigError) => string;
 }
 

@@ -11,7 +11,10 @@ import type { LoadSummary } from './load';
 import type { MigrationSummary } from './migration';
 import type { ResyncSummary } from './resync';
 
-/** `cluster` replaces any master by itself, `anyCluster` may not. `lowQuorum` is less than a majority of the sentinels. */
+/**
+ * Which opening paragraph the story has. A `cluster` replaces any master by itself, `anyCluster` may not.
+ * `lowQuorum` is less than a majority of the sentinels.
+ */
 export type StartKind =
   | 'cluster'
   | 'anyCluster'
@@ -36,7 +39,10 @@ export type By = 'you' | 'chaos' | 'world';
 /** A list of more names than this may be incomplete, so a text names the first ones "and others". */
 export const MOST_NAMES = 4;
 
-/** Nodes whose cluster state is `fail`. The chapter has the time of the `first`, which is null if all began at once. */
+/**
+ * The nodes whose cluster state is `fail`. The chapter has the time of the `first`, which is null if all
+ * began at once.
+ */
 interface Refusing {
   readonly nodes: readonly string[];
   readonly first: string | null;
@@ -104,14 +110,14 @@ export type ChapterSummary =
       /** The nodes had marked a master with slots FAIL, which lasts two node timeouts at least. */
       readonly wasKept: boolean;
     }
-  /** These processes look for another one where it no longer is. */
+  /** The processes `by` look for another process at an address that it no longer has. */
   | { readonly type: 'oldAddress'; readonly by: readonly string[] }
   | {
       readonly type: 'failed';
       readonly node: string;
       readonly have: number;
       readonly masters: number;
-      /** G3. Nobody has counted: another id answers at its address. */
+      /** G3. The node was marked FAIL without reports, because another id answers at its address. */
       readonly isStranger?: true;
     }
   | {
@@ -135,7 +141,7 @@ export type ChapterSummary =
       readonly node: string;
       readonly why: 'dataTooOld' | 'neverSynced' | 'noSlots' | 'forbidden';
     }
-  /** `undeleted`: a key whose DEL has not reached the new master. */
+  /** A replica has become a master. `undeleted` is a key whose DEL has not reached it. */
   | ({ readonly type: 'promoted'; readonly node: string; readonly undeleted: string | null } & Inheritance)
   /** The failed `node` keeps `count` slots of which `heir` had not heard. For that, the masters `down` refuse requests. */
   | {
@@ -163,8 +169,9 @@ export type ChapterSummary =
       /** `converted`: by the order of a sentinel. */
       readonly how: 'failed' | 'planned' | 'drained' | 'converted';
     }
-  /** `overAt`: when the last of them stopped refusing, µs. */
-  /** `overAt` is null if one of the nodes has died, and the state has no end of its own to tell. */
+  /**
+   * Nodes that see no majority. `overAt` is when the last stopped refusing, in µs, or null if one died first.
+   */
   | ({ readonly type: 'minority'; readonly overAt?: number | null } & Refusing)
   | ({ readonly type: 'uncovered'; readonly overAt?: null } & Refusing)
   /** Masters that saw no majority and went on refusing after clients had followed a failover, or the nodes of an `uncovered` chapter. */
@@ -185,7 +192,7 @@ export type ChapterSummary =
       readonly symptom: 'silence' | 'error' | 'isReplica' | 'pausedAll' | 'pausedWrites';
       readonly needsOthers: boolean;
     }
-  /** Sentinels miss these replicas and sentinels, which are behind a cut. */
+  /** Sentinels get no answer from these replicas and sentinels, because of a cut. */
   | { readonly type: 'unreached'; readonly by: readonly string[]; readonly nodes: readonly string[] }
   | {
       readonly type: 'down';
@@ -228,7 +235,10 @@ export type ChapterSummary =
   | ResyncSummary
   /** `node` had the last copy of so many initial keys. `isFurther`: others were lost before. */
   | { readonly type: 'keysLost'; readonly node: string; readonly keys: number; readonly isFurther: boolean }
-  /** `writes` counts up to the next such chapter, and is 0 while unknown. `before` were lost earlier in the run. */
+  /**
+   * Acknowledged writes are lost. `writes` counts up to the next such chapter, and is 0 while unknown.
+   * `before` were lost earlier in the run.
+   */
   | {
       readonly type: 'lost';
       readonly reasons: readonly LossReason[];
@@ -236,7 +246,7 @@ export type ChapterSummary =
       readonly copier: string | null;
       /** The master that it copied, if that had acknowledged them and then restarted from a file without them. */
       readonly restarted: string | null;
-      /** If it had acknowledged them itself: when it last stopped being a master, µs. */
+      /** When `copier` last stopped being a master, in µs, if it had acknowledged the writes itself. */
       readonly masterUntil: number | null;
       readonly before: number;
       readonly writes: number;
@@ -252,7 +262,7 @@ export type ChapterSummary =
       readonly hasFailed: boolean;
       /** redis-cli was killed during this move. */
       readonly isStopped?: true;
-      /** From the chapter's time to the end of redis-cli, µs. Absent for a move that took no time to speak of. */
+      /** The µs from the chapter's time to the end of redis-cli. Absent for a very short move. */
       readonly took?: number;
       /** The master that has given all its slots away, if redis-cli has failed only because that one is a replica now. */
       readonly emptied?: string;
@@ -268,7 +278,7 @@ export type ChapterSummary =
     }
   | { readonly type: 'added'; readonly node: string }
   | { readonly type: 'joined'; readonly node: string }
-  /** By CLUSTER REPLICATE NO ONE. */
+  /** A replica has left its shard by CLUSTER REPLICATE NO ONE. */
   | { readonly type: 'leftShard'; readonly node: string; readonly master: string }
   | { readonly type: 'forgotten'; readonly node: string; readonly by: readonly string[] }
   | {
@@ -297,21 +307,24 @@ export type ChapterSummary =
       readonly slot: number;
       readonly isOwner: boolean;
       readonly remembers: boolean;
-      /** No person has asked. */
+      /** Whether the request came from the workload, and not from a person. */
       readonly isWorkload: boolean;
       readonly isProgram?: true;
     }
   | { readonly type: 'answered'; readonly from: string; readonly text: string; readonly isError: boolean }
   | { readonly type: 'abandoned'; readonly isLoop: boolean }
   | { readonly type: 'stale'; readonly from: string; readonly key: string; readonly behind: number }
-  /** `mayHaveRun`: the command of a real program is not known here, and a script can return any error. */
+  /**
+   * A command was refused. It `mayHaveRun` if it is a real program's: that may be a script, which can return
+   * any error.
+   */
   | { readonly type: 'refused'; readonly from: string; readonly error: string; readonly mayHaveRun?: true }
   | { readonly type: 'fault'; readonly rule: string };
 
 export type SummaryType = ChapterSummary['type'];
 export type SummaryOf<K extends SummaryType> = Extract<ChapterSummary, { readonly type: K }>;
 
-/** What is still to come; the page shows it in grey. */
+/** A step of the story that is still to come. The page shows it in grey. */
 export type Ahead =
   | 'killMaster'
   | 'killReplica'
@@ -332,7 +345,7 @@ export type Ahead =
   | 'repoint'
   | 'restart';
 
-/** Why something will not come, with the numbers of the rule. */
+/** Why a step of the story will not come, with the numbers of the rule that prevents it. */
 export interface Never {
   readonly why:
     | 'nobodyLeft'
@@ -381,6 +394,6 @@ export interface ChapterTexts {
   /** Below a vote: the nodes that have voted, and those that have not answered. */
   readonly saidYes: (node: string) => string;
   readonly notAnswered: (node: string) => string;
-  /** The same, if there are too many nodes to name. */
+  /** The count of votes, which is shown if there are too many nodes to name. */
   readonly votes: (have: number, need: number) => string;
 }

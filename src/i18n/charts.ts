@@ -3,7 +3,7 @@
 export interface ChartTexts {
   readonly lead: string;
   readonly counting: string;
-  /** The run is too short for a chart. */
+  /** The message for a run that is too short for a chart. */
   readonly early: string;
   readonly uncounted: string;
   readonly requests: string;
@@ -11,11 +11,14 @@ export interface ChartTexts {
   readonly responseTime: string;
   readonly load: string;
   readonly behind: string;
-  /** Of a count. */
+  /** The label for the peak of a count: "at most 12". */
   readonly most: (value: number) => string;
-  /** Of an average, µs, and of a share. */
+  /** The label for the peak of an average time, given in µs. `highest` is that for a percentage. */
   readonly longest: (us: number) => string;
   readonly highest: (percent: number) => string;
-  /** Of seconds that are read now and then, so that the peak may lie between two readings. */
+  /**
+   * The label for a peak in seconds that is sampled now and then, so that the true peak may lie between two
+   * samples.
+   */
   readonly about: (seconds: number) => string;
 }

@@ -28,7 +28,10 @@ export interface ClassTexts {
     readonly open: string;
     readonly heading: string;
     readonly answered: (answered: number, all: number) => string;
-    /** `kept`: in an earlier run than the one on the page. */
+    /**
+     * Says whether the task's goal is reached. `kept`: it was reached in an earlier run than the one on the
+     * page.
+     */
     readonly task: Readonly<Record<'reached' | 'kept' | 'open', string>>;
     readonly noNumber: string;
     readonly seen: string;
@@ -73,7 +76,7 @@ export interface ClassTexts {
     readonly failed: string;
     readonly unclear: string;
   };
-  /** Remarks on whose row it is. */
+  /** The remarks on which student a row belongs to. */
   readonly owner: {
     readonly unclear: (near: readonly string[]) => string;
     readonly several: (names: readonly string[]) => string;
@@ -83,7 +86,7 @@ export interface ClassTexts {
     readonly numbers: (range: string) => string;
     readonly notListed: string;
     readonly missing: string;
-    /** While some links have no known owner. */
+    /** Replaces `missing` while some links have no known owner. */
     readonly maybeMissing: string;
     readonly unlinked: (line: number) => string;
   };
@@ -109,6 +112,6 @@ export interface ClassTexts {
   readonly goal: Readonly<Record<Judged['goal'], string>>;
   readonly predictions: (right: number, all: number) => string;
   readonly unjudged: (verdict: Unjudged) => string;
-  /** `lesson` is the name of the row's. */
+  /** The text of a remark on a row. `lesson` is the name of the row's lesson. */
   readonly remark: (remark: Remark, lesson: string) => string;
 }

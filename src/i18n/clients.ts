@@ -1,11 +1,11 @@
 // The words on a client's card and on its streams. Boundary: types only.
 export interface ClientTexts {
-  /** The only client, if it has no name. */
+  /** The label of the only client, if it has no name. */
   readonly unnamed: string;
   from(reply: string, server: string): string;
   gets(message: string): string;
   readonly table: string;
-  /** In a part of its slot table that names the wrong server. */
+  /** The label of a range in the client's slot table that names the wrong server. */
   stale(server: string): string;
   readonly streams: Readonly<Record<'reads' | 'writes' | 'both', string>>;
 }

@@ -11,7 +11,7 @@ export type Difference = { readonly has: string; readonly lacks: string } &
     /** `heir` has replaced `node` on the version without the rule. */
     | { readonly rule: 'failoverMarksDown'; readonly node: string; readonly heir: string }
     | { readonly rule: 'retriesMigration' }
-    /** `part`: how much of the difference in the failover of `node` the rule accounts for, µs. */
+    /** `part` is how many µs of the difference in the failover of `node` the rule accounts for. */
     | {
         readonly rule: 'electionDelay' | 'limitsReconnects';
         readonly node: string;
@@ -35,13 +35,13 @@ export interface CompareTexts {
   readonly start: string;
   readonly running: string;
   readonly stop: string;
-  /** The accessible name of the table of figures, and of its first column. */
+  /** The accessible name of the table of metrics, and of its first column. */
   readonly metrics: string;
   readonly metric: string;
   readonly whose: string;
-  /** Every time of a comparison has this one unit. */
+  /** Formats µs as seconds, the one unit of all times in a comparison. */
   readonly seconds: (us: number) => string;
-  /** Both have the same settings, seed and actions. */
+  /** Says that both worlds have the same settings, seed and actions. */
   readonly equal: string;
   readonly sameFailover: string;
   readonly why: (difference: Difference) => string;

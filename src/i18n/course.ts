@@ -1,7 +1,7 @@
 // What a chapter about a person's command adds if the command took an unusual course.
 
 export interface LateAnswer {
-  /** When it came, and how long after the command, µs. */
+  /** When the answer came, and how long after the command, in µs. */
   readonly at: number;
   readonly took: number;
   /** The first word of the error that made the client try again. */
@@ -11,7 +11,7 @@ export interface LateAnswer {
 }
 
 export interface Course {
-  /** The client that sent it, if the command before it went through a different one. */
+  /** The client that sent the command, if the command before it went through a different one. */
   readonly otherClient?: string;
   /** The node that answered a client's command without a key. It speaks for itself alone. */
   readonly answeredBy?: string;

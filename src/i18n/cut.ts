@@ -3,7 +3,7 @@
 /** One side of a cut. */
 export interface Side {
   readonly nodes: readonly string[];
-  /** It has all nodes that the other side has not. */
+  /** Whether this side has all nodes that the other side does not have. */
   readonly isRest: boolean;
   readonly clients: number | 'all';
 }
@@ -12,6 +12,6 @@ export interface Cut {
   readonly from: Side;
   readonly to: Side;
   readonly oneWay: boolean;
-  /** Only with real programs: the side that they are cut off from. */
+  /** The side from which real programs are cut off. Absent without real programs. */
   readonly programsLose?: 'from' | 'to' | 'none';
 }

@@ -5,11 +5,11 @@ export type Wordings = readonly (readonly string[])[];
 
 export interface DataTexts {
   keys(keys: number): string;
-  /** `plus` is "+" if there may be more, else empty. */
+  /** The label for writes that only a master has. `plus` is "+" if there may be more, else empty. */
   unreplicated(writes: number, plus: string): Wordings;
   atRisk(writes: number, isOnDisk?: boolean): Wordings;
   lost(writes: number, initialKeys: number): Wordings;
-  /** Beside the mark of a hot key; and the same in full, for those who do not see the ring. */
+  /** The label beside the mark of a hot key. `hotKey` is the full text, for screen readers. */
   readonly hot: string;
   hotKey(key: string, slot: number, percent: number): string;
   /** The lines of a label that adds up several losses. */
@@ -18,7 +18,7 @@ export interface DataTexts {
   readonly disk: string;
   readonly empty: string;
   readonly file: Readonly<Record<'rdb' | 'aof', string>>;
-  /** Under the memory and under the disk. */
+  /** The label under the memory. `unsynced` is the one under the disk. */
   unsaved(changes: number): string;
   unsynced(changes: number): string;
 }

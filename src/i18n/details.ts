@@ -67,7 +67,7 @@ export interface DetailsTexts {
     readonly waitsUntil: (clock: string, rank: number) => string;
     readonly votes: (votes: number, needed: number, epoch: number) => string;
     readonly behind: (seconds: string) => string;
-    /** In place of the seconds, where no lag is measured. */
+    /** The texts that replace the seconds where no lag is measured. */
     readonly lacksWrites: string;
     readonly hasNoKeys: string;
     readonly followsOld: string;
@@ -80,7 +80,7 @@ export interface DetailsTexts {
   readonly raw: string;
   readonly change: string;
   readonly sections: Readonly<Record<DetailsSection, string>>;
-  /** The value before the latest note of the story. */
+  /** Shows the value that a fact had before the latest note of the story. */
   readonly was: (before: string) => string;
   readonly changed: string;
   readonly notRunning: (node: string) => string;
@@ -96,7 +96,7 @@ export interface DetailsTexts {
     readonly next: string;
     readonly elements: (n: string) => string;
     readonly forever: string;
-    /** The key has expired but still exists, since no command has touched it. */
+    /** The label of a key that has expired but still exists, since no command has touched it. */
     readonly over: string;
   };
   readonly settings: {
@@ -119,7 +119,7 @@ export interface DetailsTexts {
     readonly matrix: string;
     readonly who: string;
     readonly nobodySuspects: string;
-    /** In a cell of the matrix: what one process believes of another. */
+    /** The text in a cell of the matrix: what one process believes of another. */
     readonly held: Readonly<Record<Held, string>>;
     readonly disputes: string;
     readonly agree: string;
@@ -128,7 +128,7 @@ export interface DetailsTexts {
     readonly topics: Readonly<
       Record<'slots' | 'state' | 'role' | 'clusterState' | 'epoch', (about: string) => string>
     >;
-    /** The same in a sentence. */
+    /** What one process believes of another, worded for a sentence. */
     readonly states: Readonly<Record<Held, string>>;
   };
   readonly wire: {
@@ -137,15 +137,18 @@ export interface DetailsTexts {
     readonly arrived: string;
     readonly arrives: (wait: string) => string;
     readonly ways: Readonly<Record<'drop' | 'duplicate', string>>;
-    /** In front of the length of a delay, ms. */
+    /** The label of the field for a delay in ms. */
     readonly by: string;
     readonly delay: string;
     readonly wrongDelay: (least: string, most: string) => string;
-    /** That a person does this and no network would; and what can be done to TCP. */
+    /**
+     * Says that only a person drops or duplicates a message, and no network would. `tcp` says what TCP
+     * allows.
+     */
     readonly byHand: string;
     readonly tcp: string;
     readonly message: string;
-    /** Of a heartbeat whose gossip flags nodes as PFAIL or FAIL. */
+    /** Describes a heartbeat whose gossip flags nodes as PFAIL or FAIL. */
     readonly suspects: (nodes: readonly string[]) => string;
     readonly notYet: (at: string) => string;
     readonly there: (at: string) => string;

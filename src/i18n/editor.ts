@@ -2,7 +2,10 @@
 import type { actionTable } from '../engine/actions/fields';
 import type { Config } from '../engine/config';
 
-/** Actions that a line writes with another word, or that only a recording has. */
+/**
+ * The actions that are no verb of a transcript: a line writes them with another word, or only a recording has
+ * them.
+ */
 type Unwritten =
   | 'command'
   | 'operate'
@@ -27,7 +30,7 @@ export interface SyntaxTexts {
   readonly worlds: Readonly<Record<Config['deployment'], string>>;
   readonly verbs: Readonly<Record<Verb, string>>;
   readonly settings: Readonly<Record<Setting, string>>;
-  /** `allowed` is in the engine's English. */
+  /** Describes a setting by its meaning and its allowed values. `allowed` is in the engine's English. */
   readonly setting: (meaning: string, allowed: string) => string;
   readonly seed: string;
   readonly directive: string;
@@ -40,13 +43,13 @@ export interface EditorTexts {
   readonly blank: string;
   readonly drafts: string;
   readonly draftsHint: (most: number) => string;
-  /** Drafts that were not changed after opening. */
+  /** The heading of the drafts that were not changed after opening. */
   readonly opened: string;
   readonly save: string;
   readonly saved: (file: string) => string;
   readonly copyLink: string;
   readonly linkCopied: string;
-  /** Before the reason why a link, a file or a pasted text is not opened. */
+  /** The sentence before the reason why a link, a file or a pasted text is not opened. */
   readonly refused: (file?: string) => string;
   readonly tidied: string;
   readonly firstOf: (figures: number) => string;
@@ -58,18 +61,18 @@ export interface EditorTexts {
   readonly mistakeIn: (line: number) => string;
   readonly outdated: (line: number) => string;
   readonly mistakes: {
-    /** A line begins with an unknown word, which may be a typo for `nearest`. */
+    /** The message for a line that begins with an unknown word, which may be a typo for `nearest`. */
     readonly verb: (word: string, nearest?: string) => string;
-    /** From the parser's English. */
+    /** Translates any other message of the parser, which is in English. */
     readonly other: (message: string) => string;
     readonly gap: (slots: number) => string;
   };
   readonly warning: string;
-  /** On a line that is empty so far. */
+  /** The hints for an empty first line, and for any other empty line. */
   readonly firstLine: string;
   readonly nextLine: string;
   readonly howTo: string;
-  /** In its place, while the text has no mark. */
+  /** Replaces `howTo` while the transcript has no mark. */
   readonly howToMark: string;
   readonly syntax: SyntaxTexts;
 }

@@ -3,11 +3,11 @@ import type { Loss } from './situation';
 
 export interface EmbedTexts {
   readonly replay: string;
-  /** At the end of a figure, if the sentence does not say it. */
+  /** Says at the end of a figure what data was lost, if the headline does not. */
   readonly loss: (loss: Loss) => string;
   /** The heading in the place of a figure whose transcript cannot be run. */
   readonly wrongTranscript: string;
-  /** `why` is in English, as on the command line. */
+  /** The message for a mistake in the transcript. `why` is in English, as on the command line. */
   readonly mistake: (line: number, column: number, why: string) => string;
   readonly mistakeIn: (attribute: string, line: number, column: number, why: string) => string;
 }

@@ -1,4 +1,4 @@
-// What is simulated, how well, and how that is checked. The figures come from the last recorded comparison with a real server,
+// What is simulated, how well, and how that is checked. The numbers come from the last recorded comparison with a real server,
 // which e2e/redis writes. Boundary: each language has its own texts; a difference without one does not compile.
 import {
   awaited,
@@ -27,7 +27,7 @@ interface Measured {
   readonly simulated: Milestones;
 }
 
-/** A name, and the real figure beside the simulated one. */
+/** A row of the timing table: a name, and the real value beside the simulated one. */
 type TimesRow = readonly [name: string, real: string, simulated: string];
 
 interface TimesGroup {
@@ -35,7 +35,7 @@ interface TimesGroup {
   readonly rows: readonly TimesRow[];
 }
 
-/** The names of the figures in a language. */
+/** The labels of the timing table in one language. */
 interface TimesTexts {
   readonly cluster: Readonly<Record<keyof typeof timing.kill.real, string>>;
   readonly captions: Readonly<Record<'kill' | 'freeze' | 'sentinel' | 'partition', (runs: number) => string>>;
@@ -65,7 +65,7 @@ function group(
   return { caption: caption(Object.values(real)[0]?.runs ?? 0), rows };
 }
 
-/** How long things took in the last recorded measurement: the median of each kind. */
+/** Returns the timing table of the last recorded measurement, with the median of each kind of duration. */
 export const timed = ({ cluster, captions, partition, rates, among }: TimesTexts): TimesGroup[] => [
   group(captions.kill, timing.kill, cluster),
   group(captions.freeze, timing.freeze, cluster),
@@ -97,7 +97,7 @@ export interface Fidelity {
   readonly differ: { readonly title: string; readonly each: readonly Difference[] };
 }
 
-/** Each reason with the requests whose replies differ because of it. */
+/** Returns each reason with the requests whose replies differ because of it. */
 export const explained = (texts: Readonly<Record<DifferenceReason, string>>): readonly Difference[] =>
   (Object.keys(differences) as DifferenceReason[]).map((reason) => ({
     why: texts[reason],

@@ -12,7 +12,7 @@ export interface FigureTexts {
   readonly choices: {
     readonly serversAndKeys: string;
     readonly servers: string;
-    /** The ring only dims the others. */
+    /** Replaces `servers` for the ring, which does not hide the other servers but dims them. */
     readonly serversInRing: string;
     readonly keys: string;
     readonly keysHint: string;

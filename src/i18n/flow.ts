@@ -1,11 +1,11 @@
 // The words that only Flow has. Boundary: types only.
 import type { CatchUp, WriteState } from '../engine/survey/view';
 
-/** A single server's memory and files. Lists have the longest wording first. */
+/** The labels of a single server's memory and files. Lists have the longest wording first. */
 interface StorageTexts {
   readonly memory: readonly string[];
   readonly titles: Readonly<Record<'rdb' | 'aof', readonly string[]>>;
-  /** At the arrow to each file, and at the arrow back. */
+  /** The labels of the arrow to each file. `loaded` is that of the arrow back. */
   readonly written: Readonly<Record<'rdb' | 'aof', string>>;
   readonly loaded: readonly string[];
   readonly noFile: string;
@@ -18,20 +18,23 @@ interface StorageTexts {
 
 export interface FlowTexts {
   readonly clients: string;
-  /** In two lines. */
+  /** The label "same clients", in two lines. */
   readonly sameClients: readonly string[];
-  /** Between two islands. */
+  /** The label of a cut between two groups of servers. */
   cut(oneWay: boolean): string;
-  /** Above the strips: what tiles stand for. */
+  /** The caption above the strips, which says what their tiles mean. */
   readonly scale: string;
   readonly storage: StorageTexts;
-  /** In the tile of the initial keys, the longest wording first. */
+  /** The label of the tile of the initial keys, the longest wording first. */
   readonly initial: readonly string[];
-  /** Below the frame of a backlog. Without it, no frame is drawn. */
+  /** The label below the outline of a backlog. Without the label, no outline is drawn. */
   readonly backlog: string;
-  /** Below the writes that a replica lacks or has just got, the longest wording first. */
+  /** The label below the writes that a replica lacks or has just got, the longest wording first. */
   readonly catchUp: Readonly<Record<CatchUp['kind'], (writes: number) => readonly string[]>>;
-  /** Below the tiles with a dot, the longest wording first. */
+  /**
+   * The label below the tiles with a dot, which are the writes since a promotion. The longest wording comes
+   * first.
+   */
   readonly promoted: readonly string[];
   /** The accessible name of a strip. */
   strip(server: string): string;
@@ -43,7 +46,7 @@ export interface FlowTexts {
   /** The titles of boxes: a zone or host in which nothing runs, and the servers outside the cluster. */
   lostPlace(place: string): string;
   readonly outside: string;
-  /** In lines, on an island whose master no client can reach. */
+  /** The lines of the label on a group of servers whose master no client can reach. */
   readonly noClients: readonly string[];
   /** The label of the servers that share a row, and how many of them are drawn. */
   others(count: number, areMasters: boolean): string;

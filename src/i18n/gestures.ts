@@ -25,7 +25,7 @@ export interface GestureRefusal {
 
 export interface GestureTexts {
   readonly add: string;
-  /** The name of a slider, and its value at rest. */
+  /** The accessible name of the slider between two masters' slots. `boundaryAt` is its value at rest. */
   readonly boundary: (before: string, after: string) => string;
   readonly boundaryAt: (slot: number) => string;
   readonly keys: string;
@@ -43,32 +43,35 @@ export interface GestureTexts {
   readonly progress: string;
   readonly reading: string;
   readonly running: (slots: number, total: number, keys: number) => string;
-  /** Of make-cluster, until slots move. */
+  /** The progress text of make-cluster, until slots move. */
   readonly converting: string;
   readonly slow: string;
   readonly timeLeft: (seconds: number) => string;
   readonly ended: Readonly<Record<'done' | 'stopped' | 'failed', (slots: number, keys: number) => string>>;
-  /** The client of an atomic move was stopped. The servers do not need it. */
+  /** Says that the client of an atomic move was stopped. The servers go on without it. */
   readonly unwatched: (slots: number, keys: number) => string;
   readonly goesOn: string;
-  /** The names of the target's version and of the source's. */
   readonly wentDown: Readonly<Record<'source' | 'target', (node: string) => string>>;
+  /**
+   * Says that the target cannot read the keys. `own` is the name of its version, and `other` that of the
+   * source's.
+   */
   readonly cannotRead: (target: string, own: string, other: string) => string;
   /** The button that goes on with an interrupted move. */
   readonly finish: (slots: number, to: string) => string;
   readonly finishRebalance: string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
-  /** Time stands still before the command has done anything. */
+  /** Says that the run is paused before the command has done anything. */
   readonly paused: string;
   readonly stop: string;
   readonly commands: string;
   readonly byHand: (slot: number) => string;
-  /** The comment behind a MIGRATE whose keys are not all shown. */
+  /** The comment after a MIGRATE whose keys are not all shown. */
   readonly moreKeys: (count: number) => string;
   readonly replica: Readonly<
     Record<'sent' | 'linked' | 'unlinked', (node: string, master: string) => string>
   >;
-  /** The command was refused, or has been undone. */
+  /** Says that a replica has another master than `wanted`: the command was refused, or has been undone. */
   readonly elsewhere: (node: string, wanted: string, master: string) => string;
   readonly copying: (node: string, master: string, percent: number) => string;
 }

@@ -4,22 +4,27 @@ import type { Said } from './situation';
 
 export type ConversionStep = Extract<Note, { readonly type: 'conversionStep' }>['step'];
 
-/** `node` is the master of the world without slots, or the one that has `left`. */
+/**
+ * A step by which a world grows. `node` is the master of the world without slots, or the one that has `left`.
+ */
 export type GrowthSummary = { readonly type: 'growth'; readonly node: string } & (
   | { readonly step: 'replicated'; readonly replica: string }
   | { readonly step: 'watched'; readonly sentinels: number }
   | { readonly step: 'joining'; readonly hadSentinels: boolean }
   | { readonly step: 'stopping' | 'copying' | 'resumed' | 'left' }
   | { readonly step: 'moving'; readonly slots: number; readonly isAtomic: boolean }
-  /** Since `make-cluster` began: µs without service, and whether data was lost. */
+  /**
+   * `make-cluster` has finished. The fields are the µs without service since it began, and whether data was
+   * lost.
+   */
   | { readonly step: 'done'; readonly unserved: number; readonly hasLost: boolean }
-  /** In a headline, `away` has the servers that it lacks now. */
+  /** The conversion has stopped. In a headline, `away` has the servers that it lacks now. */
   | { readonly step: 'stopped'; readonly away?: readonly string[]; readonly isServed?: boolean }
 );
 
 export interface GrowthTexts {
-  /** For the headline and for the story. */
+  /** The text of a step, for the headline and for the story. */
   readonly steps: (of: GrowthSummary) => Said;
-  /** In the menu of the "+": why a step is missing. */
+  /** Says in the menu of the "+" why a step is missing. */
   readonly refused: (why: string) => string;
 }

@@ -2,18 +2,18 @@
 import type { Loss, Said } from './situation';
 
 export interface InitialKeysTexts {
-  /** In place of a headline that speaks of all keys. */
+  /** Replaces a headline that says that all keys are served, while data is missing. */
   readonly incomplete: string;
-  /** Short enough for half a phone. */
+  /** The headline about lost keys and writes. It has to fit half the width of a phone. */
   headline(lost: Readonly<{ keys: number; writes: number }>): string;
-  /** All that is lost, the initial keys first. */
+  /** Says what is lost, the initial keys first. */
   lost(cost: Loss): string;
-  /** A master has deleted the keys of slots that it does not own, right after it loaded them. */
+  /** Says that a master has deleted the keys of slots that it does not own, right after it loaded them. */
   deletedAtStart(of: Readonly<{ node: string; deleted: number; loaded: number }>): Said;
-  /** Nothing is lost yet, but only `holder` has it. */
+  /** Says that the master lacks data which is not lost yet, because `holder` still has it. */
   lacks(master: string, holder: string): string;
-  /** `holder` has keys of a slot that is not its own. */
+  /** Says that `holder` has keys of a slot that is not its own. */
   stranded(holder: string, of: Readonly<{ slot: number; owner: string; keys: number }>): string;
-  /** Like `lacks`, and `holder` is about to copy that master. */
+  /** Says that `holder` is about to copy the master, and will then lose data that the master lacks. */
   willLose(master: string, holder: string): string;
 }

@@ -32,7 +32,7 @@ function lastSound(word: string): Sound {
   return digits[spoken] ?? (/[mnMN]/.test(spoken) ? 'closed' : 'open');
 }
 
-/** The particle alone, if the word is in another part of the text. */
+/** Returns the particle that fits a word, without the word, for a word that is printed separately. */
 export function particle(word: string, pair: Pair): string {
   const [afterClosed = '', afterOpen = ''] = pair.split('/');
   const sound = lastSound(word);

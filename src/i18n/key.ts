@@ -8,7 +8,7 @@ export interface Copy {
   readonly value: string | null;
 }
 
-/** Who has the value of the key's master. */
+/** Which servers have the same value as the key's master. */
 export interface Spread {
   readonly master: string;
   /** The other servers that have it. */
@@ -28,13 +28,16 @@ interface Acknowledged {
   readonly isOk: boolean;
 }
 
-/** `by` acknowledged the write of `value`, and the key's master has `now`. */
+/** A write that the key's master lacks: `by` acknowledged the write of `value`, and the master has `now`. */
 interface Missing extends Acknowledged {
   readonly key: string;
   readonly by: string;
-  /** Null for a deletion. */
+  /** The written value, or null for a deletion. */
   readonly value: string | null;
-  /** Only the time to live differs: whether the write left one, and whether the master has one. */
+  /**
+   * Whether the write left a time to live, and whether the master has one. Null unless that is the only
+   * difference.
+   */
   readonly ttl: { readonly written: boolean; readonly now: boolean } | null;
   readonly master: string;
   readonly now: string | null;
@@ -43,14 +46,14 @@ interface Missing extends Acknowledged {
 /** The writes of real programs that the key's master lacks. */
 export interface Lacked {
   readonly client: string | null;
-  /** Who has acknowledged them, and when the first and the last one, µs. */
+  /** The servers that acknowledged the writes, and the times of the first and the last write, in µs. */
   readonly by: readonly string[];
   readonly firstAt: number;
   readonly lastAt: number;
   readonly count: number;
   /** How many of them count as lost. */
   readonly lost: number;
-  /** There may be more. */
+  /** Whether there may be more such writes. */
   readonly isPartial: boolean;
 }
 
@@ -59,12 +62,12 @@ interface Bereft {
 }
 
 export interface KeyNewsFields {
-  /** The person's last command has set it. */
+  /** The person's last command has set the key. */
   readonly set: Held;
   readonly holds: Held & Bereft;
   /** The master acknowledged the person's write, and the replica `node` has `old`. */
   readonly behind: KeyNewsFields['stale'] & Acknowledged;
-  /** The person has read from that replica. */
+  /** The person has read the value `old` from the replica `node`. */
   readonly stale: Held & { readonly node: string; readonly old: string | null };
   readonly rivals: Pick<Missing, 'key' | 'master' | 'now'> & Copy;
   readonly promoted: Held;
@@ -75,7 +78,7 @@ export interface KeyNewsFields {
   /** The master lacks the write of a script that has failed. */
   readonly undone: Pick<Missing, 'key' | 'master' | 'now'>;
   readonly expired: Pick<Held, 'key' | 'master'>;
-  /** `node` did it, as the key's master. */
+  /** `node` has evicted the key, as its master. */
   readonly evicted: Pick<Held, 'key' | 'master'> & Pick<Copy, 'node'>;
   readonly absent: Pick<Held, 'key' | 'master' | 'slot' | 'odd'> & Bereft;
 }
@@ -83,7 +86,7 @@ export interface KeyNewsFields {
 export type KeyNewsType = keyof KeyNewsFields;
 export type KeyNews = { [K in KeyNewsType]: { readonly type: K } & KeyNewsFields[K] }[KeyNewsType];
 
-/** `aside` is one sentence, for the line below another headline. */
+/** A headline about the followed key. `aside` is one sentence, for the line below another headline. */
 export interface KeySaid extends Said {
   readonly aside?: string | undefined;
 }
@@ -92,7 +95,7 @@ export interface KeySaid extends Said {
 export interface Answer {
   readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode' | 'published';
   readonly node: string;
-  /** Its name. */
+  /** The command's name. */
   readonly command: string;
   readonly reply: string;
 }
@@ -122,7 +125,10 @@ interface Written {
   readonly node: string;
 }
 
-/** `node` said OK to a SET. Its running replicas are listed by whether it sent them the write at that time. */
+/**
+ * The values of the chapter in which `node` said OK to a SET. Its running replicas are listed by whether it
+ * sent them the write at that time.
+ */
 export interface SetChapter extends Written, Course {
   readonly slot: number | null;
   readonly sentTo: readonly string[];
@@ -133,14 +139,14 @@ export interface KeyTexts {
   readonly field: {
     readonly name: string;
     readonly hint: string;
-    /** For a narrow field. */
+    /** The hint for a narrow field. */
     readonly shortHint: string;
     readonly following: (key: string) => string;
     readonly stop: (key: string) => string;
     readonly waiting: string;
     readonly waitingPaused: string;
     readonly noReply: string;
-    /** The client gave up after a redirect to this node. */
+    /** Says that the client gave up after a redirect to this node. */
     readonly noResult: (to: string) => string;
     readonly quotes: string;
     readonly curlyQuotes: string;
@@ -162,16 +168,22 @@ export interface KeyTexts {
     readonly failed: (of: Omit<Written, 'value'>) => Told;
     readonly undone: (of: Omit<Written, 'value'>) => Told;
   };
-  /** A stream in a sentence. `isOther`: that names another stream with as many entries. */
+  /**
+   * Names a stream in a sentence. With `isOther`, the sentence also names another stream with as many
+   * entries.
+   */
   readonly stream: (entries: number, isOther: boolean) => string;
-  /** Of the person's last `count` keys. `isPartial`: there are earlier ones. */
+  /**
+   * Says which of the person's last `count` keys are lost or back at an older value. With `isPartial`, there
+   * are earlier keys.
+   */
   readonly lostKeys: (of: {
     readonly count: number;
     readonly isPartial: boolean;
     readonly gone: readonly string[];
     readonly older: readonly string[];
   }) => Said;
-  /** A stream on a chip. */
+  /** The label of a stream on a key's chip. */
   readonly entries: (entries: number) => string;
   readonly offerSet: (key: string, value: string) => string;
   readonly offerMove: (slot: number, key: string, node: string) => string;

@@ -6,7 +6,7 @@ export interface Labels {
     readonly skipToStory: string;
     readonly loading: string;
     readonly scenario: string;
-    /** Of the servers. */
+    /** The label for the version of the servers. */
     readonly version: string;
     readonly seed: string;
     readonly seedHelp: string;
@@ -33,16 +33,18 @@ export interface Labels {
     readonly menu: string;
     readonly panelWidth: string;
     readonly drawer: string;
-    /** Said in the place of something that could not be loaded. */
+    /** The message in place of something that could not be loaded. */
     readonly missing: string;
     readonly missingPiece: (piece: string) => string;
-    /** Said in the place of something that has thrown; and the title, if that was a dialog. */
+    /**
+     * The message in place of a component that has thrown. `failedTitle` is the title, if that was a dialog.
+     */
     readonly failed: string;
     readonly failedTitle: string;
     readonly tryAgain: string;
     readonly reload: string;
   };
-  /** What is loaded on demand, as `missingPiece` names it. */
+  /** The names of what is loaded on demand, for `missingPiece`. */
   readonly pieces: Readonly<
     Record<
       | 'part'
@@ -111,7 +113,7 @@ export interface Labels {
     readonly keysLost: string;
     readonly evicted: string;
     readonly missed: string;
-    /** Below the number 1, where the language has other words for it. */
+    /** The singular labels of the counters, where the language has other words for the number 1. */
     readonly one: Readonly<Partial<Record<'errors' | 'lost' | 'atRisk' | 'keysLost' | 'evicted', string>>>;
   };
   readonly transport: {

@@ -3,7 +3,7 @@ import type { Fact } from '../engine';
 import type { LessonGroup } from '../lessons/order';
 
 export interface PuzzleTexts {
-  /** In the list: the fewest moves. */
+  /** The length of a puzzle in the list: its fewest moves. */
   readonly length: (moves: number) => string;
   readonly score: (made: number, fewest: number) => string;
   /** What a tap does. The names are null if every server has a move. */
@@ -22,11 +22,11 @@ export interface PuzzleTexts {
   readonly link: string;
   readonly copied: string;
   readonly notCopied: string;
-  /** For the reader of that link. */
+  /** The challenge that the reader of such a link sees. */
   readonly dare: (moves: number, canBeBeaten: boolean) => string;
   readonly watch: string;
   readonly wrongLink: string;
-  /** After a replay. */
+  /** Says after a replay that its moves solve the puzzle. */
   readonly replayed: (moves: number) => string;
   readonly noSolution: string;
   readonly yourTurn: string;
@@ -37,7 +37,7 @@ export interface LearnTexts {
   readonly puzzle: PuzzleTexts;
   /** The name of a step's chips. */
   readonly commands: string;
-  /** Below the list: opens the table of a class. */
+  /** The link below the list that opens the table of a class. */
   readonly forTeachers: string;
   readonly minutes: (minutes: number) => string;
   readonly finished: string;
@@ -50,7 +50,7 @@ export interface LearnTexts {
   /** The first entry of the list. */
   readonly upNext: (title: string) => string;
   readonly nextLesson: string;
-  /** Opens the step's run there; and the way back. */
+  /** The button that opens the step's run in the playground. `backTo` leads back. */
   readonly playground: string;
   readonly backTo: Readonly<Record<'tour' | 'lesson' | 'puzzle', string>>;
   readonly allLessons: string;
@@ -59,37 +59,37 @@ export interface LearnTexts {
   readonly next: string;
   /** The button of a step that does not name it. */
   readonly run: string;
-  /** That button before an answer is chosen, and for a question of knowledge. */
+  /** The label of that button before an answer is chosen. `check` is the one for a question of knowledge. */
   readonly choose: string;
   readonly check: string;
-  /** In a case: from the terminal to the question, and back. */
+  /** The buttons of a case that lead from the terminal to the question, and back. */
   readonly diagnose: string;
   readonly investigate: string;
   readonly toEnd: string;
   readonly again: string;
-  /** In this run, no answer came true. */
+  /** Says that none of the answers came true in this run. */
   readonly other: string;
-  /** Before the answer that the student has chosen. */
+  /** The label before the answer that the student has chosen. */
   readonly chosen: string;
-  /** Before the right answer, if she has chosen it and if not. */
+  /** The label before the right answer if the student has chosen it. Otherwise it is `answer`. */
   readonly right: string;
   readonly answer: string;
-  /** A note until which time passed did not come. `within` is a length of time. */
+  /** Says that the note for which the step waited did not come. `within` is a duration. */
   readonly missed: (note: string, within: string) => string;
   readonly cannotPlay: (line: number, column: number, expected: string) => string;
   readonly goal: string;
   readonly holds: string;
   readonly notYet: string;
-  /** After a fact about writes that does not hold: how many there are. */
+  /** Gives the present count, after a fact about writes that does not hold. */
   readonly now: (count: number) => string;
-  /** Below a goal, if a reload has dropped what was done in the task. */
+  /** Says below a goal that a reload has dropped what was done in the task. */
   readonly reloaded: string;
   readonly hint: string;
   readonly tabs: { readonly task: string; readonly hint: (n: number) => string; readonly solution: string };
   /** The name of a command's button in a hint. */
   readonly insert: string;
   readonly showOneWay: string;
-  /** The same when the student would lose a try. */
+  /** Replaces `showOneWay` when the student would lose a try. */
   readonly restartAndShow: string;
   /** The steps in a solution, and the button that plays it. */
   readonly type: string;
@@ -99,25 +99,28 @@ export interface LearnTexts {
   readonly slide: (rate: number) => string;
   readonly cutLink: (one: string, other: string) => string;
   readonly playSolution: string;
-  /** A fact of the goal can never hold again in this run. Null if the lesson gives the reason. */
+  /**
+   * Says that a fact of the goal can never hold again in this run. `fact` is null if the lesson gives the
+   * reason.
+   */
   readonly failed: (fact: string | null) => string;
-  /** The student has acted before the task began. */
+  /** Says that the run does not count, because the student has acted before the task began. */
   readonly astray: string;
-  /** In the place of praise, after the solution was played. */
+  /** Replaces the praise after the solution was played. */
   readonly played: string;
   readonly over: string;
   readonly repeat: string;
-  /** The terminal in a step: to whom a command goes. */
+  /** The label of the choice to which server a step's terminal sends a command. */
   readonly sendTo: string;
   readonly anyServer: string;
   readonly example: string;
-  /** After the name of a server that does not run. */
+  /** The word after the name of a server that does not run. */
   readonly stopped: Readonly<Record<'dead' | 'frozen', string>>;
-  /** A server runs in the foreground of the step's terminal. */
+  /** Says that a server runs in the foreground of the step's terminal. */
   readonly held: (server: string) => string;
   readonly skip: (seconds: number) => string;
   readonly reached: string;
-  /** In its place, while the goal no longer holds. */
+  /** Replaces `reached` while the goal no longer holds. */
   readonly reachedEarlier: string;
   readonly startAgain: string;
   readonly fact: (fact: Fact) => string;

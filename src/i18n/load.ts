@@ -11,7 +11,10 @@ interface Strained extends Pick<Strain, 'kind' | 'hotKey'> {
 }
 
 export type LoadSituation =
-  /** `remedy` is the last one since the strain began, if the workload has not changed after it. */
+  /**
+   * Servers are under strain. `remedy` is the last one since the strain began, if the workload has not
+   * changed after it.
+   */
   | (Strained & {
       readonly type: 'strained';
       readonly remedy: Remedy | null;
@@ -44,7 +47,7 @@ export type LoadSummary =
       readonly remedy: Remedy;
       /** The servers that were changed or added. */
       readonly nodes: readonly string[];
-      /** Requests a second, or bytes, of each. Zero if they differ. */
+      /** The requests a second, or the bytes, of each server. Zero if they differ. */
       readonly amount: number;
       /** A new master has got its share of the slots. */
       readonly isDone?: boolean;

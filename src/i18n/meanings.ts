@@ -4,7 +4,7 @@ import { traitsOf, versionName } from '../engine/versions';
 import type { Version } from '../engine/versions';
 import type { GlossaryEntry } from './reading';
 
-/** The general meaning, and then that in the deployment. */
+/** Returns the paragraphs of a glossary entry: the general meaning, and then the one in this deployment. */
 export function meaningsOf(
   entry: GlossaryEntry,
   deployment: Config['deployment'],
@@ -16,7 +16,7 @@ export function meaningsOf(
   return here ? [meaning, here] : [meaning];
 }
 
-/** One text if the versions agree. Otherwise one for each, under its name. */
+/** Returns one text if the versions agree, and otherwise one for each version, under its name. */
 function byVersion(
   usual: string,
   variant: GlossaryEntry['variant'],

@@ -11,7 +11,7 @@ export type SettingName =
   | 'memory'
   | 'speed';
 
-/** By the name of the parameter, as CONFIG GET has them. */
+/** The values of settings by the name of the parameter, as CONFIG GET has them. */
 export type SettingValues = Readonly<Record<string, string>>;
 
 export interface MenuTexts {

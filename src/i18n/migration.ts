@@ -9,7 +9,7 @@ export type MigrationNote =
   | 'slotMigrationFailed'
   | 'slotsTrimmed';
 
-/** `slots` are written as in notes. */
+/** The slots of a migration, with their source and target. `slots` are written as in notes. */
 interface Moving {
   readonly slots: string;
   readonly from: string;

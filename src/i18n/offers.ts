@@ -2,7 +2,7 @@
 // Boundary: types only. story/offers/offers.ts says which offers there are, and when.
 import type { Version } from '../engine/versions';
 
-/** Only the menus of things other than servers have these. */
+/** The offers that only the menus of things other than servers have. */
 export type MenuOfferKind =
   | 'slowLink'
   | 'lossyLink'
@@ -117,16 +117,16 @@ export interface OfferTexts {
   readonly names: Readonly<Record<OfferKind, (offered: Offered) => string>>;
   /** The name of a suggestion, with the warning that it may lose data. */
   readonly costly: (name: string) => string;
-  /** The same, if it holds for only one of two compared worlds: A or B. */
+  /** Like `costly`, for a warning that holds in only one of two compared worlds, A or B. */
   readonly costlyIn: (name: string, world: string) => string;
-  /** How it differs from other offers of its kind: "n2", "10 ms". */
+  /** The short label that tells an offer from others of its kind: "n2", "10 ms". */
   readonly choice: (kind: OfferKind, offered: Offered) => string;
   readonly groups: Readonly<Record<OfferGroup, string>>;
   /** The accessible name of the list of such choices: "Other choices: Make n4 a replica of n2". */
   readonly others: (name: string) => string;
   /** The accessible name of a node's menu. */
   readonly menu: (node: string) => string;
-  /** Above the offers, while a requirepass keeps the page out. */
+  /** The notice above the offers while a requirepass keeps the page out. */
   readonly noPassword: string;
   /** The last entry of a menu, which opens the details. */
   readonly more: string;

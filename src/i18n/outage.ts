@@ -2,21 +2,24 @@
 // Boundary: story/headline/outage.ts finds it, and outages.ts of each language has the words.
 import type { Ending, OutageCause, ServerView } from '../engine/survey/view';
 
-/** Why a process is away. */
+/** Why a process does not answer. */
 export type Away = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutOff';
 
 export interface Outage {
   readonly type: 'outage';
   readonly cause: OutageCause;
-  /** Where requests fail. Empty if that is no process. */
+  /** The process at which requests fail. Empty if the cause is no process. */
   readonly node: string;
   /** The number of other servers that the same client needs and cannot reach. */
   readonly alsoUnreachable?: number;
-  /** Only the way from the server to that client is cut, so a write on an open connection is still carried out. */
+  /**
+   * Whether only the direction from the server to that client is cut, so that a write on an open connection
+   * is still carried out.
+   */
   readonly onlyAnswers?: true;
   /** The requests that fail for the client that is worst off. With `none`, nothing is said of them. */
   readonly fails: 'both' | 'writes' | 'reads' | 'none';
-  /** If `both` fail, but one of the two for another cause or at another server: that one. */
+  /** The second outage, if `both` fail, but reads and writes for different causes or at different servers. */
   readonly also?: Outage;
   /** The failure is the same for every key. */
   readonly allKeys: boolean;
@@ -27,7 +30,7 @@ export interface Outage {
   readonly key: string | null;
   /** The server is busy or loading only until its process ends. */
   readonly ending?: Ending;
-  /** Of a server that is out of memory. */
+  /** The maxmemory-policy of a server that is out of memory. */
   readonly policy?: string;
   readonly pausedBy: ServerView['pausedBy'];
   /** The pause is for writes: a read waits only behind a write of its connection. */
@@ -40,6 +43,6 @@ export type OutageTexts = Readonly<
   Record<OutageCause, (outage: Outage) => readonly [headline: string, why: string]>
 >;
 
-/** Requests wait, and succeed if the cause ends before the client's timeout. */
+/** Whether a cause makes requests wait. They succeed if it ends before the client's timeout. */
 export const isWait = (cause: OutageCause): boolean =>
   ['busy', 'paused', 'diskStalled', 'frozen', 'retransmission'].includes(cause);

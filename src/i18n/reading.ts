@@ -6,14 +6,16 @@ import type { TermId } from './terms';
 export interface GlossaryEntry {
   /** The word on the page, with Redis's own word if that differs. */
   readonly word: string;
-  /** True in every deployment. A term of one deployment names it. */
+  /** The meaning that is true in every deployment. For a term of one deployment, it names that deployment. */
   readonly meaning: string;
-  /** What follows it while that deployment is on the screen. */
+  /** The text that follows `meaning` while that deployment is on the screen. */
   readonly cluster?: string;
   readonly sentinel?: string;
   readonly replication?: string;
   readonly standalone?: string;
-  /** For versions with another rule. It replaces `cluster`, or `meaning` in an entry without that. */
+  /**
+   * The text for versions with another rule. It replaces `cluster`, or `meaning` in an entry without that.
+   */
   readonly variant?: {
     readonly trait: keyof Traits;
     readonly is: Traits[keyof Traits];

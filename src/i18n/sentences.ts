@@ -5,7 +5,9 @@ export const sentences = (...parts: readonly (string | false | null | undefined)
 
 const MOST_IN_PARAGRAPH = 3;
 
-/** Long advice is read while typing, so it comes one sentence at a time. Short advice stays one paragraph. */
+/**
+ * Splits long advice into its sentences, because it is read while typing. Short advice stays one paragraph.
+ */
 export function stepsOf(advice: string): readonly string[] {
   const all = advice.split(/(?<=\.) /);
   return all.length > MOST_IN_PARAGRAPH ? all : [advice];

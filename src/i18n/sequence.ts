@@ -48,11 +48,13 @@ export interface SequenceTexts {
   readonly earlier: string;
   readonly eachSlot: (slot: string) => string;
   readonly time: (seconds: string) => string;
-  /** Each gets the node that the message or event names, if there is one. */
+  /**
+   * The labels of the arrows. Each function gets the node that the message or event names, if there is one.
+   */
   readonly arrows: Readonly<Record<Labelled<Says>, (node: string) => string>>;
   readonly redirect: (how: string, node: string) => string;
   readonly events: Readonly<Record<SequenceEvent, (node: string) => string>>;
-  /** A node counts the reports of so many masters, and marks another as FAIL. */
+  /** Says that a node counts the reports of so many masters, and marks another node as FAIL. */
   readonly counted: (reports: {
     readonly node: string;
     readonly have: number;
@@ -65,7 +67,7 @@ export interface SequenceTexts {
     readonly election: (length: string, node: string) => string;
   };
   readonly lanes: {
-    /** All clients together, where there is no room for a lane each. */
+    /** The lane of all clients together, where there is no room for a lane each. */
     readonly allClients: string;
     readonly client: string;
     readonly workload: string;
@@ -73,11 +75,11 @@ export interface SequenceTexts {
     readonly programs: string;
     /** The connections that go straight to one server. */
     readonly consoles: string;
-    /** Its name beside a person's client. */
+    /** The name of the workload's lane when a person's client has a lane, too. */
     readonly otherWorkload: string;
     readonly group: Readonly<Record<'masters' | 'sentinels' | 'nodes', (count: number) => string>>;
   };
-  /** The text form. */
+  /** The diagram as text, for screen readers. */
   readonly spoken: {
     readonly message: (from: string, to: string, text: string) => string;
     readonly fates: Readonly<Record<'lost' | 'underWay', string>>;

@@ -13,7 +13,7 @@ export interface ServedTexts {
   readonly over: Readonly<Record<'ended' | 'missed' | 'tooLong' | 'absent', string>>;
   /** Why an action was not sent to the servers. */
   readonly notSent: Readonly<Record<'past' | 'behind' | 'over', string>>;
-  /** After the clients were pointed at another master. */
+  /** The message after the clients were pointed at another master. */
   readonly repointed: (master: string) => string;
   readonly programs: {
     readonly heading: string;
@@ -22,21 +22,24 @@ export interface ServedTexts {
     readonly connections: (count: number) => string;
     readonly counts: (commands: number, redirects: number, errors: number) => string;
     readonly more: (count: number) => string;
-    /** Below the headline: they have sent commands to servers that cannot answer. */
+    /** Says below the headline that connections have sent commands to servers that cannot answer. */
     readonly stalled: (connections: number, servers: readonly string[]) => string;
     readonly refused: (connections: number, replicas: readonly string[]) => string;
-    /** The counter: a program's timeouts and refused connections are not known. */
+    /**
+     * The label of the error counter. It counts only replies: a program's timeouts and refused connections
+     * are not known.
+     */
     readonly errorReplies: string;
     readonly errorReply: string;
   };
   readonly share: {
-    /** Only while the servers run. */
+    /** Says that a copy is shared. It is shown only while the servers run. */
     readonly copy: string;
     readonly data: string;
-    /** The servers have another address than loopback, or names that somebody gave them. */
+    /** The warning for servers that have another address than loopback, or names that a person gave them. */
     readonly names: string;
     readonly waiting: (at: string, now: string) => string;
-    /** The copy stands before the servers' present. */
+    /** Says that the copy ends before the servers' present time. */
     readonly earlier: (at: string, now: string) => string;
     readonly present: string;
     readonly link: string;

@@ -8,18 +8,21 @@ export interface ShareTexts {
   readonly what: (clock: string, actions: number, seed: number) => string;
   readonly computing: string;
   readonly hash: (hash: string, rules: number) => string;
-  /** Whether the names and addresses of one's own servers are shared. */
+  /** The label of the choice whether the names and addresses of one's own servers are shared. */
   readonly names: string;
-  /** About the link of a pasted cluster: with the loss of its verdict, without one, and for the person who opens it. */
+  /**
+   * The texts about the link of a pasted cluster: with the loss of its verdict, without one, and for the
+   * person who opens it.
+   */
   readonly verdict: {
     readonly report: string;
     readonly loss: string;
     readonly servers: string;
     readonly opened: string;
   };
-  /** The page's address leads nowhere on a reader's computer. */
+  /** The warning that the page's URL leads nowhere on a reader's computer. */
   readonly local: string;
-  /** The way to the editor, and what one gets there. */
+  /** The button that opens the editor, and a hint on what one gets there. */
   readonly figure: { readonly make: string; readonly hint: string };
   /** The editor under Tools, where it opens without the run. */
   readonly editor: { readonly name: string; readonly hint: string };
@@ -48,11 +51,11 @@ export interface ShareTexts {
     readonly save: string;
     readonly saving: string;
     readonly open: string;
-    /** That a file can also be dropped on the page. */
+    /** Says that a file can also be dropped on the page. */
     readonly hint: string;
     /** Shown while a file is held over the page. */
     readonly drop: string;
-    /** `name` is empty when the text was pasted. */
+    /** Says that a file cannot be opened. `name` is empty when the text was pasted. */
     readonly refused: (name: string) => string;
   };
   readonly text: {
@@ -62,19 +65,19 @@ export interface ShareTexts {
     readonly transcriptHint: string;
     readonly notes: string;
     readonly notesJson: string;
-    /** Real servers like those of the run. */
+    /** The button that saves a compose.yaml for real servers like those of the run. */
     readonly compose: string;
-    /** In compose.yaml, above the assumptions about a pasted deployment. */
+    /** The comment in compose.yaml above the assumptions about a pasted deployment. */
     readonly assumed: string;
     readonly ledger: string;
   };
-  /** The browser did not allow copying, so the text is in a field instead. */
+  /** The message for a browser that did not allow copying, so that the text is in a field instead. */
   readonly copyThis: string;
   readonly banner: {
     readonly rules: (made: number, today: number) => string;
     readonly differs: string;
     readonly otherTranscript: string;
-    /** The run has another hash, although the engine's rules are the same. */
+    /** Says that the run has another hash, although the engine's rules are the same. */
     readonly changed: string;
     readonly idle: (idle: Idle) => string;
   };
@@ -86,7 +89,7 @@ export interface ShareTexts {
   };
   readonly why: (refusal: ShareRefusal) => string;
   readonly transcript: {
-    /** While it is being carried out. */
+    /** The message while the transcript is being carried out. */
     readonly computing: string;
     readonly hint: (hint: LineHint) => string;
     readonly more: (count: number) => string;

@@ -6,7 +6,10 @@ import type { LoadSituation } from './load';
 import type { MigrationSituation } from './migration';
 import type { ResyncSituation } from './resync';
 
-/** The page's text. The headline begins with its subject and has at most about 45 characters. */
+/**
+ * A headline with the line below it. The headline begins with its subject and has at most about 45
+ * characters.
+ */
 export interface Said {
   readonly headline: string;
   /** One or two short sentences: what it means, or what to look at. */
@@ -18,12 +21,13 @@ export interface Said {
 export type { Away };
 
 /**
- * What fails meanwhile. The cluster refuses `all` or its `writes`; only the `own` keys of the masters in question fail; or for
- * other causes, `everyRequest` fails, all writes and `someReads`, only the writes of `everyKey`, or `some` requests.
+ * Which requests fail. The cluster refuses `all` or its `writes`; only the `own` keys of the masters in
+ * question fail; or for other causes, `everyRequest` fails, all writes and `someReads`, only the writes of
+ * `everyKey`, or `some` requests.
  */
 export type Refused = 'all' | 'writes' | 'own' | 'everyRequest' | 'someReads' | 'everyKey' | 'some' | 'none';
 
-/** A master was busy when the others marked it FAIL. */
+/** The long command with which a master was busy when the others marked it FAIL. */
 export interface LongCommand {
   readonly node: string;
   readonly command: string | null;
@@ -76,10 +80,13 @@ export interface WrongPassword {
   readonly master: string;
 }
 
-/** With `overlaps`, the time without service has other causes than the failover, too. */
+/**
+ * What a failover has cost. With `overlaps`, the time without service has other causes than the failover,
+ * too.
+ */
 export type FailoverCost = Cost & { readonly overlaps?: boolean };
 
-/** The part of a cost that is about data. */
+/** The fields of a cost that are about data. */
 export type Loss = Pick<
   Cost,
   'lost' | 'keysLost' | 'atRisk' | 'earlierLoss' | 'earlierOutage' | 'isInHeadline'
@@ -107,7 +114,8 @@ export interface Cost {
 }
 
 /**
- * The node still takes itself for a master, the others still hold it FAIL or down, or it waits before it serves.
+ * What is not settled yet about a node that is back. It still `claims` to be a master, is `doubted` (the
+ * others hold it FAIL or down), or `waits` before it serves.
  * `kept`: it came back before the two node timeouts were over for which a master with slots stays FAIL.
  */
 export type Returning = 'claims' | 'kept' | 'doubted' | 'waits';
@@ -122,17 +130,19 @@ export type Situation =
       /** The keys that stop with a master that is not replaced. `some`: the masters' settings differ. */
       readonly stops: 'all' | 'own' | 'some';
     }
-  /** The same after redis-cli has created it with replicas. `waiting` of them have no copy yet. */
+  /**
+   * Like `quiet`, after redis-cli has created the cluster with replicas. `waiting` of them have no copy yet.
+   */
   | { readonly type: 'ready'; readonly masters: number; readonly replicas: number; readonly waiting: number }
   /** Servers without slots that are no cluster yet. */
   | { readonly type: 'unformed'; readonly nodes: number; readonly allRun: boolean }
-  /** These slots have no owner. */
+  /** `count` slots have no owner. */
   | {
       readonly type: 'unowned';
       readonly count: number;
       /** The slots' range, if they are one. */
       readonly range: Range | null;
-      /** These masters refuse their other keys too; `reads`: also reads. */
+      /** The masters that refuse their other keys too. With `reads`, they also refuse reads. */
       readonly down: readonly string[];
       readonly reads: boolean;
       readonly refused: Refused;
@@ -142,7 +152,7 @@ export type Situation =
       readonly type: 'lagging';
       readonly replicas: readonly string[];
       readonly masters: readonly string[];
-      /** The one that is furthest behind its master, and by how many whole seconds, µs. */
+      /** The replica that is furthest behind its master. `behind` is in µs, rounded to whole seconds. */
       readonly node: string;
       readonly master: string;
       readonly behind: number;
@@ -158,7 +168,10 @@ export type Situation =
   | WrongPassword
 
   // A master is away, and the others have to agree on it.
-  /** `partly`: it still reaches some nodes. `timeout` is how long the others wait, µs, if it is the same for all. */
+  /**
+   * No node suspects these masters yet. With `partly`, they still reach some nodes. `timeout` is how long the
+   * others wait, in µs, if it is the same for all.
+   */
   | {
       readonly type: 'unnoticed';
       readonly nodes: readonly string[];
@@ -169,7 +182,7 @@ export type Situation =
       readonly timeout: number | null;
       readonly atRisk: number;
     }
-  /** `atRisk` is 0 unless clients still reach it. */
+  /** Some nodes suspect a master. `atRisk` is 0 unless clients still reach it. */
   | {
       readonly type: 'suspected';
       readonly node: string;
@@ -197,7 +210,7 @@ export type Situation =
       readonly count: number;
       readonly refused: Refused;
     }
-  /** `yes` have voted for the first replica. */
+  /** Replicas ask for votes. The masters in `yes` have voted for the first one. */
   | {
       readonly type: 'asksVotes';
       readonly nodes: readonly string[];
@@ -234,7 +247,9 @@ export type Situation =
       readonly need: number;
       readonly refused: Refused;
     }
-  /** `never`: it has not been connected since it started. */
+  /**
+   * The replica's data is too old for a failover. With `never`, it has not been connected since it started.
+   */
   | { readonly type: 'dataTooOld'; readonly node: string; readonly replica: string; readonly never: boolean }
   | { readonly type: 'forbidden'; readonly node: string; readonly replica: string }
   /** The masters `by` have run CLUSTER FORGET on it, and too few others can vote for its replica. */
@@ -302,7 +317,7 @@ export type Situation =
       readonly node: string;
       readonly step: 'alone' | 'left' | 'meeting' | 'joined';
     }
-  /** `left` is the master that it followed before, if it changed by itself. */
+  /** A replica has a new master. `left` is the one that it followed before, if it changed by itself. */
   | { readonly type: 'follows'; readonly node: string; readonly master: string; readonly left: string | null }
   /** The client `learns` the new place of the key, `follows` as redis-cli -c does, or `stops` at the error. */
   | {
@@ -312,7 +327,7 @@ export type Situation =
       readonly how: 'MOVED' | 'ASK';
       readonly slot: number;
       readonly client: 'learns' | 'follows' | 'stops';
-      /** With ASK: the key that a person reads, if `to` has it. As text. */
+      /** The key that a person reads, as text. It is set only with ASK, and if `to` has the key. */
       readonly key?: string;
     }
 
@@ -338,7 +353,9 @@ export type Situation =
       readonly count: number;
       readonly isDue: boolean;
     }
-  /** These masters answer CLUSTERDOWN; `everywhere`: for all slots; `reads`: also to reads. */
+  /**
+   * The masters `nodes` answer CLUSTERDOWN: with `everywhere` for all slots, and with `reads` also to reads.
+   */
   | {
       readonly type: 'clusterDown';
       readonly why: 'uncovered' | 'openImport' | 'minority' | 'waiting';

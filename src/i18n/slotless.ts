@@ -32,11 +32,11 @@ export type FormField =
 
 export interface SlotlessLabels {
   readonly deployment: string;
-  /** The name of each, and in one line what it survives. */
+  /** The name of each deployment, and in one line what it survives. */
   readonly deployments: Readonly<Record<Deployment, { readonly name: string; readonly survives: string }>>;
   /** The accessible name of the button; `name` is the present world. */
   readonly choose: (name: string) => string;
-  /** Below the choice of a version: what it does, and why some cannot be chosen. */
+  /** The texts below the choice of a version: what it does, and why some cannot be chosen. */
   readonly version: Readonly<
     Record<'ofA' | 'twoWorlds' | 'twoBranches' | 'lesson' | 'upgrade' | 'atomic', string>
   > & {

@@ -28,34 +28,43 @@ interface Count {
   readonly need: number;
 }
 
-/** `by` are the sentinels that it does not answer; null for all that run. */
+/** A master that does not answer the sentinels `by`. That is null for all that run. */
 interface Missed extends About {
   readonly by: readonly string[] | null;
   readonly atRisk: number;
 }
 
-/** `alone` is the sentinel that needs no second opinion, because its quorum is 1. */
+/**
+ * A master that counts as down. `alone` is the sentinel that needs no second opinion, because its quorum is
+ * 1.
+ */
 interface Down extends About {
   readonly alone: string | null;
 }
 
-/** `wanted`: sentinels miss the master. Otherwise it is about what would happen if it died. `served`: clients can write. */
+/**
+ * A master that the sentinels cannot replace. With `wanted`, it does not answer them; otherwise this is about
+ * what would happen if it died. `served`: clients can write.
+ */
 interface Irreplaceable extends About {
   readonly wanted: boolean;
   readonly served: boolean;
   readonly readable: boolean;
-  /** What they do not know, SENTINEL RESET has made them forget. */
+  /** Whether SENTINEL RESET has made the sentinels forget what they lack. */
   readonly reset: boolean;
 }
 
 /** What sentinels do, or cannot do. `node` is their master. */
 interface OfSentinels {
-  /** `ready`: nothing stands in the way of a failover. */
+  /** Sentinels watch the master. With `ready`, nothing would prevent a failover. */
   readonly watched: About & { readonly sentinels: number; readonly ready: boolean; readonly need: number };
   readonly unwatched: About;
   /** The master serves clients, but these sentinels lack its password, and no failover can come. */
   readonly noPassword: About & { readonly by: readonly string[] };
-  /** `away` is null if it runs and is not cut off from all of them. `timeout` in µs, if it is the same for all. `tilt`: all are in TILT. */
+  /**
+   * No sentinel holds the master down yet. `away` is null if it runs and is not cut off from all of them.
+   * `timeout` is in µs, if it is the same for all. `tilt`: all are in TILT.
+   */
   readonly unnoticed: Missed & {
     readonly away: Away | null;
     readonly timeout: number | null;
@@ -70,13 +79,13 @@ interface OfSentinels {
     readonly differs: boolean;
     readonly need: number;
   };
-  /** These sentinels still hold it down, though nothing keeps it from answering. */
+  /** The sentinels `by` still hold the master down, though nothing keeps it from answering. */
   readonly doubted: About & { readonly by: readonly string[] };
-  /** `soon`: an attempt is about to begin. */
+  /** A quorum holds the master down. With `soon`, a failover attempt is about to begin. */
   readonly odown: Down & { readonly soon: boolean };
-  /** `agreed`: the master still counts as down. */
+  /** `sentinel` asks for votes to lead the failover. With `agreed`, the master still counts as down. */
   readonly leader: Down & Count & { readonly sentinel: string; readonly agreed: boolean };
-  /** `stuck`: the chosen replica does not answer. */
+  /** `sentinel` leads the failover. `stuck`: the chosen replica does not answer. */
   readonly leads: {
     readonly sentinel: string;
     readonly step: 'selection' | 'promotion' | 'stuck' | 'reconfiguration';
@@ -100,7 +109,10 @@ interface OfSentinels {
     readonly served: boolean;
     readonly readable: boolean;
   };
-  /** `have` still watch. `enough` is null if more than their number may stand in the way of a failover. */
+  /**
+   * Sentinels are away, and `have` still watch. `enough` is null if something other than their number may
+   * prevent a failover.
+   */
   readonly sentinelAway: Count & {
     readonly nodes: readonly string[];
     readonly away: Away;
@@ -109,7 +121,10 @@ interface OfSentinels {
   /** `node` is a running master, but sentinels give clients `master`, which does not run and which they cannot replace. */
   readonly ignored: About & { readonly readable: boolean; readonly master: string };
   readonly tilt: { readonly sentinel: string };
-  /** The sentinels will make it follow `master`. It has come back, was promoted without them, or was replaced while it ran. */
+  /**
+   * The sentinels will make `node` follow `master`. It has come back, was promoted without them, or was
+   * replaced while it ran.
+   */
   readonly returning: About & {
     readonly master: string;
     readonly how: 'back' | 'byHand' | 'replaced';
@@ -147,7 +162,10 @@ interface OfServers {
     readonly readable: boolean;
     readonly isLast: boolean;
   };
-  /** FAILOVER has made it a replica of `heir`, which has not confirmed that it took over. `isPromoted`: it is a master already. */
+  /**
+   * FAILOVER has made `node` a replica of `heir`, which has not confirmed that it took over. `isPromoted`:
+   * that is a master already.
+   */
   readonly awaitsHeir: About & {
     readonly heir: string;
     readonly away: Away | null;
@@ -155,7 +173,7 @@ interface OfServers {
     readonly served: boolean;
     readonly readable: boolean;
   };
-  /** `refusing` are those among them that refuse writes. */
+  /** Several servers are masters. `refusing` are those among them that refuse writes. */
   readonly twoMasters: {
     readonly nodes: readonly string[];
     readonly refusing: readonly string[];
@@ -165,10 +183,10 @@ interface OfServers {
   };
   readonly starting: About & Keepers;
   readonly back: About & Keepers & Cost & { readonly from: 'rdb' | 'aof' | null; readonly keys: number };
-  /** `others` copy another server, and no sentinel is there to change that. */
+  /** `node` was promoted. `others` copy another server, and no sentinel is there to change that. */
   readonly promoted: About & FailoverCost & { readonly others: readonly string[] };
   readonly follows: About & Cost & { readonly master: string; readonly linked: boolean };
-  /** A client has just read an old value there. */
+  /** A client has just read an old value from `node`. */
   readonly staleRead: About;
   readonly lagging: { readonly nodes: readonly string[] };
   /** The replica has a history of its own, and shakes hands with its master. */

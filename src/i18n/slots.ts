@@ -1,8 +1,8 @@
 // The shape of a language's texts for the form that moves slots. Boundary: types only.
 export interface SlotTexts {
-  /** An owner that does not run. */
+  /** The label of an owner that does not run. */
   readonly dead: (owner: string) => string;
-  /** A master whose own table differs from the one that is shown. */
+  /** Says which slots a master has by its own table, if that differs from the one that is shown. */
   readonly claims: (master: string, slots: string) => string;
   readonly nobody: string;
   readonly table: string;
@@ -18,7 +18,7 @@ export interface SlotTexts {
   readonly lowest: string;
   readonly wrongCount: (most: string) => string;
   readonly sent: string;
-  /** In front of the commands that are sent once for each slot. */
+  /** The sentence before the commands that are sent once for each slot. */
   readonly sentEach: (range: string, from: string) => string;
   readonly which: string;
   readonly whichHelp: string;

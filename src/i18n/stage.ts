@@ -37,7 +37,7 @@ export type SharedKind = 'dead' | 'frozen' | 'cutOff' | 'linkCut';
 /** What is said of a replica in place of a lag. */
 export type LagNote = 'lacksWrites' | 'hasNoKeys' | 'followsOld' | 'ownWrites';
 
-/** The figures that may be shown, or the words in their place. */
+/** A replica's lag as it may be shown: the numbers, or the words in their place. */
 export interface StatedLag extends Pick<NodeMetrics, 'lag' | 'behind'> {
   readonly lagNote?: LagNote | null;
 }
@@ -85,7 +85,7 @@ export type StateKind =
   // Nothing but its role.
   | 'up';
 
-/** The same for a sentinel: what it does, then what it believes of others. */
+/** The one thing that a sentinel's second line says: what it does, or else what it believes of others. */
 export type WatchKind =
   | SharedKind
   | 'asksVotes'
@@ -139,13 +139,19 @@ export interface Doubt {
 /** The messages that are drawn as arrows. */
 export type ArrowKind = SentMessage['kind'] | 'update' | 'handover' | 'publish';
 
-/** A label of the server's state names these causes, or the label only says that requests fail. */
+/**
+ * The causes of an outage that need no label of their own. The label of the server's state names them, or
+ * only says that requests fail.
+ */
 type UnnamedCause =
   | ('dead' | 'frozen' | 'loading' | 'diskStalled' | 'busy' | 'paused' | 'outOfMemory' | 'noReplicas')
   | ('clusterDown' | 'oldAddress' | 'announcedAddress' | 'noOwner' | 'redirectLoop')
   | ('retransmission' | 'noSentinel' | 'readOnly' | 'masterDown');
 
-/** Why writes fail at this server. A new cause needs a label in each language, or a place in UnnamedCause. */
+/**
+ * The labels that say why writes fail at a server. A new cause needs a label in each language, or a place in
+ * UnnamedCause.
+ */
 export type BlockerLabels = Readonly<
   Record<Exclude<OutageCause, UnnamedCause>, readonly string[]> & Partial<Record<UnnamedCause, never>>
 >;
@@ -159,20 +165,23 @@ export interface SentinelTexts {
   state(sentinel: SentinelView, status: WatchStatus): readonly string[];
 }
 
-/** Functions are pure. The object stays the same while the language does. */
+/** All texts on the stage. The functions are pure, and the object stays the same while the language does. */
 export interface StageTexts {
   /** The accessible name of the whole picture. */
   readonly stage: string;
-  /** The accessible name of a server: its role and state, without figures that move. */
+  /** The accessible name of a server: its role and state, without numbers that change. */
   serverName(server: ServerView, status: Status): string;
   role(server: ServerView, standing: Standing): string;
-  /** Several wordings, the longest first; the first one with room is used. Empty: there is nothing to say. */
+  /**
+   * The wordings of a server's state, the longest first. The first one with room is used. Empty if there is
+   * nothing to say.
+   */
   readonly state: StateText;
   readonly data: DataTexts;
   readonly flow: FlowTexts;
   readonly clients: ClientTexts;
   readonly shards: ShardsTexts;
-  /** Missing where there are no sentinels. */
+  /** The texts for sentinels. Absent in deployments without them. */
   readonly sentinel?: SentinelTexts;
   /** Accessible names of a piece of the ring, of the client in the middle and of a replication arrow. */
   segment(slots: Range, owner: string | null, isServed: boolean): string;
@@ -180,42 +189,48 @@ export interface StageTexts {
   link(master: string, replica: string): string;
   /** Ends the name of a piece of the ring that serves only reads, or only writes. */
   readonly partly: Readonly<Record<'readOnly' | 'writeOnly', string>>;
-  /** Under the command in the middle: `slot 12182`. */
+  /** The label under the command in the middle: `slot 12182`. */
   slot(slot: number): string;
-  /** In the middle while no request is shown. */
+  /** The label in the middle while no request is shown. */
   readonly idle: string;
-  /** The same for a request that is refused, and for a read that returns an old value. */
+  /** The labels in the middle for a request that is refused, and for a read that returns an old value. */
   readonly refused: string;
   stale(from: string): string;
-  /** The same for a script that has ended with an error: before any write, and after one. */
+  /** The labels in the middle for a script that has ended with an error: before any write, and after one. */
   readonly scriptFailed: string;
   readonly wroteAndFailed: string;
-  /** The same for a client that asks a sentinel for the master. */
+  /** The label in the middle for a client that asks a sentinel for the master. */
   readonly seeks: string;
-  /** In place of the role, at the source and at the target of a migration. */
+  /** The labels that replace the role at the source and at the target of a migration. */
   readonly migrationEnds: readonly string[];
-  /** Follows MOVED or ASK. */
+  /** The words after MOVED or ASK that name the target. */
   readonly redirectTo: (server: string, how: 'moved' | 'ask') => string;
-  /** The same for a request without an answer. */
+  /** The label of a request that got no answer. */
   hop(how: 'timeout' | 'refused' | 'disconnected'): string;
-  /** On an arrow, the longest wording first. `about` is the failed node, or the master that a sentinel tells a server to follow. */
+  /**
+   * The words on an arrow, the longest wording first. `about` is the failed node, or the master that a
+   * sentinel tells a server to follow.
+   */
   says(kind: ArrowKind, about: string | null): readonly string[];
-  /** At a healthy master, while the cluster is down. */
+  /** The label of a healthy master while the cluster is down. */
   readonly refusing: readonly string[];
   readonly missingVote: readonly string[];
   arrowTo(receiver: string, words: string): string;
-  /** What decides between two replicas, and between two masters. */
+  /**
+   * The labels of the rank, which decides between two replicas, and of the epoch, which decides between two
+   * masters.
+   */
   rank(rank: number): string;
   epoch(epoch: number): string;
-  /** Requests that fail in a second. */
+  /** The label for the number of requests that fail in a second. */
   failing(requests: number): readonly string[];
   /** The legend of the tags on the track. Null is left out, and '' gives the word alone. */
   place(zone: string | null, host: string | null): string;
-  /** On the wall of a cut: two words at most. */
+  /** The label on the wall of a cut, of two words at most. */
   cut(oneWay: boolean): string;
 }
 
-/** Kinds that an accessible name leaves out, because its other parts say them. */
+/** The states that an accessible name leaves out, because the rest of the name says them. */
 export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'dead',
   'frozen',
@@ -232,18 +247,21 @@ export const spokenAnyway: ReadonlySet<StateKind | WatchKind> = new Set([
   'tilt',
 ] as const);
 
-/** Seconds with one decimal, so that a text keeps its width while the figure moves. */
+/** Formats µs as seconds with one decimal, so that a text keeps its width while the number changes. */
 export const tenths = (us: number): string => (us / 1_000_000).toFixed(1);
-/** Whole seconds, for times of a second or more. */
+/** Formats µs as whole seconds, or with tenths below a second. */
 export const seconds = (us: number): string =>
   us < 950_000 ? tenths(us) : String(Math.round(us / 1_000_000));
-/** Seconds of a timer: with tenths while it is short enough to watch them. */
+/** Formats the seconds of a timer, with tenths if the timer is short enough to watch them. */
 const timed = (us: number, { length }: Timer): string =>
   length > 20_000_000 ? String(Math.floor(us / 1_000_000)) : tenths(us);
 export const secondsGone = (timer: Timer): string => timed(timer.elapsed, timer);
 export const secondsLeft = (timer: Timer): string => timed(timer.length - timer.elapsed, timer);
 
-/** A countdown follows the state. It stands alone where the first line says "dead", or where the state is the same wait. */
+/**
+ * Returns a function that words a server's state with its countdown after it. The countdown is alone where
+ * the first line says "dead", or where the state is the same wait.
+ */
 export const withTimer =
   (states: Readonly<Record<StateKind, StateText>>, timers: TimerTexts): StateText =>
   (server, status) => {
@@ -255,21 +273,24 @@ export const withTimer =
     return [...counting.map((text) => (state ? `${state} · ${text}` : text)), ...plain];
   };
 
-/** A write takes up to this long to reach a replica, µs. */
+/** Whether a replica is so many µs behind that it is more than a write takes to reach it. */
 export const isStale = (behind: number | null): behind is number => behind !== null && behind >= 50_000;
 
-/** A replica without a link and without keys lacks everything: the age of the oldest write would say nothing. */
+/**
+ * Whether a replica has neither a link nor keys. It then lacks everything, and the age of the oldest write
+ * would say nothing.
+ */
 export const hasCopiedNothing = ({ linkUp, keys }: ServerView): boolean => !linkUp && keys === 0;
 
 export const percentOf = (share: number): string => `${Math.floor(share * 100)} %`;
 
-/** z2 is zone 2, and zone-a is zone a. */
+/** Returns a zone's name without its prefix: 2 for z2, and a for zone-a. */
 export const zoneName = (zone: string): string => zone.replace(/^z(?:one-)?/, '');
 
-/** Each word with its value, as far as there is one: "zone a · host 10.0.0.1". */
+/** Joins each word with its value, and leaves out those without one: "zone a · host 10.0.0.1". */
 export const placeText = (...parts: readonly (readonly [word: string, value: string | null])[]): string =>
   parts.flatMap(([word, value]) => (value === null ? [] : `${word} ${value}`.trim())).join(' · ');
 
-/** For a label that has no room for the ranges. */
+/** Counts a server's slots, for a label that has no room for the ranges. */
 export const countSlots = ({ slots }: ServerView): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);

@@ -2,20 +2,23 @@
 export interface StartTexts {
   /** The buttons on a figure's picture. `watch` replaces `start` where readers cannot act. */
   readonly poster: Readonly<Record<'start' | 'watch' | 'stop' | 'resume', string>>;
-  /** A person has pressed something, and the engine is on its way. */
+  /** The message after a person has pressed something, while the engine loads. */
   readonly loading: string;
   readonly tooOld: (least: Readonly<Record<'safari' | 'firefox' | 'chrome', number>>) => string;
-  /** A script did not arrive, or broke. */
+  /** The message for a script that did not arrive, or broke. */
   readonly failed: string;
-  /** The element finds no embed.html at this address. */
+  /** The message for an element that finds no embed.html at this URL. */
   readonly noSite: (address: string) => string;
-  /** The same, beside a link in the text. */
+  /** The short form of `noSite`, beside a link in the text. */
   readonly noAnswer: string;
-  /** The element cannot read the transcript at this address. */
+  /** The messages for an element that cannot read the transcript at this URL. */
   readonly noFile: Readonly<Record<'unreachable' | 'page', (address: string) => string>> & {
     readonly status: (address: string, status: number) => string;
   };
   readonly tooLong: (kilobytes: number) => string;
-  /** From a disk and in a sandboxed frame, a browser loads no modules. A link to the self-contained page follows. */
+  /**
+   * The messages for a page on a disk or in a sandboxed iframe, where a browser loads no modules. A link to
+   * the self-contained page follows.
+   */
   readonly blocked: Readonly<Record<'index' | 'embed', string>>;
 }

@@ -3,7 +3,7 @@ import type { Hint } from '../runs/share/refusal';
 
 export interface TerminalTexts {
   readonly windows: string;
-  /** In front of the choice between two compared worlds. */
+  /** The label of the choice between two compared worlds. */
   readonly whose: string;
   readonly to: string;
   readonly client: (name: string) => string;
@@ -13,21 +13,27 @@ export interface TerminalTexts {
   readonly interrupt: string;
   readonly output: (window: string) => string;
   readonly line: (window: string) => string;
-  /** In front of commands to begin with. */
+  /** The label before the suggested first commands. */
   readonly try: string;
   readonly keys: string;
-  /** Keys that a touch keyboard lacks. */
+  /** The names of the buttons for keys that a touch keyboard lacks. */
   readonly touch: Readonly<Record<'Tab' | 'ArrowUp' | 'ArrowDown', string>>;
   readonly still: string;
   readonly waiting: string;
   readonly waitingStill: string;
-  /** So many lines of a pasted block were taken for output. */
+  /** Says that so many lines of a pasted block were skipped, because they look like output. */
   readonly skipped: (lines: number) => string;
-  /** A server runs in the foreground. */
+  /** Says that a server runs in the foreground. */
   readonly held: (server: string, waitingLines: number) => string;
-  /** A printed line. The shell's help and advice are English in the run, and are translated when shown. */
+  /**
+   * Translates a printed line. The shell's help and advice are English in the run, and are translated when
+   * shown.
+   */
   readonly printed: (line: string) => string;
   readonly editor: Readonly<Record<'save' | 'cancel', string>>;
-  /** What is taken as it stands, although its writer hardly meant it. The shell may have refused the line. */
+  /**
+   * The hint on input that is taken literally, although its writer hardly meant it. The shell may have
+   * refused the line.
+   */
   readonly odd: (hint: Hint) => string;
 }

@@ -4,9 +4,9 @@ export interface TourTexts {
   /** The link on the first screen. */
   readonly door: string;
   readonly skip: string;
-  /** The way on from the last step. */
+  /** The button that leads from the last step to the playground. */
   readonly playground: string;
-  /** In the picture: the client, and a server that is alone. */
+  /** The labels in the picture for the client, and for a server that is alone. */
   readonly app: string;
   readonly server: string;
   /** What a screen reader says for the marks in a table. */

@@ -3,10 +3,10 @@
 export interface TrafficTexts {
   readonly name: string;
   readonly rate: (perSecond: number) => string;
-  /** `capacity` is a number or a range of requests a second. */
+  /** Says that the servers are slowed down. `capacity` is a number or a range of requests a second. */
   readonly slowed: (capacity: string, servers: number) => string;
-  /** The same, for a row of 288 px. */
+  /** The short form of `slowed`, for a row of 288 px. */
   readonly slowedShort: (capacity: string, servers: number) => string;
-  /** In place of both, once a server has been made faster. */
+  /** Replaces `slowed` and `slowedShort` once a server has been made faster. */
   readonly faster: (capacity: string) => string;
 }

@@ -4,7 +4,10 @@ import { hasSeat } from '../engine/names';
 import type { Note } from '../engine/record';
 import type { Catalogue } from './catalogue';
 
-/** A command for one server comes from a client whose notes bear that server's name. */
+/**
+ * The notes that are about a client. The client that sends a command to one server has that server's name in
+ * its notes.
+ */
 const ofClient: ReadonlySet<Note['type']> = new Set([
   'gaveUp',
   'clientTimeout',

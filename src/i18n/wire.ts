@@ -7,7 +7,7 @@ import { toText } from '../runs/transcript/bytes';
 
 export { printable };
 
-/** Byte strings have one character per byte; this reads them as UTF-8. */
+/** Decodes a byte string, which has one character per byte, as UTF-8. */
 export function readable(bytes: string): string {
   return new TextDecoder().decode(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
 }
@@ -53,7 +53,10 @@ function lineOf(reply: Reply): string {
   }
 }
 
-/** INFO, CLUSTER NODES and the like have no quotes or escapes. In RESP2 they are bulk strings that end with a line break. */
+/**
+ * Whether a bulk string is a report such as INFO or CLUSTER NODES, which is printed without quotes or
+ * escapes. In RESP2 those end with a line break.
+ */
 const isReport = (bytes: string): boolean => /^[\s\P{Cc}]*\n$/u.test(toText(bytes) ?? '');
 
 const reportText = (bytes: string): string => shorten(readable(bytes).trim().replace(/\s+/g, ' '));
@@ -72,14 +75,17 @@ export function toolText(process: string, argv: readonly string[]): string | nul
 }
 
 interface SlotMove {
-  /** `947` or `100–690` */
+  /** The slots as text: `947` or `100–690`. */
   readonly slots: string;
   readonly isOne: boolean;
   readonly from: string;
   readonly to: string;
 }
 
-/** Named slots are moved by hand (SPEC O10), so there is no command of redis-cli to quote. Null for any other command. */
+/**
+ * Parses the operator's move-slots command, or returns null for any other. Named slots are moved by hand
+ * (SPEC O10), so there is no command of redis-cli to quote.
+ */
 export function slotMove(process: string, argv: readonly string[]): SlotMove | null {
   if (process !== OPERATOR || argv[0] !== 'move-slots') return null;
   const ranges = (argv[2] ?? '').split(',').map((range) => /^(\d+)(?:-(\d+))?$/.exec(range) ?? []);
@@ -93,7 +99,10 @@ export function slotMove(process: string, argv: readonly string[]): SlotMove | n
   return { slots, isOne: /^\d+$/.test(slots), from: readable(from), to: readable(to) };
 }
 
-/** The new master of a scale-out (SPEC O16), which is no command of redis-cli either. Null for any other command. */
+/**
+ * Returns the new master that a scale-out names (SPEC O16), or null for any other command. A scale-out is no
+ * command of redis-cli either.
+ */
 export const newMaster = (process: string, [word, name]: readonly string[]): string | null =>
   process === OPERATOR && word === 'scale-out' && name && !name.startsWith('-') ? readable(name) : null;
 

@@ -4,14 +4,20 @@
 type Place = 'everywhere' | 'someReplicas' | 'masterOnly' | 'otherMaster' | 'elsewhere' | 'superseded';
 
 export interface WritesTexts {
-  /** One of these is shown, with the figure that matters. */
+  /** The summary of the acknowledged writes is one of `none`, `safe`, `lost` and `atRisk`. */
   readonly none: string;
   readonly safe: (writes: number) => string;
   readonly lost: (writes: number) => string;
   readonly atRisk: (writes: number) => string;
-  /** It follows one of those. `isMore`: that one has counted other writes that the master lacks. */
+  /**
+   * The sentence about replaced writes that follows the summary. With `isMore`, the summary has counted other
+   * writes that the master lacks.
+   */
   readonly replaced: (writes: number, isMore: boolean) => string;
-  /** In the story: a server had the last copy of replaced writes. Null: their number is not known. */
+  /**
+   * Says in the story that a server had the last copy of replaced writes. `writes` is null if their number is
+   * not known.
+   */
   readonly dropped: (server: string, writes: number | null, hasLock: boolean) => string;
   readonly metrics: Readonly<
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
@@ -27,11 +33,11 @@ export interface WritesTexts {
   >;
   /** Why writes that the master lacks are not lost, and what harm they may have done. */
   readonly superseded: string;
-  /** The name of their list. */
+  /** The name of the list of those writes. */
   readonly supersededList: string;
-  /** The heading of the figures that are no places. */
+  /** The heading of the counts that are not about where writes are. */
   readonly others: string;
-  /** So many of the oldest writes have no row any more. */
+  /** Says that so many of the oldest writes have no row any more. */
   readonly forgotten: (writes: number) => string;
   /** What has happened to the key of a write. */
   readonly since: Readonly<Record<'overwritten' | 'gone' | 'superseded', string>>;
@@ -47,6 +53,8 @@ export interface WritesTexts {
     Record<'cutOff' | 'replaced', (server: string, successor: string) => string>
   >;
   readonly lostBecause: (why: string) => string;
-  /** The write was never acknowledged: `why` is the error's first word, or timeout, unreachable, hops. */
+  /**
+   * Says why a write was never acknowledged. `why` is the error's first word, or timeout, unreachable, hops.
+   */
   readonly failed: (why: string) => string;
 }

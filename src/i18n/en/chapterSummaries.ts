@@ -51,7 +51,7 @@ const undergone: Readonly<Record<Did, string>> = {
   restarted: 'back',
   emptied: 'back',
 };
-/** Of one process, and of several. */
+/** The line that explains an event, for one process and for several. */
 const meaning: Partial<Record<Did, readonly [string, string]>> = {
   frozen: [
     'Its connections stay open, but it does not answer.',
@@ -65,7 +65,7 @@ const meaning: Partial<Record<Did, readonly [string, string]>> = {
   ],
 };
 
-/** "You killed n1", "Chaos killed n1", "n1 is killed". */
+/** Returns the title of an action: "You killed n1", "Chaos killed n1", "n1 is killed". */
 function actionTitle(did: Did, who: readonly string[], by: By): string {
   if (by === 'world') return `${list(who)} ${are(who)} ${undergone[did]}`;
   return `${by === 'you' ? 'You' : 'Chaos'} ${done[did]} ${list(who)}`;

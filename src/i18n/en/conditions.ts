@@ -14,7 +14,7 @@ export const conditions = {
   ],
 } as const;
 
-/** The same for a server whose process is about to end. */
+/** The title and the line for a server whose process is about to end. */
 export const endings = {
   saves: ['is shutting down', 'It saves its data first, and answers no more requests.'],
   exits: ['is shutting down', 'It answers no more requests.'],

@@ -20,7 +20,7 @@ const states: Readonly<Record<State, (name: string, of: string | null) => string
     /^\d+$/.test(slot ?? '') ? `${name} owns slot ${slot}` : `${name} owns the slot of ${slot}`,
 };
 
-/** One, and several. */
+/** The singular and the plural of each thing that a fact counts. */
 const things: Readonly<
   Record<
     | Exclude<Quantity, 'outage' | Gauge>
@@ -84,7 +84,7 @@ function counted([one, many]: readonly [string, string], than: Than): string {
   return `${bounds[than.comparison]} ${number(than.number)} ${than.number === 1 ? one : many}`;
 }
 
-/** What a server has, with the verb before it. */
+/** The sentences about what one server has. */
 const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: Than) => string>> = {
   keys: (name, than) => `${name} has ${counted(['key', 'keys'], than)}`,
   slots: (name, than) => `${name} has ${counted(['slot', 'slots'], than)}`,
@@ -107,7 +107,9 @@ const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string
 
 const percent = (than: Than): string => `${amounts[than.comparison]} ${than.number} %`;
 
-/** Without a name, it is about the server with the highest number. */
+/**
+ * The sentences about a server's gauges. Without a name, they are about the server with the highest value.
+ */
 const gauges: Readonly<Record<Gauge, (name: string | null, than: Than) => string>> = {
   load: (name, than) => `${name ?? 'the busiest server'} is ${percent(than)} busy`,
   'memory-share': (name, than) => `${name ?? 'the fullest server'} uses ${percent(than)} of its memory`,

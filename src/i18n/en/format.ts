@@ -6,7 +6,10 @@ const lists = new Intl.ListFormat('en-GB');
 const rules = new Intl.PluralRules('en');
 
 export const number = (n: number): string => numbers.format(n);
-/** Intl takes quadratic time, and a master may have thousands of ranges. */
+/**
+ * Joins names with commas and "and". Intl gets at most three: it takes quadratic time, and a master may have
+ * thousands of ranges.
+ */
 export const list = (names: readonly string[]): string =>
   names.length > 3
     ? `${names.slice(0, -2).join(', ')}, ${lists.format(names.slice(-2))}`
@@ -14,7 +17,7 @@ export const list = (names: readonly string[]): string =>
 export const count = (n: number, one: string, many: string): string =>
   `${number(n)} ${rules.select(n) === 'one' ? one : many}`;
 
-/** "slot 7", "slots 0–5460" */
+/** Puts the noun before slots: "slot 7", "slots 0–5460". */
 export const namedSlots = (slots: string): string =>
   `${/^\d+$/.test(slots) ? 'slot' : 'slots'} ${slotsText(slots)}`;
 

@@ -38,7 +38,7 @@ import { tour } from './tour';
 import { embed } from './embed';
 import { inLostZone } from './said';
 
-/** The network and the run itself are `-`. */
+/** Returns the subject of a sentence, which is empty for `-`: the network and the run itself. */
 const subject = (who: string): string => (who === '-' ? '' : who);
 
 /** Subjects that are not names, at the beginning of a sentence. */

@@ -4,7 +4,7 @@ import type { InitialKeysTexts } from '../initialKeys';
 import { count, number } from './format';
 import { lossOf } from './said';
 
-/** "42 of its 60 keys" */
+/** Says how many of a server's keys were deleted: "42 of its 60 keys". */
 function shareOfKeys(deleted: number, loaded: number): string {
   if (deleted < loaded) return `${number(deleted)} of its ${number(loaded)} keys`;
   return loaded === 1 ? 'its only key' : `all ${number(loaded)} keys`;

@@ -7,7 +7,10 @@ import { at, count, list, number } from './format';
 
 const MOST_NAMED = 3;
 
-/** Without quotes, "Your key name" would read as the name of the key. */
+/**
+ * Returns "Your key" with the name in quotes. Without them, "Your key name" would read as the name of the
+ * key.
+ */
 const yours = (name: string): string => `Your key ${name.startsWith('"') ? name : `"${name}"`}`;
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);

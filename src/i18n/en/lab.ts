@@ -34,7 +34,10 @@ export const lab: LabTexts = {
   },
 };
 
-/** A server of the lab may begin with data, or as a replica. */
+/**
+ * The chapter about a new server. It has no line in the lab, where a server may begin with data, or as a
+ * replica.
+ */
 export const added = {
   title: ({ node }: { readonly node: string }) => `${node} is started`,
   line: ({ node }: { readonly node: string }) =>

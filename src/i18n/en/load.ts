@@ -19,7 +19,7 @@ const futilities: Readonly<Record<Futility, string>> = {
   oneKey: 'No new master can split a hot key: it stays in one slot.',
 };
 
-/** While a remedy takes effect, and if it is not enough. */
+/** The line that is shown while a remedy takes effect, and if it is not enough. */
 const efforts: Readonly<Record<Remedy, string>> = {
   faster: 'Even at the higher speed, requests are still waiting.',
   larger: 'The memory limit has been raised.',

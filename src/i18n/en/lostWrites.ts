@@ -18,7 +18,7 @@ const losses = {
   reset: 'The last server that had them was reset.',
 } as const;
 
-/** The same, for one write. */
+/** Why a single write was lost. */
 const singleLosses: Readonly<Record<LossReason, string>> = {
   ...losses,
   unreplicated: 'The master had acknowledged it, but no running replica had it yet.',
@@ -35,7 +35,7 @@ const singleLosses: Readonly<Record<LossReason, string>> = {
   reset: 'The last server that had it was reset.',
 };
 
-/** The same, for one reason among several. */
+/** Why some of the writes were lost, when there are several reasons. */
 const partialLosses: Readonly<Record<LossReason, string>> = {
   unreplicated: 'Some had not reached a running replica yet.',
   minority: 'Some were taken while their master was cut off from others.',
@@ -69,7 +69,7 @@ function whoDropped(node: string, master: string, writes: number): string {
   return `${node} had ${them}, and dropped ${them} when it copied ${master}. ${theyWere} not on ${master}’s disk when ${master} restarted.`;
 }
 
-/** `at` words an instant. */
+/** Returns the line of the chapter about lost writes. `at` formats an instant. */
 export const lossLine = (
   { reasons, writes, copier, restarted, masterUntil }: SummaryOf<'lost'>,
   at: (us: number) => string,

@@ -7,7 +7,9 @@ import { versionName } from '../../engine/versions';
 import { zoneName } from '../stage';
 
 const named = (who: string): string => (isZoneName(who) ? `zone ${zoneName(who)}` : who);
-/** The picture does not show the workload's name. */
+/**
+ * Names the other end of a link. The workload is "the client", because the picture does not show its name.
+ */
 const peer = (name: string): string => (isTrafficName(name) ? 'the client' : name);
 const size = (bytes: number): string =>
   bytes === 0 ? 'no limit' : bytes < 1 << 20 ? `${bytes >> 10} kB` : `${bytes >> 20} MB`;

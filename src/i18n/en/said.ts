@@ -16,21 +16,21 @@ import { zoneName } from '../stage';
 
 const small = 'none one two three four five six seven eight nine ten eleven twelve'.split(' ');
 
-/** Small numbers are words in a sentence: "two", "26". */
+/** Writes a number for a sentence, as a word if it is small: "two", "26". */
 export const few = (n: number): string => small[n] ?? number(n);
-/** "no votes", "one vote", "26 votes" */
+/** Writes a count with its noun: "no votes", "one vote", "26 votes". */
 export const some = (n: number, one: string, many: string): string =>
   `${n === 0 ? 'no' : few(n)} ${n === 1 ? one : many}`;
 export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
-/** A length that somebody has set: "5 s", not "5.0 s". */
+/** Formats a duration that is a setting: "5 s", not "5.0 s". */
 export const waiting = (us: number): string => length(us).replace('.0 ', ' ');
 
-/** Names while they can be read at a glance, else how many. */
+/** Lists up to three names, and otherwise says how many there are. */
 export const names = (nodes: readonly string[], noun = 'nodes'): string =>
   nodes.length > 3 ? `${nodes.length} ${noun}` : list(nodes);
 
-/** "n1 refuses", "n1 and n2 refuse" */
+/** Joins names with the verb that fits their number: "n1 refuses", "n1 and n2 refuse". */
 export const does = (nodes: readonly string[], one: string, many: string, noun?: string): string =>
   `${names(nodes, noun)} ${nodes.length === 1 ? one : many}`;
 
@@ -42,11 +42,11 @@ const ends: Readonly<Record<Away, readonly [one: string, many: string]>> = {
   cutOff: ['is cut off', 'are cut off'],
 };
 
-/** "n1 is dead" */
+/** Says why nodes do not answer: "n1 is dead". */
 export const isAway = (nodes: readonly string[], away: Away, noun?: string): string =>
   does(nodes, ...ends[away], noun);
 
-/** "Replica n4 is dead" */
+/** Says why replicas do not answer: "Replica n4 is dead". */
 export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
   `${nodes.length === 1 ? 'Replica ' : ''}${isAway(nodes, away, 'replicas')}`;
 
@@ -64,7 +64,10 @@ export function lossOf(loss: Loss): string {
   return open > 0 ? `${sure}, and ${number(open)} more may be.` : `${sure}.`;
 }
 
-/** "7.8 s without service. No acknowledged write was lost." `steady` is what to say if the service has never stopped. */
+/**
+ * Says what an incident has cost: "7.8 s without service. No acknowledged write was lost." `steady` is what
+ * to say if the service has never stopped.
+ */
 export function costOf(cost: Cost, steady: string): string {
   const { unserved, outages, ongoing, earlierOutage } = cost;
   if (ongoing) return `Service is not back yet. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();

@@ -4,7 +4,7 @@ import { labels } from './slotless/labels';
 
 const distributions = Object.entries(labels.distributions).map(([name, text]) => `\`${name}\` (${text})`);
 
-/** As Markdown. */
+/** The meaning of each setting, as Markdown. */
 export const settings: Readonly<Record<Setting, string>> = {
   version: 'the version of every server and sentinel that has none of its own',
   masters: 'number of masters',

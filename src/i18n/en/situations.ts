@@ -38,7 +38,7 @@ const USABLE = 'Every key can still be used.';
 
 const busyWith = (command: string | null): string => (command ? `busy with ${command}` : 'busy');
 
-/** "The cluster refuses all reads and writes." */
+/** Says which requests fail: "The cluster refuses all reads and writes." */
 function refusal(refused: Refused, gone: readonly string[] = [], when = ''): string {
   if (refused === 'none') return '';
   const what = {
@@ -53,7 +53,7 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
   return capital(sentences(when, what));
 }
 
-/** The same after a long sentence: a phone shows two lines. */
+/** The short forms of `refusal`, for use after a long sentence: a phone shows two lines. */
 const briefly: Readonly<Record<Refused, string>> = {
   all: 'All requests fail.',
   writes: 'All writes fail.',

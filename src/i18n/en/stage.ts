@@ -57,7 +57,7 @@ const lagNotes = {
   ownWrites: 'changed locally by clients',
 };
 
-/** What it lacks of what clients were told. */
+/** Says how far a replica is behind the writes that were acknowledged to clients. */
 export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
   lag === null && behind === null
     ? lagNote
@@ -68,7 +68,7 @@ export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
         ...(behind === null ? [] : [`${tenths(behind)} seconds`]),
       ].join(' and ')} behind`;
 
-/** For accessible names, in place of labels with a figure that moves. */
+/** The states as accessible names have them, in place of labels with a number that changes. */
 export const steadyStates: Partial<Record<StateKind, string>> = {
   behind: 'behind',
   copying: 'copies everything',
@@ -76,12 +76,12 @@ export const steadyStates: Partial<Record<StateKind, string>> = {
 
 export const lagNoteOf = ({ lagNote }: StatedLag): string => (lagNote ? lagNotes[lagNote] : '');
 
-/** The name has the slots already. */
+/** Returns a server's state for its accessible name. It leaves out the slots, which the name has already. */
 const spokenState = (node: ServerView, status: Status): string | undefined =>
   steadyStates[status.kind] ??
   states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
 
-/** A server in words that stay the same while only time passes. */
+/** Returns the accessible name of a server, which stays the same while only time passes. */
 function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first} to ${last}`));
   return [

@@ -33,7 +33,10 @@ const causes: Readonly<Record<OutageCause, (node: string) => string>> = {
 const causeOf = ({ cause, node, isEnding }: Blocker): string =>
   isEnding ? `${node} is exiting` : causes[cause](node ?? '');
 
-/** If only the way back is cut, a write without an answer is carried out all the same. */
+/**
+ * Says which requests fail, and why. It does not say that writes fail at a cut: if only the answers are cut
+ * off, they are still carried out.
+ */
 const failing = (blocker: Blocker | null, readsFail = false): string =>
   blocker?.cause === 'unreachable'
     ? causes.unreachable(blocker.node ?? '')

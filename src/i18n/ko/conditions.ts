@@ -17,7 +17,7 @@ export const conditions = {
   ],
 } as const;
 
-/** The same for a server whose process is about to end. */
+/** The title and the line for a server whose process is about to end. */
 export const endings = {
   saves: ['종료 중입니다', '먼저 데이터를 저장하며, 요청에는 더 이상 응답하지 않습니다.'],
   exits: ['종료 중입니다', '요청에 더 이상 응답하지 않습니다.'],

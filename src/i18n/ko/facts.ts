@@ -107,7 +107,9 @@ const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string
 
 const percent = (than: Than): string => bounds[than.comparison](`${than.number}%`);
 
-/** Without a name, it is about the server with the highest number. */
+/**
+ * The sentences about a server's gauges. Without a name, they are about the server with the highest value.
+ */
 const gauges: Readonly<Record<Gauge, (name: string | null, than: Than) => string>> = {
   load: (name, than) => `${name ?? '가장 바쁜 서버'}의 부하 ${percent(than)}`,
   'memory-share': (name, than) => `${name ?? '가장 많이 찬 서버'}의 메모리 사용률 ${percent(than)}`,

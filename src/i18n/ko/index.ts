@@ -39,7 +39,10 @@ import { tour } from './tour';
 import { embed } from './embed';
 import { inLostZone } from './said';
 
-/** The user is not named, nor are the network and the run itself (`-`). */
+/**
+ * Returns the subject with its particle. It is empty for the user, and for the network and the run itself
+ * (`-`).
+ */
 const subject = (who: string): string => (who === '' || who === '-' ? '' : josa(who, '이/가'));
 
 export const catalogue: Catalogue = {

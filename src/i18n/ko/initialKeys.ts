@@ -5,7 +5,7 @@ import { josa } from '../josa';
 import { number } from './format';
 import { lossOf } from './said';
 
-/** 키 60개 중 42개를 */
+/** Says how many of a server's keys were deleted: 키 60개 중 42개를. */
 const shareOfKeys = (deleted: number, loaded: number): string =>
   deleted < loaded
     ? `키 ${number(loaded)}개 중 ${number(deleted)}개를`

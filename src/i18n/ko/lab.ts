@@ -35,7 +35,10 @@ export const lab: LabTexts = {
   },
 };
 
-/** A server of the lab may begin with data, or as a replica. */
+/**
+ * The chapter about a new server. It does not call a server of the lab empty: that may begin with data, or as
+ * a replica.
+ */
 export const added = {
   title: ({ node }: { readonly node: string }) => `${josa(node, '이/가')} 시작됐습니다`,
   line: ({ node }: { readonly node: string }) =>

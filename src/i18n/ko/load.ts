@@ -20,7 +20,7 @@ const futilities: Readonly<Record<Futility, string>> = {
   oneKey: '핫 키는 슬롯 하나에 속하므로 마스터를 늘려도 나눌 수 없습니다.',
 };
 
-/** While a remedy takes effect, and if it is not enough. */
+/** The line that is shown while a remedy takes effect, and if it is not enough. */
 const efforts: Readonly<Record<Remedy, string>> = {
   faster: '처리 속도를 높였지만 아직 대기 중인 요청이 있습니다.',
   larger: '메모리 한도를 높였습니다.',

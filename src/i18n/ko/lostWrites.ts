@@ -19,7 +19,7 @@ const losses = {
   reset: '마지막 사본이 있던 서버가 RESET으로 초기화됐습니다.',
 } as const;
 
-/** The same, for one reason among several. */
+/** Why some of the writes were lost, when there are several reasons. */
 const partialLosses: Readonly<Record<LossReason, string>> = {
   unreplicated: '일부는 실행 중인 레플리카에 복제되지 않았습니다.',
   minority: '일부는 마스터가 다른 노드와 단절된 동안 받은 쓰기입니다.',
@@ -46,7 +46,7 @@ const whoCopied = (node: string, until: string | null): string =>
 const whoDropped = (node: string, master: string): string =>
   `${node}에는 있던 쓰기인데, ${josa(node, '이/가')} ${josa(master, '을/를')} 복제하면서 지워졌습니다. ${josa(master, '이/가')} 재시작할 때 디스크에 없던 쓰기입니다.`;
 
-/** `at` words an instant. */
+/** Returns the line of the chapter about lost writes. `at` formats an instant. */
 export const lossLine = (
   { reasons, copier, restarted, masterUntil }: SummaryOf<'lost'>,
   at: (us: number) => string,

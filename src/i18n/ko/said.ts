@@ -15,10 +15,10 @@ import type {
 import { length, list, number } from './format';
 import { zoneName } from '../stage';
 
-/** A length that somebody has set: 5초, not 5.0초. */
+/** Formats a duration that is a setting: 5초, not 5.0초. */
 export const waiting = (us: number): string => length(us).replace('.0초', '초');
 
-/** Names while they can be read at a glance, else how many. */
+/** Lists a few names, and otherwise says how many there are. */
 export const names = (nodes: readonly string[], noun = '노드'): string =>
   nodes.length > 3 ? `${noun} ${number(nodes.length)}대` : list(nodes);
 
@@ -30,7 +30,7 @@ export const ends: Readonly<Record<Away, string>> = {
   cutOff: '네트워크에서 차단됐습니다',
 };
 
-/** n1이 강제 종료됐습니다 */
+/** Says why nodes do not answer: n1이 강제 종료됐습니다. */
 export const isAway = (nodes: readonly string[], away: Away, noun = '노드'): string =>
   `${josa(names(nodes, noun), '이/가')} ${ends[away]}`;
 
@@ -53,7 +53,7 @@ export function lossOf(loss: Loss): string {
   return open > 0 ? `${sure}고, ${number(open)}개가 더 유실될 수 있습니다.` : `${sure}습니다.`;
 }
 
-/** 서비스 중단 7.8초. OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
+/** Says what an incident has cost: 서비스 중단 7.8초. OK 응답을 받은 쓰기는 하나도 유실되지 않았습니다. */
 export function costOf(cost: Cost, steady: string): string {
   const { unserved, outages, ongoing, earlierOutage } = cost;
   if (ongoing) return `서비스가 아직 복구되지 않았습니다. ${hasLoss(cost) ? lossOf(cost) : ''}`.trim();

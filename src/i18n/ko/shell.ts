@@ -76,7 +76,7 @@ const advice: ReadonlyMap<string, string> = new Map([
   ['Use i=$((i + 1)).', 'i=$((i + 1)) 구문을 쓰세요.'],
 ]);
 
-/** A Korean letter is two columns wide. */
+/** The Korean titles of the lines of `help`, padded to one width. A Korean letter is two columns wide. */
 const help: readonly (readonly [start: string, title: string])[] = [
   ['Files      mkdir  cd', '파일       '],
   ['Processes  ps  kill', '프로세스   '],
@@ -110,7 +110,7 @@ const reasons: readonly (readonly [english: RegExp, korean: string])[] = [
   [/^The lab includes at most (\d+) files$/, 'include로 읽을 수 있는 파일은 $1개까지입니다.'],
 ];
 
-/** What imitates bash or Redis stays as it is. */
+/** Translates a line that the shell has printed. Output that imitates bash or Redis stays as it is. */
 export function shellLine(printed: string): string {
   const line = reasons.reduce((text, reason) => text.replace(...reason), printed);
   const title = help.find(([start]) => line.startsWith(start))?.[1];

@@ -278,7 +278,9 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
   ],
 ];
 
-/** A longer line is a person's data, and is not searched. */
+/**
+ * The length of the longest line that is translated. A longer one is a person's data, and is not searched.
+ */
 const LONGEST = 1000;
 
 const patternOf = (english: string): RegExp =>
@@ -286,7 +288,7 @@ const patternOf = (english: string): RegExp =>
 
 const patterns = messages.map(([english, korean]) => [patternOf(english), korean] as const);
 
-/** Any other line stays as it is. */
+/** Translates a line with one of the lab's own messages. Any other line stays as it is. */
 export function shellMessage(line: string): string {
   const [, program, message] = (line.length <= LONGEST && /^(\S+): (.*)$/.exec(line)) || [];
   if (message === undefined) return line;

@@ -33,7 +33,7 @@ const USABLE = '모든 키를 읽고 쓸 수 있습니다.';
 
 const work = (command: string | null): string => (command ? `${command} 명령` : '긴 작업');
 
-/** 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */
+/** Says which requests fail: 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */
 function refusal(refused: Refused, gone: readonly string[] = [], when = ''): string {
   if (refused === 'none') return '';
   const what = {
@@ -48,7 +48,7 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
   return sentences(when, what);
 }
 
-/** The same after a long sentence: a phone shows two lines. */
+/** The short forms of `refusal`, for use after a long sentence: a phone shows two lines. */
 const briefly: Readonly<Record<Refused, string>> = {
   all: '모든 요청이 실패합니다.',
   writes: '모든 쓰기가 실패합니다.',

@@ -70,7 +70,7 @@ const lagNotes = {
   ownWrites: '직접 쓰기로 변경됨',
 };
 
-/** What it lacks of what clients were told. */
+/** Says how far a replica is behind the writes that were acknowledged to clients. */
 export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
   lag === null && behind === null
     ? lagNote
@@ -81,17 +81,17 @@ export const lagOf = ({ lag, behind, lagNote }: StatedLag): string =>
         ...(behind === null ? [] : [`${tenths(behind)}초`]),
       ].join(', ')} 뒤처짐`;
 
-/** For accessible names, in place of labels with a figure that moves. */
+/** The states as accessible names have them, in place of labels with a number that changes. */
 export const steadyStates: Partial<Record<StateKind, string>> = { behind: '뒤처짐', copying: '전체 복사 중' };
 
 export const lagNoteOf = ({ lagNote }: StatedLag): string => (lagNote ? lagNotes[lagNote] : '');
 
-/** The name has the slots already. */
+/** Returns a server's state for its accessible name. It leaves out the slots, which the name has already. */
 const spokenState = (node: ServerView, status: Status): string | undefined =>
   steadyStates[status.kind] ??
   states[status.kind](node, status).find((text) => !text.startsWith(slotsLine(node)));
 
-/** A server in words that stay the same while only time passes. */
+/** Returns the accessible name of a server, which stays the same while only time passes. */
 function serverName(node: ServerView, status: Status): string {
   const slots = node.slots.map(([first, last]) => (first === last ? `${first}` : `${first}부터 ${last}까지`));
   return [

@@ -4,7 +4,10 @@ import type { RefusalReason } from '../../engine/actions/refusals';
 import type { TroubleTexts } from '../catalogue';
 import { josa } from '../josa';
 
-/** The engine's table says what is allowed in a few English words, with numbers. */
+/**
+ * Translates the allowed values of a setting, which the engine's table gives in a few English words with
+ * numbers.
+ */
 export const allowedInKorean = (allowed: string): string =>
   allowed
     .replace(/ to (?=\d)/g, '~')

@@ -17,7 +17,10 @@ import {
 const saidBySentinels = ({ suspicions }: Doubts): string =>
   `${suspicions} ${suspicions === 1 ? 'says' : 'say'} down`;
 
-/** What is the same for both, and what a server or a sentinel has besides, before and after its address. */
+/**
+ * Returns the accessible name of a server or a sentinel. `before` and `after` are its own phrases around the
+ * address.
+ */
 const inWords = (node: NodeView, role: string, before: readonly string[], after: readonly string[]): string =>
   [
     node.name,
@@ -34,7 +37,10 @@ const inWords = (node: NodeView, role: string, before: readonly string[], after:
     .filter(Boolean)
     .join(', ');
 
-/** The master comes first. A short form counts those that it does not name, and its question mark shows that this is an opinion. */
+/**
+ * Returns the wordings for the nodes that a sentinel holds down, the master first. A short form counts those
+ * that it does not name, and its question mark shows that this is an opinion.
+ */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
   if (others.length === verdicts.length)

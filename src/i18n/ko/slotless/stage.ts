@@ -18,7 +18,10 @@ import {
 
 const saidBySentinels = ({ suspicions }: Doubts): string => `다운 판정 ${suspicions}대`;
 
-/** What is the same for both, and what a server or a sentinel has besides, before and after its address. */
+/**
+ * Returns the accessible name of a server or a sentinel. `before` and `after` are its own phrases around the
+ * address.
+ */
 const inWords = (
   node: NodeView,
   standing: string,
@@ -40,7 +43,10 @@ const inWords = (
     .filter(Boolean)
     .join(', ');
 
-/** The master comes first. A short form counts those that it does not name. */
+/**
+ * Returns the wordings for the nodes that a sentinel holds down, the master first. A short form counts those
+ * that it does not name.
+ */
 function saysOf({ verdicts, follows }: SentinelView): string[] {
   const others = verdicts.filter(({ about }) => about !== follows).map(({ about }) => about);
   const all = [...(others.length < verdicts.length ? [follows] : []), ...others].join(', ');
