@@ -26,7 +26,7 @@ export const namingFields = [
   'moves',
 ] as const satisfies readonly (keyof Query)[];
 
-/** Every page allows this directive, so no address says it. */
+/** The directive that every page allows, so that no URL needs to name it. */
 const ALLOWED = 'enable-debug-command';
 
 function plainConfig(given: unknown): Config | null {
@@ -40,7 +40,10 @@ function plainConfig(given: unknown): Config | null {
 export const isSameWorld = (a: RunStart, b: RunStart): boolean =>
   JSON.stringify([plainConfig(a.config), a.timeline]) === JSON.stringify([plainConfig(b.config), b.timeline]);
 
-/** Null when only a link can name them. */
+/**
+ * Returns the URL query that opens a world and the one that it is compared with, or null if only a link can
+ * name them.
+ */
 export function queryOf(world: RunStart, other: RunStart | null): Partial<Query> | null {
   const preset = presetNamed(world.preset ?? '');
   const { preload = 0 } = world.config;
@@ -64,7 +67,10 @@ export function queryOf(world: RunStart, other: RunStart | null): Partial<Query>
   };
 }
 
-/** Null when a configuration is not valid: then no run was opened. */
+/**
+ * Returns the start of a world as a run to share. Null if its configuration is not valid: then no run was
+ * opened.
+ */
 export function runOf({ config, seed, timeline, from }: RunStart, view: SharedView): SharedRun | null {
   const plain = plainConfig(config);
   return plain && { rules: RULES, config: plain, seed, timeline, at: from, hash: null, view };

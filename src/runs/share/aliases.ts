@@ -4,12 +4,17 @@ import { isPlainDirective } from '../../engine';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 
-/** Each function gives a value that it has not seen the next free alias, so that nothing private is passed through. */
+/**
+ * The table of aliases. Each function gives a value that it has not seen the next free alias, so that nothing
+ * private is passed through.
+ */
 export interface Aliases {
   name(name: string): string;
-  /** 127.0.0.1 stays: it tells nothing, and redis-cli means it unless it is given another. */
+  /**
+   * Returns the alias of an IP address. 127.0.0.1 stays: it reveals nothing, and is the default of redis-cli.
+   */
   ip(ip: string): string;
-  /** The usual ports stay. The others follow them in turn. */
+  /** Returns the alias of a port. The usual ports stay, and the others get the numbers after them. */
   port(port: number, isSentinel?: boolean): number;
   host(host: string): string;
   zone(zone: string): string;
@@ -18,7 +23,10 @@ export interface Aliases {
 const PORT = 6379;
 const SENTINEL_PORT = 26_379;
 
-/** Numbers values from 1, in the order in which they are first asked for. */
+/**
+ * Returns a function that gives each value an alias by its number, from 1, in the order in which they are
+ * first asked for.
+ */
 export function numbering(aliasOf: (number: number) => string): (value: string) => string {
   const aliases = new Map<string, string>();
   return (value) => {
@@ -58,6 +66,6 @@ export function aliasesOf(servers: readonly PlacedServer[]): Aliases {
   return aliases;
 }
 
-/** Without free text, ports and secrets. */
+/** Returns the settings without those that hold free text, ports or secrets. */
 export const plainSettings = (settings: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(settings).filter(([name, value]) => isPlainDirective(name, value)));

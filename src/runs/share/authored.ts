@@ -10,21 +10,30 @@ export interface Authored {
   readonly marks?: readonly Mark[];
   /** The instant (µs) at which the author's transcript ends. */
   readonly end?: number;
-  /** An author has made up the names of the servers. Without this they may be real, and are hidden by default. */
+  /**
+   * Whether an author has made up the names of the servers. Otherwise they may be real, and are hidden by
+   * default.
+   */
   readonly isAuthored?: true;
 }
 
-/** Only these fields, and only those that say something. */
+/** Picks the author's fields from a run, and leaves out the empty ones. */
 export const authoredIn = ({ marks, end, isAuthored }: Authored = {}): Authored => ({
   ...(marks && marks.length > 0 && { marks }),
   ...(end ? { end } : {}),
   ...(isAuthored && { isAuthored }),
 });
 
-/** Hashslot prints the servers of a pasted cluster with address and epoch. An author leaves those out. */
+/**
+ * Matches a server line that Hashslot has printed for a pasted cluster. That has an address and an epoch,
+ * which an author leaves out.
+ */
 const PRINTED_SERVER = /^\s*server\s+\S+\s+[^\s=]+\s(?:.*\s)?epoch=/;
 
-/** `instants` say when each line was carried out. */
+/**
+ * Returns the marks, the end and the authorship of a transcript. `instants` say when each line was carried
+ * out.
+ */
 export function authoredOf(script: Script, instants: readonly number[]): Authored {
   const isPrinted = script.lines.some(({ text }) => PRINTED_SERVER.test(text));
   const isAuthored = script.world.config.servers.length > 0 && !isPrinted;
@@ -35,7 +44,10 @@ export function authoredOf(script: Script, instants: readonly number[]): Authore
   });
 }
 
-/** What is still true of a run that leaves the author's at that instant. A mark there ends the last headline. */
+/**
+ * Returns the author's fields that still hold for a run that departs from the author's at `parting`. A mark
+ * there ends the last headline.
+ */
 export function authoredUpTo(authored: Authored | undefined, parting: number): Authored {
   if (parting === Infinity) return authoredIn(authored);
   const marks = authored?.marks?.filter(({ at }) => at < parting) ?? [];
@@ -45,7 +57,7 @@ export function authoredUpTo(authored: Authored | undefined, parting: number): A
   return authoredIn({ marks, isAuthored: authored?.isAuthored });
 }
 
-/** A transcript's line cannot hold these. */
+/** The characters that a line of a transcript cannot hold. */
 const BREAKS = /[\p{Cc}\u2028\u2029]/gu;
 
 const fitted = (headline: string): string | null => {
@@ -56,7 +68,10 @@ const fitted = (headline: string): string | null => {
   return line.trim() === '' ? null : line;
 };
 
-/** A transcript has no limits, so this leaves out what readAuthored would refuse. */
+/**
+ * Returns the author's fields for saving. A transcript has no limits, so this leaves out what readAuthored
+ * would refuse.
+ */
 export function printAuthored(authored: Authored): Authored {
   const { marks, end, isAuthored } = authored;
   return authoredIn({

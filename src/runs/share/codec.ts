@@ -14,7 +14,7 @@ const LONGEST_LENGTH = 6; // characters
 
 type Codec = 'd1' | 'j1' | 'l1' | 'f1';
 
-/** Null when the run is too large for a link. */
+/** Encodes a run as the hash of a URL. Returns null if the run is too large for a link. */
 export async function printLink(run: SharedRun): Promise<string | null> {
   if (!mayFit(run, limits.bytes)) return null;
   const plain = new TextEncoder().encode(JSON.stringify(printRun(run)));
@@ -32,7 +32,10 @@ function printPayload(codec: Codec, data: Uint8Array): string {
   return `${codec}:${payload.length.toString(36)}.${payload}`;
 }
 
-/** Null when the text is too large, or when the browser cannot pack it. */
+/**
+ * Compresses a text into the hash of a URL. Returns null if the text is too large, or if the browser cannot
+ * compress.
+ */
 export async function pack(codec: Codec, text: string): Promise<string | null> {
   const plain = new TextEncoder().encode(text);
   if (plain.length > limits.bytes || typeof CompressionStream !== 'function') return null;
@@ -47,7 +50,7 @@ export const readLessonLink = (text: string): Promise<{ readonly text: string } 
 
 export const isTranscriptLink = (text: string): boolean => /^f1(?::|%(?:25)*3a)/i.test(text);
 
-/** `text` is the hash without its #. */
+/** Decodes the run in the hash of a URL, or says why it cannot. `text` is the hash without its #. */
 export async function readLink(text: string): Promise<SharedRun | ShareRefusal> {
   const unpacked = await unpack(text, ['d1', 'j1']);
   if ('why' in unpacked) return unpacked;
@@ -77,7 +80,7 @@ export async function unpack(
   return data ? plainText(codec, data) : damage(text.slice(text.indexOf('.') + 1), need);
 }
 
-/** Null when the payload has another length or another checksum. */
+/** Returns the bytes of a payload, or null if it has another length or another checksum. */
 function dataOf(payload: string, need: number): Uint8Array | null {
   const bytes = payload.length === need ? fromBase64(payload) : null;
   if (!bytes || bytes.length < CHECK_BYTES) return null;
@@ -86,8 +89,9 @@ function dataOf(payload: string, need: number): Uint8Array | null {
 }
 
 /**
- * Mail, chats and Markdown escape characters, break lines, and add quotes, brackets and parameters. This undoes the escapes. No
- * other foreign character can stand in a payload, and what follows the payload is beyond its length.
+ * Undoes percent escapes in a link, and removes white space. Mail, chats and Markdown escape characters,
+ * break lines, and add quotes, brackets and parameters. A payload has no other foreign character, and what
+ * follows it is beyond its length.
  */
 function unescaped(input: string): string {
   let text = input;
@@ -116,7 +120,10 @@ async function plainText(codec: Codec, data: Uint8Array): Promise<{ readonly tex
   }
 }
 
-/** Returns the output, or null as soon as it is longer than `limit` bytes, so that the rest is not even unpacked. */
+/**
+ * Pipes bytes through a stream and returns the output. Returns null as soon as that is longer than `limit`
+ * bytes, so that the rest is not even unpacked.
+ */
 async function through(
   stream: CompressionStream | DecompressionStream,
   bytes: Uint8Array,
@@ -153,7 +160,7 @@ function toBase64(bytes: Uint8Array): string {
   return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** Null when it is not exactly what toBase64 writes. */
+/** Decodes base64url. Returns null unless the text is exactly what toBase64 writes. */
 function fromBase64(text: string): Uint8Array<ArrayBuffer> | null {
   if (!/^[\w-]*$/.test(text) || text.length % 4 === 1) return null;
   const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) =>

@@ -1,5 +1,5 @@
 // The worlds with which a world can be compared: another preset with the same seed, clients, network, disks and timeout, or the
-// same world with one more rule. Also the pairs to compare first. Boundary: figures only, as presets.ts.
+// same world with one more rule. Also the pairs to compare first. Boundary: values only, as presets.ts.
 import type { Config } from '../../engine/config';
 import { parseConfig, withVersion } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
@@ -10,7 +10,7 @@ import type { Comparable, PresetName } from './presets';
 
 export const guard = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' };
 
-/** The pairs that show most, by what each shows. */
+/** The suggested pairs of worlds to compare, named after what each pair shows. */
 export const pairs = {
   sentinelCluster: ['sentinel', 'three-masters'],
   clusterGuarded: ['partition', GUARDED],
@@ -30,7 +30,7 @@ export interface RunStart {
   readonly from: number;
 }
 
-/** What every deployment has: both worlds share it. */
+/** The settings that every deployment has. Both worlds share them. */
 const ground = [
   'version',
   'zones',
@@ -53,7 +53,10 @@ const isPatient = (deployment: Config['deployment']): deployment is keyof typeof
 
 type Scripted = Pick<RunStart, 'preset' | 'timeline'> & { readonly config: unknown };
 
-/** The versions with which its preset is this world. A preset's script may depend on the version, and so may its servers. */
+/**
+ * Returns the versions with which the world's preset gives this world. A preset's script may depend on the
+ * version, and so may its servers.
+ */
 export function versionsOfPreset({ preset: name, config, timeline }: Scripted): readonly Version[] {
   const preset = presetNamed(name ?? '');
   const own = (config as Partial<Config>).version ?? DEFAULT_VERSION;
@@ -74,7 +77,7 @@ export function upgradeOf(world: Scripted): Version | null {
   return version === ((world.config as Partial<Config>).version ?? DEFAULT_VERSION) ? null : version;
 }
 
-/** A server that the action starts as a version of its own gets this one. */
+/** Returns the action with this version, if it starts a server with a version of its own. */
 function startingAs(timed: TimedAction, version: Version): TimedAction {
   const { action } = timed;
   const isOther =
@@ -103,7 +106,9 @@ export function onVersion<World extends Scripted>(world: World, version: Version
   };
 }
 
-/** Null when there is no world of that name. */
+/**
+ * Returns the world with which `world` is compared for a choice, or null if there is no world of that name.
+ */
 export function otherWorld(choice: Comparable, world: RunStart): RunStart | null {
   const { config, seed } = world;
   if (choice === GUARDED)

@@ -3,7 +3,7 @@
 export type Cell = string | number;
 
 interface Dialect {
-  /** Tabs are for the clipboard, where nothing is quoted. */
+  /** The separator of cells. Tabs are for the clipboard, where nothing is quoted. */
   readonly separator?: ',' | '\t';
   readonly lineEnd?: '\r\n' | '\n';
 }
@@ -14,7 +14,7 @@ export const toCsv = (
 ): string =>
   rows.map((cells) => cells.map((cell) => printCell(cell, separator)).join(separator) + lineEnd).join('');
 
-/** A spreadsheet would run some texts as formulas. An apostrophe in front keeps them text. */
+/** Formats one cell. A text that a spreadsheet would run as a formula gets an apostrophe in front. */
 function printCell(cell: Cell, separator: string): string {
   if (typeof cell === 'number') return String(cell);
   const text = /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;
@@ -22,7 +22,7 @@ function printCell(cell: Cell, separator: string): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** Cells come without the blanks around them. A quote that does not end a cell is text. Lines end with \n. */
+/** Parses CSV into rows of trimmed cells. A quote that does not end a cell is text. Lines end with LF. */
 export function fromCsv(text: string, separator: string): string[][] {
   const cell = new RegExp(
     `(?: *"([^"]*(?:""[^"]*){0,99})" *|([^${separator}\\n]*))([${separator}\\n]|$)`,

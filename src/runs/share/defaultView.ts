@@ -9,14 +9,17 @@ import { scenarioNamed } from './scenarios';
 export interface ViewTopic {
   readonly config?: Partial<Pick<Config, 'deployment' | 'connections' | 'atStart'>> | undefined;
   readonly scenario?: string | null | undefined;
-  /** What an author has written. A person's own actions never change the view. */
+  /** The actions that an author has written. A person's own actions never change the view. */
   readonly timeline?: readonly TimedAction[] | undefined;
   readonly follow?: string | null | undefined;
   /** The rules number of the link or file from which the run was opened. */
   readonly storedRules?: number | undefined;
 }
 
-/** `best` suits the topic. A figure that names no view gets the one that it was `released` with. */
+/**
+ * Returns the view for a run that names none. `best` is the one that suits the topic. A figure keeps the one
+ * that it was `released` with.
+ */
 export function defaultView(
   {
     config: { deployment = 'cluster', connections = 0, atStart } = {},

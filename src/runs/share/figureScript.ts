@@ -7,16 +7,19 @@ import { withSetting } from '../transcript/world';
 import { MAX_START_US } from './query';
 import type { Query } from './query';
 
-/** Long enough to see the calm. */
+/** How long before its first action a figure starts, so that readers see the healthy state first. */
 const LEAD_US = 1_000_000;
 
-/** Shortly before the first action. */
+/** Returns the instant at which a figure starts: shortly before the first action. */
 export const leadIn = ([first]: readonly TimedAction[]): number => Math.max(0, (first?.at ?? 0) - LEAD_US);
 
-/** It replaces the one in the first line. */
+/** A setting that replaces the one of the same name in a transcript's first line. */
 export type Setting = readonly [name: string, value: string];
 
-/** The first line is changed before it is read, since a version decides which parameters there are. */
+/**
+ * Returns the transcript with these settings in its first line. That is done before parsing, since a version
+ * decides which parameters there are.
+ */
 export function withSettings(text: string, settings: readonly Setting[]): string {
   if (settings.length === 0) return text;
   const lines = linesOf(text);
@@ -28,7 +31,10 @@ export function withSettings(text: string, settings: readonly Setting[]): string
     .join('\n');
 }
 
-/** The whole run is computed before the first picture, so a typo such as `1000h` must not start. */
+/**
+ * Parses the transcript of a figure, and refuses one that lasts over an hour. The whole run is computed
+ * before the first picture, so a typo such as `1000h` must not start.
+ */
 export function parseFigureScript(
   text: string,
   { seed = null, version = null }: Partial<Query> = {},

@@ -13,7 +13,10 @@ const FORMAT = 'hashslot run';
 export const printFile = (run: SharedRun): string =>
   `${JSON.stringify({ format: FORMAT, ...printRun(run) }, null, 1)}\n`;
 
-/** A person may have edited the file, so only its content is checked. */
+/**
+ * Parses a saved run, or says why it cannot. A person may have edited the file, so only its content is
+ * checked.
+ */
 export function readFile(text: string): SharedRun | ShareRefusal {
   if (text.length > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   try {

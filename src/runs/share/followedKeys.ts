@@ -4,13 +4,18 @@ import { splitArguments } from '../rediscli';
 
 export const MOST_FOLLOWED = 8;
 
-/** As an argument of a command, or in quotes within a script or a typed line. */
+/**
+ * Whether an action uses a key: as an argument of a command, or in quotes within a script or a typed line.
+ */
 const hasKey = (action: Action, key: string): boolean =>
   ('argv' in action ? action.argv : 'line' in action ? [action.line] : []).some(
     (word) => word === key || word.includes(`"${key}"`) || word.includes(`'${key}'`),
   );
 
-/** All are bytes. A key may contain spaces, so the whole text is one key if the run uses such a key. */
+/**
+ * Splits `follow` into keys, all as bytes. A key may contain spaces, so the whole text is one key if the run
+ * uses such a key.
+ */
 export function followedKeys(follow: string | null, timeline: readonly TimedAction[]): readonly string[] {
   if (follow === null) return [];
   const words = follow.includes(' ') ? (splitArguments(follow) ?? []) : [];
@@ -18,7 +23,10 @@ export function followedKeys(follow: string | null, timeline: readonly TimedActi
   return isOne ? [follow] : [...new Set(words)].slice(0, MOST_FOLLOWED);
 }
 
-/** Of several keys, the one whose values are shown at the instant `now`. */
+/**
+ * Returns the key that was used last before `now`, or else the first. Its values are shown when several keys
+ * are followed.
+ */
 export function lastUsedKey(
   keys: readonly string[],
   timeline: readonly TimedAction[],

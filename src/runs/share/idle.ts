@@ -5,14 +5,14 @@ import { printTimed, processesIn } from '../transcript';
 import type { SharedRun } from './run';
 
 export interface Idle {
-  /** From 1. */
+  /** The action's position in the timeline, from 1. */
   readonly number: number;
   readonly text: string;
   /** The name that no process has. */
   readonly missing: string;
 }
 
-/** The first one, or null. */
+/** Returns the first action that names a server or sentinel which does not exist, or null. */
 export function idleAction({ config, timeline }: SharedRun): Idle | null {
   let counts = countsAtStart(config);
   for (const [index, timed] of timeline.entries()) {

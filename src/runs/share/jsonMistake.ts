@@ -5,7 +5,7 @@ const blank = /[\t\n\r ]*/y;
 const scalar =
   /"(?:[^"\\\n\r\t]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/uy;
 
-/** The index of the first character that cannot stand where it does. */
+/** Returns the index of the first character at which the text is no longer valid JSON. */
 export function jsonMistake(text: string): number {
   let at = 0;
   const skip = (pattern: RegExp): boolean => {
@@ -20,7 +20,7 @@ export function jsonMistake(text: string): number {
     at += 1;
     return true;
   };
-  /** What is open, innermost last: } or ]. */
+  /** The closing brackets that are still expected, the innermost last. */
   const open: string[] = [];
   for (;;) {
     skip(blank);
@@ -40,14 +40,14 @@ export function jsonMistake(text: string): number {
     if (open.at(-1) === '}' && !name()) return at;
   }
 
-  /** "name": */
+  /** Skips the name of a member with its colon, and returns whether there was one. */
   function name(): boolean {
     skip(blank);
     return text[at] === '"' && skip(scalar) && take(':');
   }
 }
 
-/** Both from 1, as in an editor. */
+/** Returns the line and the column of an index, both from 1, as in an editor. */
 export function placeOf(text: string, index: number): { readonly line: number; readonly column: number } {
   const before = text.slice(0, index).split(/\r\n|[\r\n]/);
   return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };

@@ -16,7 +16,7 @@ export interface KeptRun extends Authored, Pick<SharedRun, 'rules' | 'config' | 
   /** How many of the first branch's actions came with the world. */
   readonly given: number;
   readonly branches: readonly PrintedBranch[];
-  /** When a person last acted in it, in Unix milliseconds. Releases before 1.1 did not record that. */
+  /** When a person last acted in the run, in Unix milliseconds. Releases before 1.1 did not record that. */
   readonly actedAt?: number;
   /** The world that it was compared with. */
   readonly beside?: KeptRun;
@@ -36,7 +36,7 @@ export function printKept({ preset, current, given, branches, actedAt, beside, .
   });
 }
 
-/** null when the text is no saved run, or one that the present engine cannot run. */
+/** Parses a stored run. Returns null if the text is none, or one that the present engine cannot run. */
 export function readKept(text: string): KeptRun | null {
   try {
     const given = JSON.parse(text) as Readonly<Record<string, unknown>>;
@@ -79,7 +79,10 @@ export function readKept(text: string): KeptRun | null {
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** `lengths` are the numbers of actions of the branches before it, by id. */
+/**
+ * Parses a stored branch, or returns null if it is invalid. `lengths` are the numbers of actions of the
+ * earlier branches, by id.
+ */
 function readBranch(
   value: unknown,
   given: Readonly<Record<string, unknown>>,

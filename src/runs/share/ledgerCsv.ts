@@ -11,7 +11,7 @@ const US_PER_MS = 1000;
 
 type Row = LedgerRow & { readonly isReplaced?: true };
 
-/** The writes of real programs add two columns at the end. */
+/** Returns the ledger's rows as CSV. The writes of real programs add two columns at the end. */
 export const ledgerCsv = (rows: readonly Row[]): string =>
   rows.some(({ command }) => command !== undefined)
     ? toCsv([
@@ -24,7 +24,7 @@ export const ledgerCsv = (rows: readonly Row[]): string =>
       ])
     : toCsv([COLUMNS.split(','), ...rows.map(cellsOf)]);
 
-/** Binary data get the escapes of redis-cli, so that the file is UTF-8. */
+/** Returns a key as text. Binary data get the escapes of redis-cli, so that the file is UTF-8. */
 const asText = (word: string): string => (/^\P{Cc}*$/u.test(toText(word) ?? '\0') ? word : echoed(word));
 
 const cellsOf = (row: LedgerRow): readonly Cell[] => [

@@ -23,23 +23,32 @@ export const isAnonymous = ({ ip, servers }: Config): boolean =>
   isLoopback(ip) &&
   servers.every((each) => /^[ns]\d+$/.test(each.name) && isLoopback(each.ip) && !each.host && !each.zone);
 
-/** Only `hashslot serve` makes a run with real programs. */
+/** Whether real programs have connected in a run. Only `hashslot serve` makes such a run. */
 export const hasPrograms = ({ timeline }: SharedRun): boolean =>
   timeline.some(({ action }) => action.type === 'socket');
 
 const isOfScenario = ({ servers }: Config): boolean =>
   presets.some(({ config }) => config.servers?.map(printServer).join() === servers.map(printServer).join());
 
-/** `hashslot serve` lists its servers to give them free ports, and a scenario may list them, too. */
+/**
+ * Whether a run lists a person's own servers. `hashslot serve` and some scenarios also list servers, which do
+ * not count if they are anonymous.
+ */
 const isOwn = (run: SharedRun): boolean =>
   run.config.servers.length > 0 &&
   !(isAnonymous(run.config) && (hasPrograms(run) || isOfScenario(run.config)));
 
-/** A world that is compared with an author's is made of it. */
+/**
+ * Whether a run has private names to hide. An author's run has none, nor has a world that is compared with
+ * it, since that is made from it.
+ */
 export const hasNames = (run: SharedRun): boolean =>
   !run.isAuthored && (isOwn(run) || (run.beside !== undefined && hasNames(run.beside)));
 
-/** Any id in a command that is not among `ownIds` may be that of a real server. */
+/**
+ * Returns the run with aliases for its private names. Any id in a command that is not among `ownIds` may be
+ * that of a real server, and is replaced.
+ */
 export function nameless(run: SharedRun, ownIds: OwnIds = new Set()): SharedRun {
   const aliases = aliasesOf([...run.config.servers, ...(run.beside?.config.servers ?? [])]);
   const hide = (one: SharedRun): SharedRun => (isOwn(one) ? hideRun(one, aliases, ownIds) : one);
@@ -47,7 +56,7 @@ export function nameless(run: SharedRun, ownIds: OwnIds = new Set()): SharedRun 
 }
 
 interface Hiding extends TypedHiding {
-  /** A process, another connection to it (cache-0#2), or a zone. */
+  /** Returns the alias of a process, of another connection to it (cache-0#2), or of a zone. */
   process(name: string): string;
   ip(ip: string): string;
 }
@@ -116,7 +125,7 @@ function hideConfig(config: Config, aliases: Aliases): Config {
   };
 }
 
-/** The table of actions says what each value is. */
+/** Returns an action with aliases in its values. The table of actions says what each value is. */
 function hideAction(action: Action, hiding: Hiding): Action {
   const takes = rowOf(action)?.takes ?? {};
   const values = Object.entries(action).map(([name, value]) => {

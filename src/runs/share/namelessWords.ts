@@ -10,9 +10,12 @@ import type { Config } from '../../engine/config';
 export type OwnIds = Pick<ReadonlySet<string>, 'has'>;
 
 export interface TypedHiding {
-  /** `isOperator`: the words follow `redis-cli --cluster`, which takes a server's name for its address. */
+  /**
+   * Hides the names in the words of a command. With `isOperator`, they follow `redis-cli --cluster`, which
+   * takes a server's name for its address.
+   */
   words(words: readonly string[], isOperator?: boolean): readonly string[];
-  /** A line of a shell or of redis-cli. */
+  /** Hides the names in a line of a shell or of redis-cli. */
   line(line: string): string;
 }
 
@@ -23,7 +26,7 @@ interface Known {
   readonly ports: ReadonlyMap<string, string>;
   /** Names, hosts, zones and free-text settings that cannot be taken for an ordinary word or a number. */
   readonly telling: ReadonlyMap<string, string>;
-  /** The SHA of each script that has lost a name, and the one that it has now. */
+  /** Maps the SHA of each script in which a name was hidden to its new SHA. */
   readonly scripts: Map<string, string>;
   id(id: string): string;
   secret(text: string): string;
@@ -65,7 +68,7 @@ function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: OwnI
 const isAddress = (word: string, { ips }: Known): boolean =>
   ips.has(word) || IPV4.test(word) || word === 'localhost';
 
-/** An address with its port, or a run of the letters that names have. */
+/** Matches an address with its port, or a run of the characters that names have. */
 const piece = /(\[[\da-f:]+\]|[\da-f]*:[\da-f]*:[\da-f:]*[\da-f]|[\w.-]+)(?::(\d+)(?:@(\d+))?(?![\w.]))?/gi;
 
 function hideText(text: string, isData: boolean, known: Known): string {
@@ -129,7 +132,7 @@ const isAboutData = (argv: readonly string[]): boolean =>
   /^(?:eval(?:sha)?(?:_ro)?|script|keys|scan|publish|p?(?:un)?subscribe)$/i.test(argv[0] ?? '') ||
   (!/^cluster$/i.test(argv[0] ?? '') && firstKey(argv) !== null);
 
-/** What stands before the command in a line of a shell. */
+/** Matches what comes before the Redis command in a line of a shell. */
 const program =
   /^\s*(?:echo\s+|(?:redis|valkey)-cli\s+(?:(?:-[hpaunri]|--user|--pass)\s+\S+\s+|-(?!-cluster)\S+\s+)*)?/;
 

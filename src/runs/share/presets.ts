@@ -49,11 +49,11 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
     ? preset
     : { ...preset, config: { ...preset.config, preload, ...(preload > KEYS && { keys: preload }) } };
 
-/** An upgrade cannot lead to 7.0, and 7.0 has no atomic migration. */
+/** Whether a preset can run on a version. An upgrade cannot lead to 7.0, and 7.0 has no atomic migration. */
 export const runsOn = (preset: Preset | null, version: Version): boolean =>
   version !== DEFAULT_VERSION || !(preset?.isUpgrade ?? preset?.isAtomic);
 
-/** The version that it has, or leads to, if none is chosen. */
+/** Returns the version that a preset has, or upgrades to, if none is chosen. */
 export const ownVersion = ({ config, isUpgrade }: Preset): Version =>
   isUpgrade ? NEWEST_VERSION : (config.version ?? DEFAULT_VERSION);
 
@@ -74,7 +74,7 @@ export function versioned(preset: Preset, version: Version | null | undefined): 
 
 /** The same world, but its masters soon refuse writes that would reach no replica. */
 export const GUARDED = 'guarded';
-/** A version stands for the same world on that one. */
+/** The name of what a world can be compared with. A version means the same world on that version. */
 export type Comparable = PresetName | typeof GUARDED | Version;
 export const comparables: readonly Comparable[] = [...presetNames, GUARDED, ...versions];
 

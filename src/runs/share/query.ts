@@ -25,7 +25,7 @@ export const controlSets = ['full', 'play', 'none'] as const;
 /** The views of one instant. scene/views.ts has a row for each. */
 export const stageViewNames = ['ring', 'shards', 'flow'] as const;
 export type StageViewName = (typeof stageViewNames)[number];
-/** The ring stands in for any other view. */
+/** Returns the stage view of this name, or the ring for any other name. */
 export const stageViewIn = (view?: string | null): StageViewName =>
   stageViewNames.find((name) => name === view) ?? 'ring';
 export const views = [...stageViewNames, 'sequence', 'terminal', 'key'] as const;
@@ -33,22 +33,22 @@ export type View = (typeof views)[number];
 /** The name of a lesson, and the short form of its address: `?tour`. */
 export const TOUR = 'tour';
 export { OUTCOME };
-/** As `headline`: the figure has none. */
+/** The value of `headline` for a figure without one. */
 export const NO_HEADLINE = 'none';
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
-/** Of a figure, px. */
+/** The limits of a figure's width, in px. */
 export const MIN_WIDTH = 320;
 export const MAX_WIDTH = 1600;
 export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
 
 export interface Query {
   readonly scenario: PresetName | null;
-  /** If no scenario is named, the first one of this deployment opens. */
+  /** The deployment whose first scenario opens if no scenario is named. */
   readonly deployment: Deployment | null;
-  /** Of every server and sentinel. */
+  /** The version of every server and sentinel. */
   readonly version: Version | null;
-  /** The world that stands beside it. The embed has no room for a second one. */
+  /** The second world, for a comparison. The embed has no room for one. */
   readonly compare: Comparable | null;
   readonly seed: number | null;
   /** How many keys the scenario begins with. */
@@ -62,15 +62,15 @@ export interface Query {
   readonly t: number | null;
   /** Where a figure's sequence diagram begins (µs). */
   readonly from: number | null;
-  /** The page opens as a slide. */
+  /** Whether the page opens as a slide. */
   readonly present: boolean | null;
-  /** Play until that instant (µs), the first note of that type or the `OUTCOME`, and pause there. */
+  /** Where playback pauses: at an instant (µs), at the first note of a type, or at the `OUTCOME`. */
   readonly until: number | string | null;
-  /** A figure starts again after its end. */
+  /** Whether a figure starts again after its end. */
   readonly loop: boolean | null;
   /** What a figure shows of its run. */
   readonly view: View | null;
-  /** What of the time bar a figure shows. */
+  /** Which controls of the time bar a figure shows. */
   readonly controls: (typeof controlSets)[number] | null;
   /** The lines of a transcript that readers of a figure may use. */
   readonly actions: readonly string[] | null;
@@ -78,17 +78,17 @@ export interface Query {
   readonly selected: string | null;
   /** The key or keys to follow, as bytes. followedKeys.ts tells them apart. */
   readonly follow: string | null;
-  /** A figure has the field for a key. */
+  /** Whether a figure has the field for a key. */
   readonly field: boolean | null;
-  /** A figure has the Traffic slider. */
+  /** Whether a figure has the Traffic slider. */
   readonly traffic: boolean | null;
   /** The processes that a figure is about. */
   readonly only: readonly string[] | null;
-  /** The author's words, or `NO_HEADLINE`. */
+  /** The author's headline, or `NO_HEADLINE`. */
   readonly headline: string | null;
-  /** A figure has no box, no bar and no background. */
+  /** Whether a figure has no box, no bar and no background. */
   readonly bare: boolean | null;
-  /** The ring draws who knows whom. */
+  /** Whether the ring draws which nodes know each other. */
   readonly mesh: boolean | null;
   /** The greatest width of a figure, px. */
   readonly width: number | null;
@@ -103,13 +103,13 @@ export interface Query {
 export interface QueryProblem {
   readonly field: string;
   readonly value: string;
-  /** The allowed values, as they stand in the message. */
+  /** The allowed values, as the message lists them. */
   readonly allowed: string;
-  /** The value is a release that is not simulated, and this version stands in for it. */
+  /** The version that is used instead, if the value is a release that is not simulated. */
   readonly nearest?: Version;
-  /** The scenario does not run on that version, and has this one. */
+  /** The version that the scenario has, if it does not run on the one that is asked for. */
   readonly instead?: Version;
-  /** The address asks for this version, but its link or lesson has its own. */
+  /** The version that the URL asks for in vain, because its link or lesson has its own. */
   readonly ignored?: Version;
 }
 
@@ -118,7 +118,7 @@ const oneOf =
   (value: string): T | null =>
     words.find((word) => word === value.replaceAll(/[ _]/g, '-')) ?? null;
 
-/** Also with a region, as in ko-KR. */
+/** Parses a language code, also with a region, as in ko-KR. */
 const parseLanguage = (value: string) => oneOf(languageCodes)(value.replace(/[-_].*/, ''));
 
 const upTo =
@@ -128,7 +128,7 @@ const upTo =
     return number <= most ? number : null;
   };
 
-/** A number such as 2, 0.5 or 0.5x, or a fraction such as 1/50. */
+/** Parses a speed: a number such as 2, 0.5 or 0.5x, or a fraction such as 1/50. */
 function parseSpeed(value: string): number | null {
   const [, over = '', under = '1'] = /^(\d+(?:\.\d+)?)(?:[/⁄](\d+))?[x×]?$/.exec(value) ?? [];
   const speed = Number(over) / Number(under);
@@ -154,7 +154,10 @@ function parseStart(value: string): number | null {
   return us !== null && us <= MAX_START_US ? us : null;
 }
 
-/** An instant, or the type of a note as transcripts write it. A URL turns the + of `+odown` into a space. */
+/**
+ * Parses an instant, or the type of a note as transcripts write it. A URL turns the + of `+odown` into a
+ * space.
+ */
 const parseUntil = (value: string): number | string | null =>
   parseStart(value) ??
   (value === OUTCOME ? value : null) ??
@@ -174,7 +177,7 @@ const parseLines = (value: string): readonly string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '');
 
-/** Names with spaces or commas between them. */
+/** Parses names with spaces or commas between them. */
 export function parseNames(value: string): readonly string[] | null {
   const names = value.match(/[^\s,]+/g);
   return names && [...new Set(names)];
@@ -194,7 +197,10 @@ const parseMoves = (value: string): Query['moves'] =>
 const parseName = (value: string): string | null =>
   /^(?:[a-z]\d{1,4}|\w+[.-][\w.-]{1,39})$/.test(value) ? value : null;
 
-/** A key is its text, exactly. One that is no text, is empty or begins with a quote is written as in redis-cli. */
+/**
+ * Formats a key for a URL, usually as its exact text. One that is no text, is empty or begins with a quote is
+ * written as in redis-cli.
+ */
 export function printKey(key: string): string {
   const text = toText(key);
   return text !== null && /^[^"]/.test(text) ? text : `"${quoteArgument(` ${key}`).slice(2)}`;
@@ -206,12 +212,14 @@ export function parseKey(value: string | null): string | null {
   return words?.length === 1 ? (words[0] ?? null) : toBytes(value);
 }
 
-/** Mail, chats and Markdown leave marks at the end of a link. */
+/** Matches the punctuation that mail, chats and Markdown leave at the end of a link. */
 const MARKS = /[\s)\]}>.,;:!?"'*_。、」』”’…]+$/;
 const parseLoosely = <T>(value: string, parse: (value: string) => T | null): T | null =>
   parse(value) ?? parse(value.replace(MARKS, ''));
 
-/** A release in between gets the nearest rules, and is reported. */
+/**
+ * Parses `version`. A release that is not simulated gets the nearest version, and is reported in `problems`.
+ */
 function readVersion(
   value: string | null,
   scenario: PresetName | null,
@@ -231,20 +239,21 @@ function readVersion(
   return nearest;
 }
 
-/** A version is spelled as for `version`. */
+/** Parses `compare`. A version is spelled as for `version`. */
 function parseCompared(value: string, others: readonly Comparable[]): Comparable | null {
   const release = parseRelease(value);
   return oneOf(others)(release && isSimulated(release) ? nearestVersion(release) : value);
 }
 
 /**
- * `t`, `from` and `until` may name one of the `marks` of a transcript.
- * An invalid `from` or `width` is not reported: sites add `from=feed` to links, and `width="100%"` to elements.
+ * Parses the query string of a URL. `t`, `from` and `until` may name one of the `marks` of a transcript.
+ * An invalid `from` or `width` is not reported: sites add `from=feed` to links, and `width="100%"` to
+ * elements.
  */
 export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
   const input = new URLSearchParams(search);
   const problems: QueryProblem[] = [];
-  /** `asIs`: a value in which capitals count. */
+  /** Reads one field, and reports an invalid value. With `asIs`, capitals count. */
   const read = <T>(
     field: string,
     parse: (value: string) => T | null,

@@ -7,20 +7,20 @@ import type { Hint, LineHint, NotText } from '../transcript';
 export type { Hint, LineHint, NotText };
 
 export const limits = {
-  /** Of a link, unpacked. */
+  /** The largest size of a link, unpacked. */
   bytes: 256 * 1024,
-  /** Of a file, which is not packed. */
+  /** The largest size of a file, which is not packed. */
   fileBytes: 4 * 1024 * 1024,
-  /** Of a transcript that Hashslot has printed, as for a run with real programs. */
+  /** The largest size of a transcript that Hashslot has printed, as for a run with real programs. */
   transcriptBytes: 32 * 1024 * 1024,
   actions: 10_000,
   nodes: 1000,
   marks: 200,
-  /** Characters of a mark's headline. */
+  /** The most characters in a mark's headline. */
   headline: 300,
-  /** Chats and mail programs begin to break longer links, so the page offers a file. */
+  /** The length from which chats and mail programs begin to break links, so that the page offers a file. */
   comfortable: 8000,
-  /** A month: seven hours at the highest speed. */
+  /** The latest instant of a run. It is a month, which takes seven hours at the highest speed. */
   instantUs: 30 * 86_400 * 1_000_000,
 } as const;
 
@@ -35,7 +35,7 @@ export type ShareRefusal =
   | { readonly why: 'noUnpacking' }
   /** A file that is no run. */
   | { readonly why: 'notARun' }
-  /** An element or a frame that only names a scenario or a file. */
+  /** An element or an iframe that only names a scenario or a file. */
   | { readonly why: 'noTranscript' }
   | { readonly why: 'severalFigures'; readonly count: number }
   | { readonly why: 'notText'; readonly reason: NotText }
@@ -54,7 +54,7 @@ export type ShareRefusal =
   | { readonly why: 'tooLarge'; readonly limit: number }
   | { readonly why: 'tooManyActions'; readonly count: number; readonly limit: number }
   | { readonly why: 'tooManyNodes'; readonly count: number; readonly limit: number }
-  /** A field of the configuration, the seed or the instant. */
+  /** An invalid value in the configuration, the seed or the instant. */
   | {
       readonly why: 'wrongValue';
       readonly field: string;
@@ -72,7 +72,7 @@ export const isRefusal = (result: object): result is ShareRefusal => 'why' in re
 
 const LONGEST_SHOWN = 80;
 
-/** `text` is the line as it stands there. */
+/** Returns the refusal for a mistake in a transcript. `text` is the line as it was written. */
 export const wrongLine = (text: string, { line, column, message }: Mistake): ShareRefusal => ({
   why: 'wrongLine',
   line,

@@ -65,7 +65,10 @@ export function printRun(run: SharedRun): Fields {
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Unknown names are ignored. */
+/**
+ * Checks the parsed JSON of a link or a file, and returns the run or why it is refused. Unknown names are
+ * ignored.
+ */
 export function readRun(input: unknown): SharedRun | ShareRefusal {
   if (!isObject(input)) return { why: 'damaged' };
   const { rules, seed, at, hash } = input;
@@ -121,7 +124,7 @@ function readConfig(input: unknown): Config | ShareRefusal {
   return directive ? wrong(directive) : config;
 }
 
-/** Each is a line as in a transcript, or an object. */
+/** Reads the list of servers. Each is a line as in a transcript, or an object. */
 function readServers(input: unknown): readonly unknown[] | ShareRefusal {
   if (input === undefined) return [];
   if (!Array.isArray(input)) return { why: 'damaged' };
@@ -135,7 +138,10 @@ function readServers(input: unknown): readonly unknown[] | ShareRefusal {
   return servers;
 }
 
-/** NaN when they are not numbers; checking the configuration then finds the mistake. */
+/**
+ * Counts the nodes of an unchecked configuration. Returns NaN if the fields are not numbers; checking the
+ * configuration then finds the mistake.
+ */
 const nodesOf = ({ masters, replicas, spares, servers }: Fields): number =>
   (servers as readonly unknown[]).length || numberOf(masters) * (1 + numberOf(replicas)) + numberOf(spares);
 
@@ -172,7 +178,7 @@ const wrong = ({ field, value, allowed }: ConfigError): ShareRefusal => ({
 
 const LONGEST_SHOWN = 80;
 
-/** Enough of a text to recognise it in a message. */
+/** Shortens a text to enough to recognise it in a message. */
 const brief = (text: string): string =>
   text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
 

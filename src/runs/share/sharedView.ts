@@ -12,9 +12,9 @@ export interface SharedView {
   readonly as?: string;
   /** The open panels, by name. */
   readonly panels: readonly string[];
-  /** Instants (µs) of the actions that only bring about a pasted state. Nobody did them. */
+  /** The instants (µs) of the actions that only bring about a pasted state. They are not a person's. */
   readonly setUp?: readonly number[];
-  /** In a file: the followed key, written as in the query of a link. */
+  /** The followed key, written as in the query of a link. Only a file has it. */
   readonly follow?: string;
 }
 
@@ -42,7 +42,7 @@ export function readView(input: unknown): SharedView {
 
 const isInstant = (at: unknown): at is number => Number.isSafeInteger(at);
 
-/** The part of a view that names the set-up of a run, each instant once. */
+/** Returns the field of a view that lists the set-up instants of a run, each once. */
 export const setUpIn = (setUp?: readonly number[]): Pick<SharedView, 'setUp'> =>
   setUp ? { setUp: [...new Set(setUp)] } : {};
 

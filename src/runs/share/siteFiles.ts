@@ -1,12 +1,15 @@
 // Names in the built site that the build, the page, the service worker and the command line agree on.
 
-/** A host turns offline use off by deleting this file. */
+/** The file name of the service worker. A host turns offline use off by deleting this file. */
 export const SERVICE_WORKER = 'hashslot-sw.js';
 
-/** Our local servers send this header in place of the service worker. */
+/** The header that our local servers send in place of the service worker. */
 export const NO_SERVICE_WORKER = 'hashslot-no-service-worker';
 
-/** Each file in assets/ has this before its extension. So the service worker can tell our files, of any version, from a host's. */
+/**
+ * The word that each file in assets/ has before its extension, so that the service worker can tell our files,
+ * of any version, from a host's.
+ */
 export const ASSET_MARK = 'hashslot';
 
 /** The `<meta>` elements of index.html that have the version of the build, and the address of the single file. */

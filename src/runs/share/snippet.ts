@@ -1,4 +1,4 @@
-// The HTML that puts the scene into another page: as a frame, or as the element that speaks with its page; else Markdown.
+// The HTML that puts the scene into another page: as an iframe, or as the element that speaks with its page; else Markdown.
 // Boundary: makes text; the panel copies it. HTML, Markdown and MDX all take its attributes, so there is no style among them.
 import { escapeHtml } from './escapeHtml';
 import { printQuery } from './query';
@@ -10,9 +10,9 @@ export interface SnippetOptions {
   readonly query: Partial<Omit<Query, 'problems'>> | URLSearchParams;
   /** A run as codec.ts writes it, in place of a scenario. */
   readonly link?: string | null;
-  /** The lines of a transcript, in place of both. Only the element takes them. */
+  /** The lines of a transcript, in place of `link` and a scenario. Only the element takes them. */
   readonly transcript?: readonly string[];
-  /** For screen readers. */
+  /** The title, for screen readers. */
   readonly title: string;
   readonly picture?: Picture;
 }
@@ -21,7 +21,7 @@ export interface SnippetOptions {
 interface Picture {
   readonly file: string;
   readonly alt: string;
-  /** px. A bare figure is as high as its picture. */
+  /** The height in px. A bare figure is as high as its picture. */
   readonly height?: number;
 }
 
@@ -69,7 +69,7 @@ export function playerCode(options: SnippetOptions): string {
   ].join('\n');
 }
 
-/** The whole page, with the run. */
+/** Returns the URL that opens the run in the whole page. */
 export function pageAddress({
   page,
   query,
@@ -83,7 +83,7 @@ export function pageAddress({
 
 const inMarkdown = (address: string): string => address.replaceAll('(', '%28').replaceAll(')', '%29');
 
-/** A picture that links to the run, for places where no frame runs. */
+/** Returns Markdown for a picture that links to the run, for hosts that allow no iframe. */
 export function markdownCode({ file, alt }: Picture, address: string | null): string {
   const image = `![${alt.replaceAll(/[\\[\]<>*_`&{}]/g, '\\$&')}](${inMarkdown(pathOf(file))})`;
   return address === null ? image : `[${image}](${inMarkdown(address)})`;

@@ -44,7 +44,7 @@ export function totalsOf(
 
 const SECOND_US = 1_000_000;
 
-/** The element counts in seconds. */
+/** Returns the totals with their times in seconds, as the element reports them. */
 export const inSeconds = (totals: ClientTotals): ClientTotals => ({
   ...totals,
   longestPause: totals.longestPause / SECOND_US,
@@ -54,7 +54,7 @@ export const inSeconds = (totals: ClientTotals): ClientTotals => ({
 
 const count = (number: number): string => number.toLocaleString('en');
 
-/** Each total as it stands in a sentence. The author writes the unit. */
+/** Formats each total for a sentence. The author writes the unit. */
 export function printTotals(totals: ClientTotals): Readonly<Record<keyof ClientTotals, string>> {
   const { longestPause, currentPause, responseTime } = inSeconds(totals);
   return {

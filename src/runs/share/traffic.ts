@@ -2,14 +2,14 @@
 import type { Config } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
 
-/** A server is slowed from this command time on, µs. */
+/** The command time in µs from which a server counts as slowed. */
 export const SLOW_US = 1000;
 
 /** The rates that these actions set. */
 export const ratesIn = (actions: readonly TimedAction[]): number[] =>
   actions.flatMap(({ action }) => (action.type === 'workload' ? (action.rate ?? []) : []));
 
-/** It has a workload, and a pool or slowed servers. */
+/** Whether a world is about load: it has a workload, and a pool or slowed servers. */
 export function isAboutLoad(config: Partial<Config>, timeline: readonly TimedAction[]): boolean {
   const { rate = 0, connections = 0, 'command-time': commandTime = 0 } = config;
   return (connections > 0 || commandTime >= SLOW_US) && (rate > 0 || ratesIn(timeline).length > 0);

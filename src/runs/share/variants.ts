@@ -15,7 +15,10 @@ const parameters = ({ parameters: own }: Config, more: Config['parameters']): Pa
   parameters: { ...own, ...more },
 });
 
-/** In the order in which they are offered. */
+/**
+ * The changes of the configuration, in the order in which they are offered. Null means that one does not
+ * apply.
+ */
 const changes = {
   guarded: (config) => (config.replicas > 0 ? parameters(config, guard) : null),
   patient: patient(15_000),
