@@ -1,4 +1,5 @@
-// The steps that are still to come, and what will not come, with the reason. Where timing decides, nothing is promised. Pure.
+// Predicts the steps that are still to come in the story, or why a failover will not happen. Where timing
+// decides, nothing is predicted. Pure.
 import type { Ahead } from '../../i18n/chapters';
 import { guideOf, isWatched } from '../state/guide';
 import { hasPool, isAllWritable } from '../state/run';
@@ -14,7 +15,7 @@ import { byHand, bySentinels } from './slotlessAhead';
 export type { Coming, Now } from './coming';
 import { ALL_SERVERS } from '../../engine/names';
 
-/** Steps that the servers or sentinels take by themselves, within their timeouts. */
+/** The steps that servers or sentinels take by themselves, within their timeouts. */
 const awaited: ReadonlySet<Ahead> = new Set<Ahead>([
   'suspect',
   'agree',
@@ -28,11 +29,14 @@ const awaited: ReadonlySet<Ahead> = new Set<Ahead>([
   'clientsTold',
 ]);
 
-/** Nothing is worth waiting for, so the page may offer the next actions. */
+/** Whether no automatic step is due soon, so that the page may offer the next actions. */
 export const isAtRest = ({ ahead: [next], isDelayed }: Coming): boolean =>
   next === undefined || isDelayed || !awaited.has(next);
 
-/** What would follow if the reader killed any one master of an untouched world. */
+/**
+ * Returns the steps that would follow if the user killed any one master of an untouched world. `false` marks
+ * a step that would not.
+ */
 function afterKill(now: Now): readonly (Ahead | false)[] {
   const { deployment, quorum, sentinels, parameters, servers: listed } = now.run.config;
   const servers = serversOf(now.nodes);
@@ -62,7 +66,10 @@ function afterKill(now: Now): readonly (Ahead | false)[] {
   ];
 }
 
-/** What a world shows when it opens. One whose own script cuts the network or moves a slot asks for nothing. */
+/**
+ * Returns the steps to show when a world opens: a kill, and what follows it. There are none if the scenario
+ * is about something else, such as a scripted cut or slot move.
+ */
 function firstSteps(now: Now): Coming {
   const [first] = guideOf(now.run.preset)?.steps ?? [];
   const servers = serversOf(now.nodes);
@@ -75,27 +82,31 @@ function firstSteps(now: Now): Coming {
     : stepsFor(victim.name, 'killMaster', ...afterKill(now));
 }
 
-/** Until an action, a world shows only what clients meet with. */
+/** The types of chapter that can appear before any fault, such as a client's redirects. */
 const quiet: ReadonlySet<Chapter['summary']['type']> = new Set([
   'redirected',
   'stale',
   'did',
   'traffic',
 ] as const);
+/** Whether the story has a chapter beyond routine client traffic and minor actions. */
 export const hasBegun = (chapters: readonly Chapter[]): boolean =>
   chapters.some(({ summary }) => !quiet.has(summary.type));
 
-/** The world is at work as it began, so the story may open with its description. */
+/** Whether the world is still untouched and serving, so that the story may open with its description. */
 export const isOpening = (chapters: readonly Chapter[], { ring }: Pick<Now, 'ring'>): boolean =>
   !hasBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
 
-/** A typed line makes no chapter, but these can change what a kill leads to. */
+/**
+ * Matches typed commands that can change what a kill leads to. Typed lines make no chapter, so their text is
+ * searched.
+ */
 const reconfigures = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
 
 const administers = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
 const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged', 'restarted'] as const);
 
-/** A command that was sent within this time before a kill may reach the process after its restart, µs. */
+/** How long before a kill a command can be sent and still reach the process after its restart. */
 const IN_FLIGHT = 1_000_000;
 
 function settles(note: Note, { process, type, at }: Note): boolean {
@@ -104,7 +115,10 @@ function settles(note: Note, { process, type, at }: Note): boolean {
   return type === 'exited' ? note.type !== 'gaveUp' : note.type === 'gaveUp' || note.at - at > IN_FLIGHT;
 }
 
-/** A command that can change the outlook is on its way to a running process, or a process is in the middle of its exit. */
+/**
+ * Whether a command that can change the outlook is on its way to a running process, or a process is in the
+ * middle of exiting.
+ */
 function isCommandPending({ notes, nodes }: Now): boolean {
   const pending = new Map<number, Note>();
   for (const note of notes) {
@@ -119,6 +133,7 @@ function isCommandPending({ notes, nodes }: Now): boolean {
   );
 }
 
+/** Predicts the next steps of the story from the chapters so far and the run's current state. */
 export function comingOf(chapters: readonly Chapter[], whole: Now): Coming {
   const now = sinceConversion(whole);
   const { deployment, lab, formed } = now.run.config;
@@ -131,7 +146,7 @@ export function comingOf(chapters: readonly Chapter[], whole: Now): Coming {
     ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
   );
   if (isUnsettled || isCommandPending(now)) return nothing;
-  // A remedy is told as a whole.
+  // A remedy's chapter covers all its steps, so they are not listed.
   const joining =
     chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : afterJoin(now);
   if (deployment === 'cluster') return joining ?? inCluster(chapters, now);

@@ -1,36 +1,43 @@
-// A chapter of the story: notes that belong together, told in one sentence. It says what was true at the time of its notes.
+// The types of a chapter, and helpers on its notes. A chapter is a group of notes that one sentence
+// describes. It says what was true at the time of its notes.
 import type { ChapterSummary, SummaryOf, SummaryType } from '../../i18n/chapters';
 import type { LoadSummary } from '../../i18n/load';
 import type { Note, NoteType } from '../state/run';
 import { inOrder } from '../../engine/names';
 
 export interface Chapter {
-  /** Stays the same while the chapter grows. */
+  /** An identifier that stays the same while the chapter grows. */
   readonly key: string;
   readonly at: number;
-  /** Empty for a server's condition and for lost initial keys, which make no notes. */
+  /** The chapter's notes. Empty for a server's condition and for lost initial keys, which make no notes. */
   readonly notes: readonly Note[];
   readonly summary: ChapterSummary;
 }
 
-/** The kinds of chapter that are made of notes. */
+/** The types of chapter that are built from notes. */
 export type NotedType = Exclude<SummaryType, 'condition' | 'keysLost' | 'growth' | LoadSummary['type']>;
 
-/** A chapter while its notes are gathered. */
+/** A chapter whose notes are still being gathered, before it is summarized. */
 export interface Gathered {
   readonly type: NotedType;
-  /** Usually a process. A note about another one begins a new chapter. */
+  /** What the chapter is about, usually a process. A note about something else begins a new chapter. */
   about: string;
   readonly notes: [Note, ...Note[]];
-  /** More notes may join it. */
+  /** Whether more notes may join the chapter. */
   isOpen: boolean;
-  /** The chapter tells of a move by redis-cli, which was killed during it. */
+  /** Set if the chapter describes a slot move during which redis-cli was killed. */
   isStopped?: true;
-  /** The chapter that tells the same of other processes, and was too long ago for these notes. */
+  /**
+   * An earlier chapter about the same event on other processes, which was too long ago for these notes to
+   * join.
+   */
   readonly continues?: Gathered;
 }
 
-/** `scripted` has the instants (µs) of the actions that come with the preset. Null: there is nothing to tell. */
+/**
+ * Computes the summary of a chapter, or null if there is nothing to say. `scripted` has the instants (µs) of
+ * the preset's own actions.
+ */
 export type Summarize<K extends NotedType> = (
   chapter: Gathered,
   scripted: ReadonlySet<number>,
@@ -43,7 +50,7 @@ export const all = <K extends NoteType>(
 ): (Note & { readonly type: K })[] =>
   notes.filter((note): note is Note & { readonly type: K } => types.some((type) => type === note.type));
 export const has = ({ notes }: Gathered, type: NoteType): boolean => notes.some((note) => note.type === type);
-/** Each name once, n2 before n10. */
+/** Returns the names without duplicates, in natural order: n2 before n10. */
 export const distinct = (names: readonly string[]): string[] => [...new Set(names)].toSorted(inOrder);
 export const processesOf = (notes: readonly Note[]): string[] =>
   distinct(notes.map(({ process }) => process));

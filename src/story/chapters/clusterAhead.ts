@@ -1,11 +1,12 @@
-// What is still to come in a cluster, and what is not. Pure. Source: the engine's outlook on each master that the others miss.
+// Predicts the next steps of a cluster's failover, or why there will be none. Pure.
+// Source: the engine's outlook on each master that does not answer.
 import type { Never } from '../../i18n/chapters';
 import type { Outlook } from '../state/run';
 import type { Chapter } from './chapter';
 import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
 
-/** The states that lead to a new master, the furthest first. */
+/** The states that lead to a new master, the most advanced first. */
 const hopeful: readonly Outlook['state'][] = [
   'waitingVotes',
   'waitingElection',
@@ -25,13 +26,19 @@ const nevers: Partial<Record<Outlook['state'], Never['why']>> = {
   forbidden: 'forbidden',
 };
 
-/** An obstacle that ends when it is `due` rules nothing out. */
+/**
+ * Returns the obstacle that rules out this failover, as a list of one or none. An obstacle with a `due` time
+ * will end, so it does not count.
+ */
 function neverOf({ state, master: node, have, need, due }: Outlook): Never[] {
   const why = nevers[state];
   return why && due === null ? [{ why, node, have, need }] : [];
 }
 
-/** A lack of votes is told of a master whose replica runs, if there is one. */
+/**
+ * Returns the first obstacle that rules out a failover. For a lack of votes, a master whose replica runs is
+ * preferred.
+ */
 function firstNever(outlook: readonly Outlook[]): Never | null {
   const hasCandidate = outlook.some(({ state, replica }) => state === 'noQuorum' && replica !== null);
   const telling = outlook.filter(
@@ -40,10 +47,13 @@ function firstNever(outlook: readonly Outlook[]): Never | null {
   return telling.flatMap(neverOf)[0] ?? null;
 }
 
-/** With fewer keys for each master, the workload may have none in a shard. */
+/** The fewest keys per master at which the workload is assumed to have keys in every shard. */
 const KEYS_PER_MASTER = 10;
 
-/** A workload asks for keys of every shard, and reaches all nodes but perhaps the old master. */
+/**
+ * Whether the workload is sure to find a new master: it uses keys of every shard, and reaches all nodes
+ * except perhaps `oldMaster`.
+ */
 export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
   const { rate, keys } = now.notes
     .filter((note) => note.type === 'workloadChanged')
@@ -51,7 +61,7 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
       (before, note) => ({ rate: note.rate ?? before.rate, keys: note.keys ?? before.keys }),
       now.run.config,
     );
-  // After such an error a client looks for no other node.
+  // After such an error, a client does not try other nodes.
   const isTurnedAway = now.notes.some(
     (note) => note.type === 'clientError' && /^(?:ERR|NOAUTH)/.test(note.error),
   );
@@ -63,7 +73,10 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
   );
 }
 
-/** A replica that reaches only some masters cannot win, but can take their votes from another replica again and again. */
+/**
+ * Whether a cut may split the votes between the master's replicas. A replica that reaches only some masters
+ * cannot win, but can take their votes from another replica again and again.
+ */
 function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
   const running = serversOf(nodes).filter(({ name, process }) => process === 'up' && name !== master);
   const replicas = new Set(running.flatMap((node) => (node.master === master ? node.name : [])));
@@ -73,11 +86,14 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
   return replicas.size > 1 && cuts.some(({ from, to }) => parts(from, to) || parts(to, from));
 }
 
-/** redis-cli is at work. The end of a move raises the target's epoch, perhaps above that of its successor. */
+/**
+ * Whether redis-cli is running. The end of a slot move raises the target's epoch, perhaps above that of its
+ * successor.
+ */
 const mayRaiseEpochs = ({ notes }: Now): boolean =>
   notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
 
-/** redis-cli is removing or emptying a node, which may be the replica or a voter. */
+/** Whether redis-cli is removing or emptying a node, which may be the replica or a voter. */
 function isRemovingNode({ nodes, notes }: Now): boolean {
   if (!nodes.some(({ relations }) => relations.operated)) return false;
   const lineOf = (note: Now['notes'][number]): string =>
@@ -98,7 +114,7 @@ function stepsOf(
     ({ slots, process, knows }) => slots.length === 0 || process !== 'up' || knows >= (view?.knows ?? 0),
   );
   const agrees = willFail && !mayStall;
-  // An election can be under way although too few masters still miss the old master.
+  // An election can be under way although too few masters still suspect the old master.
   const succeeds =
     agrees && knowAlike && hopeful.includes(state) && !mayRunOut && !maySplitVotes(master, now);
   const isElectionTold =
@@ -119,7 +135,7 @@ function stepsOf(
   return { ...steps, isDelayed: state === 'retry' };
 }
 
-/** A replica has just taken over, and no client has heard of it. */
+/** Predicts that clients will follow a replica that has just taken over. */
 function afterPromotion(chapters: readonly Chapter[], now: Now): Coming {
   const last = chapters.at(-1)?.summary;
   return last?.type === 'promoted' && willClientsFollow(now, null)
@@ -136,7 +152,7 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   );
   if (isDisputed || isRemovingNode(now)) return nothing;
   if (!first) return afterPromotion(chapters, now);
-  // A replica that is finishing a full copy is about to have young data.
+  // A replica that is finishing a full resync is about to have fresh data.
   const copying = serversOf(now.nodes).filter(
     (node) => node.copying !== null || node.condition === 'loading',
   );

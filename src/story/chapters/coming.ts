@@ -1,14 +1,18 @@
-// What the steps to come are made of, in every deployment. Pure.
+// The types and helpers that the forecasts of all deployments share. Pure.
 import { isTrafficName } from '../../engine/names';
 import type { Ahead, Never } from '../../i18n/chapters';
 import type { NodeView, RunInfo, RunView, ServerView } from '../state/run';
 
+/**
+ * The steps that are still to come in the story (`ahead`), and the obstacle that rules out a failover
+ * (`never`).
+ */
 export interface Coming {
   readonly ahead: readonly Ahead[];
-  /** The server that the steps are about: the one to replace, and after that its successor. */
+  /** The server that the steps are about: the one to replace, and later its successor. */
   readonly about: string | null;
   readonly never: Never | null;
-  /** The next step has to wait for a new attempt, which can take minutes. */
+  /** Whether the next step has to wait for a new attempt, which can take minutes. */
   readonly isDelayed: boolean;
 }
 
@@ -18,6 +22,7 @@ export interface Now extends Pick<RunView, 'nodes' | 'outlook' | 'ring' | 'cuts'
 
 export const nothing: Coming = { ahead: [], about: null, never: null, isDelayed: false };
 
+/** Builds a forecast about a server from its steps, leaving out those that are `false`. */
 export const stepsFor = (about: string, ...steps: readonly (Ahead | false)[]): Coming => ({
   ...nothing,
   about,
@@ -27,6 +32,9 @@ export const stepsFor = (about: string, ...steps: readonly (Ahead | false)[]): C
 export const serversOf = (nodes: readonly NodeView[]): ServerView[] =>
   nodes.filter((node) => node.role !== 'sentinel');
 
-/** The processes that a cut keeps from such a client, in either direction. */
+/**
+ * Returns the processes that a cut separates from a client, in either direction. `isClient` says which
+ * clients count.
+ */
 export const cutFromClients = ({ cuts }: Now, isClient = isTrafficName): string[] =>
   cuts.flatMap(({ from, to }) => [...(from.some(isClient) ? to : []), ...(to.some(isClient) ? from : [])]);

@@ -1,5 +1,6 @@
-// What else became of a person's command: another client sent it, which node answered, or its answer came late. Pure.
-// A chapter stands at the time of its command, so without this a late answer seems to precede what came before it.
+// Adds details to the chapter of a user's command: that another client sent it, which node answered, or that
+// the answer came late. Pure.
+// A chapter has the time of its command, so without this a late answer would seem to precede earlier events.
 import { isClientName } from '../../engine/names';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../i18n/course';
@@ -8,7 +9,10 @@ import { namedKey } from '../key/namedKey';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
-/** A client's pause before a retry, and the step of the story's clock, µs. */
+/**
+ * The delay from which an answer counts as late. It is a client's pause before a retry, and the resolution of
+ * the story's clock.
+ */
 const LATE = 100_000;
 
 interface Pending {
@@ -20,7 +24,10 @@ interface Pending {
 const isSameKey = (a: NoteOf<'command'>, b: NoteOf<'command'>): boolean =>
   a.context?.isKeyless !== true && b.context?.isKeyless !== true && namedKey(a.argv) === namedKey(b.argv);
 
-/** An error may be the first refusal itself, so only a result shows that there was a retry. */
+/**
+ * Describes an answer that was late or was overtaken by a later command, or returns null. An error may be the
+ * first refusal itself, so only a successful reply shows that there was a retry.
+ */
 function lateAnswer(
   { command, retriedAfter, overtakenBy }: Pending,
   end: NoteOf<'reply'>,
@@ -30,7 +37,7 @@ function lateAnswer(
   return { at: end.at, took, retriedAfter: end.reply.type === 'error' ? null : retriedAfter, overtakenBy };
 }
 
-/** By the number of the command's note. */
+/** Returns the late answers, keyed by the note number of their command. */
 function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
   const pending = new Map<number, Pending>();
   const late = new Map<number, LateAnswer>();
@@ -53,7 +60,10 @@ function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
   return late;
 }
 
-/** A key says which node answers. Without one, the client has picked it. */
+/**
+ * Returns the node that answered a client's command without a key. With a key, the key decides that; without
+ * one, the client has picked it.
+ */
 function keylessAnswerer({ notes }: Chapter): string | undefined {
   const [command] = notes;
   if (command?.type !== 'command' || !isClientName(command.process)) return undefined;

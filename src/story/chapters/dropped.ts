@@ -1,15 +1,19 @@
-// Replaced writes make no note, so they are told in the chapter that led to their end. Pure.
+// Assigns writes that were dropped because a later write replaced them to chapters. They make no note, so
+// they are reported in the chapter that led to their end. Pure.
 import type { Dropped } from '../../engine';
 import type { Chapter } from './chapter';
 
 export type { Dropped };
 
-/** The chapter with that note, or else the last one that began before it. */
+/**
+ * Returns the chapter that has the dropped writes' note, or else the last chapter that began before that
+ * note.
+ */
 const chapterOf = ({ note }: Dropped, chapters: readonly Chapter[]): Chapter | undefined =>
   chapters.find(({ notes }) => notes.some(({ n }) => n === note)) ??
   chapters.findLast(({ notes: [first] }) => first !== undefined && first.n < note);
 
-/** By the key of the chapter. */
+/** Groups the dropped writes by the key of the chapter that reports them. */
 export function droppedIn(
   chapters: readonly Chapter[],
   dropped: readonly Dropped[],

@@ -1,9 +1,13 @@
-// When a state ended whose end may have no chapter: a master's refusal of requests, and TILT. Pure.
+// Adds the end time to chapters about a state whose end may have no chapter: a master that refuses requests,
+// and TILT. Pure.
 import { isProcessEnd } from '../../engine/actions/notes';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
-/** The page gets the clusterUp of each clusterDown that it got (worker/frames/story.ts). */
+/**
+ * Returns the note that ends the state which `start` began. The page gets the clusterUp for each clusterDown
+ * that it got (worker/frames/story.ts).
+ */
 const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
   notes.find(
     (note) =>
@@ -12,7 +16,10 @@ const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
       (note.type === 'clusterUp' || note.type === '-tilt' || isProcessEnd(note)),
   );
 
-/** The chapter of a death tells when it was. The refusal is only put into the past. */
+/**
+ * Returns the chapter with `overAt` set if its state has ended. If a node died instead, `overAt` is null: the
+ * text only changes to the past tense, since the death has its own chapter.
+ */
 export function withEnd(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary } = chapter;
   if (summary.type !== 'minority' && summary.type !== 'uncovered' && summary.type !== 'tilt') return chapter;

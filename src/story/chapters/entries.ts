@@ -1,4 +1,5 @@
-// What the story lists: actions and outcomes always, and the steps between them while they are new. Pure.
+// Builds the list that the story shows: always the actions and outcomes, and the steps between them while
+// they are recent. Pure.
 import type { SummaryType } from '../../i18n/chapters';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
@@ -9,11 +10,12 @@ import type { Chapter } from '.';
 
 type Weight = 'action' | 'outcome' | 'step';
 
+/** One item in the story's list: a chapter, or an event of the followed key. */
 export interface Entry {
   readonly key: string;
   readonly of: Chapter | KeyEvent;
   readonly weight: Weight;
-  /** It is told as the person's SET of the followed key. */
+  /** Set if the entry is shown as the user's SET of the followed key. */
   readonly set?: SetChapter;
 }
 
@@ -44,7 +46,10 @@ const steps: readonly SummaryType[] = [
   'forgotten',
 ];
 
-/** An attempt that fails explains why nothing more has happened, so it is an outcome. */
+/**
+ * Whether a chapter is an intermediate step rather than an outcome. A failed attempt is an outcome, since it
+ * explains why nothing more has happened.
+ */
 function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean {
   switch (summary.type) {
     case 'loaded': // a full copy has replaced those keys
@@ -68,7 +73,10 @@ function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean
 const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): Weight =>
   actions.includes(chapter.summary.type) ? 'action' : isStep(chapter, chapters) ? 'step' : 'outcome';
 
-/** A redirected SET is told at its answer, because only then was the value written. */
+/**
+ * Marks the entry that shows a SET. For a redirected SET that is the entry of its answer, because only then
+ * was the value written.
+ */
 function withSet(entries: readonly Entry[], asked: Chapter, set: SetChapter): readonly Entry[] {
   const n = asked.notes[0]?.n;
   const way = entries.filter(
@@ -103,10 +111,13 @@ export function entriesOf(
   }, plain);
 }
 
-/** A failover by sentinels has so many steps. One that is watched is told whole. */
+/** The most recent steps that stay unfolded. A Sentinel failover has this many, so it is shown whole. */
 const MOST_STEPS = 5;
 
-/** Without the steps before the last action, and without all but the latest after it. Entries in `kept` stay. */
+/**
+ * Hides the steps before the last action, and all but the latest few after it. Entries whose key is in `kept`
+ * stay.
+ */
 export function folded(entries: readonly Entry[], kept: ReadonlySet<string>): readonly Entry[] {
   const latest = entries
     .slice(entries.findLastIndex(({ weight }) => weight === 'action') + 1)
@@ -118,7 +129,10 @@ export function folded(entries: readonly Entry[], kept: ReadonlySet<string>): re
   return entries.length - shown.length > 1 ? shown : entries; // the button would take the place of a single one
 }
 
-/** A background client that fills its empty slot table is no news to a reader who has done nothing yet. */
+/**
+ * Drops the leading chapters in which a background client only fills its empty slot table. They mean nothing
+ * to a reader who has not acted yet.
+ */
 export function withoutFirstRedirects(chapters: readonly Chapter[]): readonly Chapter[] {
   const first = chapters.findIndex(
     ({ summary, notes }) => summary.type !== 'redirected' || notes[0]?.causes.length !== 0,

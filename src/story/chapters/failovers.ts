@@ -1,10 +1,13 @@
-// What the chapters of a failover say, in a cluster and with sentinels. Pure.
+// Computes the summaries of the chapters of a failover, in a cluster and with sentinels. Pure.
 import { wasNever } from '../../i18n/format';
 import type { Note } from '../state/run';
 import { all, distinct, has, processesOf } from './chapter';
 import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
 
-/** The replica whose delay ends first. A wait that came to nothing is not told. */
+/**
+ * Summarizes the wait before an election, for the replica whose delay ends first. A wait that led to no
+ * election gets no chapter.
+ */
 const wait: Summarize<'election'> = (chapter) => {
   const moves = all(chapter, 'electionPostponed', 'electionAdvanced');
   const [first] = all(chapter, 'electionScheduled')
@@ -30,7 +33,10 @@ const wait: Summarize<'election'> = (chapter) => {
   };
 };
 
-/** What only Valkey does: it asks without a delay, and it gives up an epoch that another node has. */
+/**
+ * Returns what only Valkey does in an election: asking without a delay (`isFirst`), and giving up an epoch
+ * that another node has (`winner`).
+ */
 function shortcuts(chapter: Gathered, candidate: string) {
   const isFirst = all(chapter, 'electionScheduled').some(
     ({ process, first }) => first && process === candidate,

@@ -1,4 +1,5 @@
-// Gathers notes into chapters, and ends a chapter when the same note would mean a new event. Pure.
+// Groups notes into chapters, and closes a chapter once another note of the same kind would mean a new event.
+// Pure.
 import type { NoteOf } from '../../i18n/catalogue';
 import { secondsAndTenths } from '../../i18n/format';
 import { OPERATOR } from '../../i18n/wire';
@@ -13,7 +14,7 @@ import { placesOf } from './place';
 import type { ChapterPlace } from './place';
 
 const doubts: readonly NotedType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
-/** What a process does, and no longer does when it has ended. */
+/** The chapters about something that a process is doing. They close when it ends. */
 const efforts: readonly NotedType[] = [
   'election',
   'ordered',
@@ -34,11 +35,14 @@ const untilPromotion: readonly NotedType[] = [
   'converted',
   'copied',
 ];
-/** After a fault these are news again, and after a repair the beliefs, too. */
+/**
+ * The chapters about consequences, which close at each fault or repair so that they can be reported again. A
+ * repair also closes those about beliefs.
+ */
 const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'cleared', 'noneChosen', 'standsNot'];
 const beliefs: readonly NotedType[] = [...doubts, 'unreached', 'oldAddress', 'minority', 'uncovered'];
 
-/** Q7, Q10. After these a sentinel no longer stands for election. */
+/** Q7, Q10. The notes after which a sentinel is no longer a candidate for leader. */
 const endsAttempt: ReadonlySet<Note['type']> = new Set([
   '-failover-abort-not-elected',
   '+switch-master',
@@ -62,7 +66,10 @@ const electionOf =
   (chapter: Gathered): boolean =>
     those(note.process, 'election')(chapter) || waitOf(note)(chapter);
 
-/** What a fault leads to must not join a chapter that stands before the fault. */
+/**
+ * Whether a chapter must close at a fault that hits these processes. The fault's consequences must not join a
+ * chapter that comes before it.
+ */
 const mayFollowFault = ({ type, about }: Gathered, hit: readonly string[]): boolean =>
   effects.includes(type) ||
   type === 'minority' ||
@@ -75,7 +82,10 @@ const isOperatorsWork = (chapter: Gathered, { byHand }: Known): boolean =>
     ({ causes }) => !causes.some((n) => byHand.has(n)),
   );
 
-/** Each run of redis-cli has its own move. What a stopped one had sent still arrives, and is no part of the next. */
+/**
+ * Returns a test for the slot-move chapters that this note of redis-cli closes, or null. Each run of
+ * redis-cli has its own move. What a stopped run had sent still arrives, and is not part of the next.
+ */
 function endedByOperator(note: Note): ((chapter: Gathered) => boolean) | null {
   if (note.type === 'operatorDone' || stopsOperator(note)) return ({ type }) => type === 'moved';
   return note.type === 'command' && note.process === OPERATOR
@@ -83,7 +93,7 @@ function endedByOperator(note: Note): ((chapter: Gathered) => boolean) | null {
     : null;
 }
 
-/** Which chapters end with this note. */
+/** Returns a test for the chapters that this note closes, or null if it closes none. */
 function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
   switch (note.type) {
     case 'killed':
@@ -144,7 +154,10 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
   }
 }
 
-/** The same action on several processes is one chapter, as long as the time beside it is that of each. */
+/**
+ * Whether a note may join an open chapter. The same action on several processes is one chapter only if all
+ * have the same displayed time.
+ */
 function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
   const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
   if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
@@ -159,7 +172,10 @@ function keepOpen({ open }: Known, chapter: Gathered): void {
   open.set(keyOf(chapter), chapter);
 }
 
-/** Returns false if the note needs an open chapter there and finds none. */
+/**
+ * Adds a note to the chapter at `place`, beginning a new one if needed. Returns false if the place requires
+ * an open chapter and there is none.
+ */
 function add(chapters: Gathered[], note: Note, place: ChapterPlace, known: Known): boolean {
   const { type, about, how, renames } = place;
   const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
@@ -186,7 +202,10 @@ function add(chapters: Gathered[], note: Note, place: ChapterPlace, known: Known
   return true;
 }
 
-/** A failure of redis-cli --cluster, and any end of its fix, is told with the command, also if it ends the chapter of a move. */
+/**
+ * Adds a failure of redis-cli --cluster, or any end of its `fix`, to the chapter of its command. It does so
+ * even if the note also ends the chapter of a move.
+ */
 function addOutcome(chapters: readonly Gathered[], end: NoteOf<'operatorDone'>): void {
   const isItsCommand = ({ type, notes: [first] }: Gathered): boolean =>
     type === 'did' &&
@@ -196,15 +215,19 @@ function addOutcome(chapters: readonly Gathered[], end: NoteOf<'operatorDone'>):
   chapters.findLast(isItsCommand)?.notes.push(end);
 }
 
-/** A slot that a person assigns is not moved by a redis-cli --cluster that happens to run. */
+/**
+ * Clears `isOperating` on a slot that the user assigned by hand. A redis-cli --cluster that happens to be
+ * running has not moved it.
+ */
 const withoutBystander = (note: Note, { byHand }: Known): Note =>
   note.type === 'slotsAssigned' && note.context?.isOperating && note.causes.some((n) => byHand.has(n))
     ? { ...note, context: { ...note.context, isOperating: false } }
     : note;
 
-/** A heal where nothing is cut changes nothing, so the story goes on as without it. */
+/** Whether the note is a heal while nothing was cut. It changes nothing, so the story ignores it. */
 export const isIdleHeal = (note: Note): boolean => note.type === 'healed' && note.idle === true;
 
+/** Groups the notes into chapters, in order. `scripted` has the instants (µs) of the preset's own actions. */
 export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
   let known = beginning(scripted);
   const chapters: Gathered[] = [];

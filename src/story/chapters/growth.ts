@@ -1,4 +1,5 @@
-// The steps by which a world gets sentinels or becomes a cluster, read from the notes. Pure; i18n has the words.
+// Reads from the notes the steps by which a world gets sentinels or becomes a cluster. Pure; i18n has the
+// words.
 import type { Note } from '../../engine';
 import type { GrowthSummary } from '../../i18n/growth';
 import type { Known } from '../state/facts';
@@ -13,7 +14,7 @@ export interface GrowthEvent {
 export const isConversion = (note: Note): boolean =>
   note.type === 'clientsReconfigured' && note.sentinels === 0;
 
-/** What happened to the servers before they were nodes explains nothing about the cluster. */
+/** Drops the notes from before the world became a cluster, since they explain nothing about it. */
 export function sinceConversion<Seen extends Pick<Known, 'notes'>>(seen: Seen): Seen {
   const at = seen.notes.findIndex(isConversion);
   return at > 0 ? { ...seen, notes: seen.notes.slice(at) } : seen;

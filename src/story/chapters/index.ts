@@ -1,4 +1,5 @@
-// The story in chapters, in reading order: from the notes of a run with their context, and from the servers' conditions. Pure.
+// Builds the story's chapters in reading order, from the notes of a run and from the servers' conditions.
+// Pure.
 import { SCALE_IN } from '../../runs/timeline/growth';
 import { growthEvents } from './growth';
 import { terminalChapters } from './terminal';
@@ -19,6 +20,10 @@ import { replyText } from '../../i18n/wire';
 
 const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
 
+/**
+ * Returns the chapters that the notes make, in order of time. `storyOf` adds those that need the nodes'
+ * state.
+ */
 export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly Chapter[] {
   const scripted = scriptedIn(run);
   const chapters = gather(notes, scripted).flatMap((gathered) => {
@@ -38,13 +43,16 @@ export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly C
   return withRemedies(told, { notes, config: run.config, scripted });
 }
 
-/** The wait for replicas is only a headline. */
+/** Returns a chapter for each step of a change of deployment. The wait for replicas gets only a headline. */
 const growthChapters = (notes: readonly Note[]): Chapter[] =>
   growthEvents(notes).flatMap(({ note, summary }) =>
     summary.step === 'copying' ? [] : { key: `growth ${note.n}`, at: note.at, notes: [note], summary },
   );
 
-/** What goes as planned is told by the command, and by the shutdown at its end. */
+/**
+ * Whether a chapter is a routine step of a scale-in. The command and the final shutdown describe those well
+ * enough.
+ */
 function isStepOfScaleIn({ summary, notes: [own] }: Chapter, notes: readonly Note[]): boolean {
   const isRoutine =
     summary.type === 'migration' ? summary.step !== 'stopped' : ['forgotten', 'reset'].includes(summary.type);
@@ -52,11 +60,14 @@ function isStepOfScaleIn({ summary, notes: [own] }: Chapter, notes: readonly Not
   return !!last && last.type === 'command' && last.argv[0] === SCALE_IN;
 }
 
-/** New sentinels are told together. */
+/** Whether a chapter adds a sentinel that a growth chapter already reports, together with the others. */
 const isToldBy = (growth: readonly Chapter[], { summary, notes: [own] }: Chapter): boolean =>
   summary.type === 'added' && growth.some(({ notes: [note] }) => own && note?.causes.includes(own.n));
 
-/** The page rewrites a setting, and repeats it for a server that starts. Neither is a step of the story. */
+/**
+ * Whether a chapter is the page's own CONFIG REWRITE, or its repetition of a setting for a server that
+ * starts. Neither is a step of the story.
+ */
 function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   if (note?.type !== 'command' || note.process !== '*') return false;
   const starts = ({ type, at }: Note): boolean =>
@@ -66,7 +77,10 @@ function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   return notes.some(isEarlier) && (note.argv[1] === 'REWRITE' || notes.some(starts));
 }
 
-/** A setting is one step. The story omits each server's OK, and the pool that comes with slow servers. */
+/**
+ * Whether a chapter is a side effect of changing a setting: a server's OK, or the connection pool that comes
+ * with slow servers. A setting is shown as one step.
+ */
 function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   if (note?.type === 'workloadChanged' && note.connections !== undefined && note.rate === undefined)
     return notes.some(({ type, process, at }) => type === 'cpuChanged' && process === '*' && at === note.at);
@@ -74,7 +88,10 @@ function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): bo
   return notes.some(({ n, process }) => process === '*' && note.causes.includes(n));
 }
 
-/** A former master loses its own writes some time after it has become a replica. */
+/**
+ * Adds to a chapter of lost writes when their server stopped being a master. It loses its own writes only
+ * some time after that.
+ */
 function withDemotion(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;
   if (summary.type !== 'lost' || !chapter.notes.every((note) => 'by' in note && note.by === summary.copier))
@@ -89,8 +106,10 @@ function withDemotion(chapter: Chapter, notes: readonly Note[]): Chapter {
 }
 
 /**
- * Counts the writes of each loss, apart from those that are back. `stillLost` is the total without these.
- * The page gets only the first notes of a loss. So a chapter counts up to the next one, and the last up to the total.
+ * Fills in how many writes each loss chapter has lost, not counting recovered ones. `stillLost` is the run's
+ * total, also without them.
+ * The page gets only the first notes of a loss, so a chapter counts up to the next one, and the last up to
+ * the total.
  */
 export function withLosses(
   chapters: readonly Chapter[],
@@ -115,7 +134,7 @@ export function withLosses(
   });
 }
 
-/** Initial keys are lost without a note. */
+/** Adds a chapter for each loss of initial keys, which makes no note. */
 export function withKeyLosses(chapters: readonly Chapter[], nodes: readonly NodeView[]): readonly Chapter[] {
   const losses = nodes
     .flatMap((node) =>
@@ -131,7 +150,10 @@ export function withKeyLosses(chapters: readonly Chapter[], nodes: readonly Node
   return losses.length === 0 ? chapters : [...chapters, ...losses].toSorted(byTime);
 }
 
-/** The `exited` note comes before a server's last work, which may be a long save. */
+/**
+ * Adds what an exiting server is still doing to the chapter of its exit. The `exited` note comes before its
+ * last work, which may be a long save.
+ */
 function withEnding(chapters: readonly Chapter[], node: NodeView): readonly Chapter[] {
   if (node.role === 'sentinel' || !node.ending) return chapters;
   const at = chapters.findLastIndex(({ summary }) => summary.type === 'ended' && summary.node === node.name);
@@ -141,14 +163,17 @@ function withEnding(chapters: readonly Chapter[], node: NodeView): readonly Chap
     : chapters;
 }
 
-/** With a pool, short queues come and go, so only lasting ones are told. */
+/**
+ * Adds chapters for the servers' conditions, such as busy or loading, and for overload and eviction. With a
+ * connection pool short queues come and go, so only lasting overload is reported.
+ */
 export function withConditions(
   noted: readonly Chapter[],
   nodes: readonly NodeView[],
   config?: RunInfo['config'],
 ): readonly Chapter[] {
   const chapters = nodes.reduce(withEnding, noted);
-  // A process that is ending is busy, too, but its end has been told.
+  // An exiting process is busy, too, but its exit already has a chapter.
   const isEnding = (name: string, from: number): boolean =>
     chapters.some(({ at, summary }) => at === from && summary.type === 'ended' && summary.node === name);
   const conditions = nodes.flatMap((node) =>
@@ -176,7 +201,7 @@ export function withConditions(
   return more.length === 0 ? chapters : [...chapters, ...more].toSorted(byTime);
 }
 
-/** The whole story of one look at a run. The page does the same in steps, and remembers each. */
+/** Returns all chapters of a run at one instant. The page does the same in steps, and memoizes each. */
 export function storyOf({ notes, run, nodes }: Told, stillLost: number): readonly Chapter[] {
   return withConditions(
     withKeyLosses(withLosses(chaptersOf(notes, run), stillLost, nodes), nodes),

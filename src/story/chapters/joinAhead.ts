@@ -1,4 +1,5 @@
-// What a new master waits for before it can take slots. It is promised only in a cluster that has no other trouble. Pure.
+// Predicts what a new master waits for before it can take slots. It predicts only in a cluster that has no
+// other trouble. Pure.
 import { newcomerIn } from '../../worker/director/situation';
 import { isAllWritable } from '../state/run';
 import type { ServerView } from '../state/run';
@@ -6,7 +7,7 @@ import { isPrompt } from '../state/servers';
 import { serversOf, stepsFor } from './coming';
 import type { Coming, Now } from './coming';
 
-/** A forgotten node is not learned by gossip for a minute, µs. */
+/** How long a forgotten node is not learned again by gossip: one minute, plus a margin. */
 const BLACKLISTED = 61_000_000;
 
 const isWell = (node: ServerView): boolean =>

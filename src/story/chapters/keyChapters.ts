@@ -1,5 +1,6 @@
-// The followed key in the story: a SET of it is told as such, and what became of its value gets a chapter.
-// Pure. A chapter has a time, so it reads only what was recorded then, never the key's present copies.
+// The followed key in the story: a SET of it gets its own wording, and each event of its value (a fate) gets
+// a chapter. Pure.
+// A chapter has a time, so it reads only what was recorded then, never the key's current copies.
 import type { Catalogue } from '../../i18n';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
@@ -16,7 +17,10 @@ import { keyText, showIn, valueText } from '../key/text';
 export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>
   summary.type === 'asked' && withTerminalCommands(notes).some((note) => isAbout(note, key));
 
-/** Null unless the chapter tells of a person's SET of the key that was answered with OK. */
+/**
+ * Returns the details of the user's SET of the followed key, or null unless the chapter is such a SET and was
+ * answered with OK.
+ */
 export function setChapterOf(chapter: Chapter, view: KeyView, all: readonly Note[]): SetChapter | null {
   const notes = withTerminalCommands(all);
   const { summary, notes: own } = chapter;
@@ -60,7 +64,10 @@ export function fateText(event: KeyEvent, name: string, words: Catalogue): Chapt
   return value ? chapters[type]({ ...of, value: show(value) }) : chapters.lostDeletion(of);
 }
 
-/** Chapters and fates in reading order. Within one instant, a fate stands before the chapters that begin with later notes. */
+/**
+ * Merges the followed key's events into the chapters, in reading order. Within one instant, an event comes
+ * before the chapters that begin with later notes.
+ */
 export function withFates(
   chapters: readonly Chapter[],
   view: KeyView | null,

@@ -1,4 +1,5 @@
-// What decides the chapter of the next note. Boundary: it only sorts notes; no sentence takes a name or a number from here.
+// The state that is kept while notes are grouped into chapters, which decides the chapter of the next note.
+// Boundary: it only sorts notes; no sentence takes a name or a number from here.
 import { isAction, isProcessEnd } from '../../engine/actions/notes';
 import { hasSeat } from '../../engine/names';
 import type { Note } from '../state/run';
@@ -7,32 +8,34 @@ import type { Gathered, NotedType } from './chapter';
 export interface Known {
   /** The chapters that notes may still join, by `keyOf`, the oldest first. */
   readonly open: Map<string, Gathered>;
-  /** Dead or frozen. */
+  /** The nodes that are dead or frozen. */
   readonly stopped: Set<string>;
-  /** Cut off from more than half of all nodes. */
+  /** The nodes that are cut off from more than half of all nodes. */
   readonly isolated: Set<string>;
   /** The nodes whose cluster state last became `fail` for lack of a majority. */
   readonly outnumbered: Set<string>;
-  /** A chapter has told that they refuse requests because a slot lacks a master, and none that this has ended. */
+  /**
+   * The nodes that a chapter has reported as refusing requests because a slot has no master, until that ends.
+   */
   readonly refusing: Set<string>;
-  /** The story has told that others suspect them. */
+  /** The nodes that the story has reported as suspected. */
   readonly doubted: Set<string>;
-  /** Declared failed, and stopped ever since. */
+  /** The nodes that were marked FAIL, and have been stopped ever since. */
   readonly declared: Set<string>;
-  /** The story has told that the masters agree on their failure, and nothing has taken that back. */
+  /** The nodes whose FAIL the story has reported, as long as nothing has cleared it. */
   readonly agreed: Set<string>;
-  /** Whether a person has acted, and whether slots have changed hands by command. */
+  /** Whether the user has acted, and whether a command has moved slots. */
   readonly past: Set<'acted' | 'resharded'>;
   /** The nodes that have taken over since the last new fault, and the masters that sentinels have replaced. */
   readonly successors: Set<string>;
   readonly replaced: Set<string>;
-  /** The replica that each leader has promoted, until its own switch. */
+  /** The replica that each leader has promoted, until the leader's own +switch-master. */
   readonly announced: Map<string, string>;
-  /** Numbers of the notes of a person's commands. */
+  /** The note numbers of the user's commands. */
   readonly asked: Set<number>;
-  /** Those among them that do not start redis-cli --cluster. */
+  /** The note numbers of the user's commands that do not start redis-cli --cluster. */
   readonly byHand: Set<number>;
-  /** Numbers of the notes that set up the preset, and of those that followed from them. */
+  /** The numbers of the notes that set up the preset, and of those that they caused. */
   readonly setUp: Set<number>;
   readonly scripted: ReadonlySet<number>;
 }
@@ -58,23 +61,30 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
 
 export const keyOf = ({ type, about }: Pick<Gathered, 'type' | 'about'>): string => `${type} ${about}`;
 
-/** The latest open chapter of a kind. */
+/** Returns the latest open chapter of a type that passes `fits`. */
 export const latest = (
   { open }: Known,
   type: NotedType,
   fits: (chapter: Gathered) => boolean = () => true,
 ): Gathered | undefined => [...open.values()].findLast((chapter) => chapter.type === type && fits(chapter));
 
-/** The preset's settings are told when it opens; its faults are part of the story. */
+/**
+ * The types of note that count as a preset's setup. Its opening paragraph describes those, while its faults
+ * are part of the story.
+ */
 const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
 
-/** So are its failovers, its moves of slots, and the reads that meet them. */
+/**
+ * Whether a preset's command is part of the story rather than setup: a failover, a slot move, or a read that
+ * meets one.
+ */
 const isTold = (note: Note): boolean =>
   note.type === 'command' &&
   /^(?:M?GET|move-slots|scale-out|scale-in|make-cluster|CLUSTER (?:MIGRATION|FAILOVER))\b/.test(
     note.argv.join(' '),
   );
 
+/** Whether a note belongs to the preset's setup or was caused by it. Such notes get no chapter. */
 export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
   (settings.has(note.type) && scripted.has(note.at) && !isTold(note)) ||
   note.causes.some((cause) => setUp.has(cause));
@@ -115,7 +125,10 @@ function learnPast({ past, scripted }: Known, note: Note): void {
   else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
 }
 
-/** After a new fault, clients that find an earlier successor would seem to belong to the next failover. */
+/**
+ * Forgets the promoted nodes when a new fault happens. Clients that find one of them would seem to belong to
+ * the next failover.
+ */
 function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): void {
   const isStop = isProcessEnd(note) || note.type === 'frozen';
   const hit = note.type === 'cut' ? shutOff(note) : isStop ? [note.process] : [];
@@ -124,6 +137,7 @@ function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): 
   else if (isStop) successors.delete(note.process);
 }
 
+/** Updates the state with the next note. */
 export function learn(known: Known, note: Note): void {
   const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
   forgetSuccessors(known, note);

@@ -1,13 +1,17 @@
-// A chapter has one time. A process that does the same much later, as with a longer timeout, begins a new chapter. Pure.
+// Decides whether a note is too late to join a chapter. A chapter has one time, so a process that does the
+// same much later, as with a longer timeout, begins a new one. Pure.
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Note } from '../state/run';
 import { all } from './chapter';
 import type { Gathered, NotedType } from './chapter';
 
-/** Sentinels tell each other their news every two seconds. A process that is later than this was held up, µs. */
+/**
+ * The longest time between notes of one event. Sentinels exchange news every two seconds, so a process that
+ * is later than this was held up.
+ */
 const SPREADS_WITHIN = 3_000_000;
 
-/** The notes whose processes a chapter names, or that it counts. */
+/** The main notes of each type of chapter: those whose processes it names, or that it counts. */
 const deeds: { readonly [K in NotedType]?: readonly Note['type'][] } = {
   suspected: ['pfail'],
   oldAddress: ['pfail', '+sdown'],
@@ -34,7 +38,10 @@ export function isLate(chapter: Gathered, note: Note): boolean {
 const routeOf = (note: NoteOf<'slotOpened'>): string =>
   note.how === 'migrating' ? `${note.process} ${note.with}` : `${note.with} ${note.process}`;
 
-/** A person opens a slot between two other nodes, long after the move that they began by hand. */
+/**
+ * Whether the note begins a separate move: the user opens a slot between two other nodes, long after the move
+ * that they began by hand.
+ */
 export function isAnotherMove(chapter: Gathered, note: Note, byHand: ReadonlySet<number>): boolean {
   if (note.type !== 'slotOpened' || note.at - chapter.notes[0].at <= SPREADS_WITHIN) return false;
   const opened = all(chapter, 'slotOpened');
@@ -47,7 +54,10 @@ export function isAnotherMove(chapter: Gathered, note: Note, byHand: ReadonlySet
 
 const aboutOf = (note: Note): unknown => ('about' in note ? note.about : null);
 
-/** The chapter, or one that it continues, to which the note would add no name. */
+/**
+ * Returns the chapter, or an earlier one that it continues, that already names the note's process. Undefined
+ * if the note would add a name.
+ */
 export function toldIn(chapter: Gathered, note: Note): Gathered | undefined {
   if (chapter.type === 'lost' || !isDeed(chapter, note)) return undefined;
   const told = chapter.notes.filter((each) => isDeed(chapter, each));

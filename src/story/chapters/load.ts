@@ -1,4 +1,5 @@
-// The chapters about load and memory: a change of traffic, a strain, a remedy with all its steps, and the relief. Pure.
+// Builds the chapters about load and memory: a change of traffic, a strain (overload or eviction), a remedy
+// with all its steps, and the relief. Pure.
 import { inOrder } from '../../engine/names';
 import { wavesOf } from '../../worker/frames/waves';
 import type { SummaryOf } from '../../i18n/chapters';
@@ -14,7 +15,10 @@ interface Told {
   readonly scripted: ReadonlySet<number>;
 }
 
-/** Changes of the rate that follow each other so soon are one drag. So soon after a remedy, its last steps are over, µs. */
+/**
+ * The time within which chapters merge: rate changes count as one drag of the slider, and steps count as part
+ * of the remedy before them.
+ */
 const SOON = 2_000_000;
 
 function trafficIn(
@@ -53,7 +57,7 @@ const hasFailed = ({ notes }: Chapter): boolean =>
       (note.type === 'operatorDone' && !note.ok),
   );
 
-/** A step of a new server that goes as planned. */
+/** Whether a chapter is a routine step of the server that a remedy has added. */
 function isStepOf({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter): boolean {
   if (remedy === 'replicas' || summary.type === 'joined')
     return (
@@ -68,7 +72,10 @@ function isStepOf({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter):
   return summary.type === 'redirected' && summary.isWorkload;
 }
 
-/** The chapter takes the place of the others of the same press, which `told` loses. */
+/**
+ * Returns the chapter rewritten as a remedy, or null if it is none. It absorbs the other chapters of the same
+ * button press, and removes them from `result`.
+ */
 function remedyOf(chapter: Chapter, told: Chapter[], { notes, config }: Told): Chapter | null {
   const [note] = chapter.notes;
   const tried = note && !hasFailed(chapter) ? remedyIn(note, notes, config) : null;
@@ -96,7 +103,10 @@ function remedyOf(chapter: Chapter, told: Chapter[], { notes, config }: Told): C
   };
 }
 
-/** Retells the chapters of actions that change the load or answer it. */
+/**
+ * Rewrites the chapters of actions that change the load or try to relieve it, and merges their steps into
+ * them.
+ */
 export function withRemedies(chapters: readonly Chapter[], run: Told): readonly Chapter[] {
   const told: Chapter[] = [];
   for (const chapter of chapters) {
@@ -118,7 +128,10 @@ export function withRemedies(chapters: readonly Chapter[], run: Told): readonly 
   return told;
 }
 
-/** Strains make no notes. The relief comes when the last server is cured. */
+/**
+ * Returns the chapters for overload and eviction, which make no notes. A relief chapter comes when the last
+ * server has recovered.
+ */
 export function strainChapters(servers: readonly ServerView[]): readonly Chapter[] {
   const all = servers.flatMap(({ strains = [] }) => strains);
   const reliefs = all.flatMap(({ kind, to: at, isCured }): [string, Chapter][] => {

@@ -1,4 +1,5 @@
-// The chapters of an atomic slot migration: one for its beginning, and one for each handover or failure. Pure.
+// Builds the chapters of an atomic slot migration: one for its beginning, and one for each handover or
+// failure. Pure.
 import type { NoteOf } from '../../i18n/catalogue';
 import type { MigrationNote } from '../../i18n/migration';
 import type { Note } from '../state/run';
@@ -13,7 +14,10 @@ interface Place {
   readonly how: 'joins' | 'begins';
 }
 
-/** The note joins the last chapter about its slots if it goes on with what that tells. */
+/**
+ * Returns the chapter for a migration note. It joins the last chapter about its slots if it continues that
+ * step. Otherwise it begins a new one, or none for a pause or a trim.
+ */
 export function migrationPlace(note: NoteOf<MigrationNote>, known: Known): Place | null {
   const last = latest(known, 'migration', ({ about }) => about === note.slots);
   const place = { type: 'migration', about: note.slots } as const;
@@ -23,7 +27,9 @@ export function migrationPlace(note: NoteOf<MigrationNote>, known: Known): Place
     : { ...place, how: 'begins' };
 }
 
-/** The other end notices a failure within this time, or has a story of its own, µs. */
+/**
+ * The time within which the other end's report of a failure joins the same chapter. A later one gets its own.
+ */
 const ECHO = 1_000_000;
 
 function goesOn(note: NoteOf<MigrationNote>, first: Note): boolean {

@@ -1,4 +1,5 @@
-// The paragraph that opens the story. It says what a kill leads to only where the steps to come say the same. Pure.
+// Chooses the paragraph that opens the story. It says what a kill leads to only if the forecast says the
+// same. Pure.
 import type { Catalogue } from '../../i18n';
 import type { Opening, StartKind } from '../../i18n/chapters';
 import { presetNamed } from '../../runs/share/presets';
@@ -10,9 +11,10 @@ import type { Chapter } from '.';
 import { isOpening } from './ahead';
 import type { Coming, Now } from './ahead';
 
+/** Which opening paragraph applies: a preset's own, or else the general one for a kind of world. */
 export interface Start {
   readonly kind: StartKind | null;
-  /** Set while the preset is as it was made, so that its own paragraph holds. */
+  /** The preset, as long as it is unchanged, so that its own paragraph is true. */
   readonly preset: PresetName | null;
 }
 
@@ -28,10 +30,15 @@ function kindOf({ ahead }: Coming, { run: { config }, nodes }: Now): StartKind |
   return config.quorum > sentinels / 2 ? 'sentinel' : 'lowQuorum';
 }
 
-/** `actions` are all actions of the run, also those to come. */
+/**
+ * The state from which the opening is chosen. `actions` are all actions of the run, including future ones.
+ */
 type Run = Now & Pick<RunView['strip'], 'actions'>;
 
-/** A run from a file or a link gets a preset's name for its world alone, so it may lack the script or have more parameters. */
+/**
+ * Returns the run's preset if it is unchanged, or else null. A run from a file or a link gets a preset's name
+ * for its world alone, so it may lack the script or have more parameters.
+ */
 function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: Run): PresetName | null {
   const preset = presetNamed(run.preset ?? '');
   if (!preset) return null;
@@ -47,7 +54,10 @@ function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: R
   return isChanged ? null : preset.name;
 }
 
-/** A scenario about load keeps its paragraph, since its numbers mean nothing without it. */
+/**
+ * Returns the preset of a scenario about load, as long as its size, speed and memory are unchanged. It keeps
+ * its paragraph after actions, since its numbers mean nothing without it.
+ */
 function slowedPreset({ run }: Run): PresetName | null {
   const preset = presetNamed(run.preset ?? '');
   if (!preset?.config.connections) return null;

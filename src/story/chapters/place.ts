@@ -1,5 +1,5 @@
-// The chapter of each note: its kind, and the process that it is about. Null is for routine, which is in no chapter.
-// The compiler asks for the place of every new type of note.
+// Decides the chapter of each note: its type, and the process that it is about. Null means a routine note,
+// which is in no chapter. The compiler demands a row for every new type of note.
 import { failureIn, isAftermath } from '../../engine';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { ActionNote } from '../../engine/record';
@@ -16,13 +16,16 @@ import { unplaced } from './unplaced';
 export interface ChapterPlace {
   readonly type: NotedType;
   readonly about: string;
-  /** `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes one if there is none. */
+  /**
+   * How the note enters: `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes
+   * one only if none is open.
+   */
   readonly how: 'joins' | 'opens' | 'begins';
   /** What the chapter is about from this note on. */
   readonly renames?: string;
 }
 
-/** Of several places, the note takes the first that works. */
+/** The possible chapters of a note. It goes into the first that accepts it. */
 type Choice = ChapterPlace | null | readonly (ChapterPlace | null)[];
 
 const opens = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
@@ -34,23 +37,32 @@ const into = (chapter: Gathered | undefined): ChapterPlace | null =>
 const commandOf = ({ causes }: Note, { asked }: Known): string =>
   `${causes.find((cause) => asked.has(cause)) ?? ''}`;
 
-/** All redirects of a person's command are told; those of a workload only if they matter to the story. */
+/**
+ * Places a redirect. All redirects of a user's command get a chapter, but those of a workload only if they
+ * matter to the story.
+ */
 function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: Known): Choice {
   const place = note.type === 'redirected' ? opens : joins;
   const command = commandOf(note, known);
   if (command !== '') return place('redirected', command);
   if (note.how === 'MOVED' && known.successors.has(note.to)) return place('followed', note.to);
   if (!isCalm(known) || note.context?.isRetry) return null;
-  // A client that only fills its empty table has nothing to do with what a person did.
+  // A client that only fills its empty slot table has nothing to do with what the user did.
   const isUnrelated = known.past.has('acted') && !known.past.has('resharded');
   return (isUnrelated ? joins : place)('redirected');
 }
 
-/** A chapter of its own would seem to belong to the later command. */
+/**
+ * Places a note with its command if a later command has been sent since. A chapter of its own would seem to
+ * belong to that later command.
+ */
 const ifOvertaken = (command: string, { asked }: Known): ChapterPlace | null =>
   `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
 
-/** The answer is told with its command, unless a redirect and no other command came between them. */
+/**
+ * Places a reply with its command. It gets its own chapter if a redirect, and no other command, came between
+ * them.
+ */
 function replyPlace(note: Note, known: Known): Choice {
   const command = commandOf(note, known);
   return [
@@ -61,14 +73,20 @@ function replyPlace(note: Note, known: Known): Choice {
   ];
 }
 
-/** So is the end without an answer. That of a workload's request is in no chapter. */
+/**
+ * Places the note that a client gave up, in the same way as a reply. For a workload's request it is in no
+ * chapter.
+ */
 function gaveUpPlace(note: Note, known: Known): Choice {
   const command = commandOf(note, known);
   const isRedirected = command !== '' && known.open.has(keyOf(joins('redirected', command)));
   return isRedirected ? [ifOvertaken(command, known), begins('abandoned')] : joins('asked', command);
 }
 
-/** Actions of the same kind by the same person, or by chaos, are told together. */
+/**
+ * Places an action on a process. Actions of the same kind share a chapter if they have the same source: the
+ * user, the scenario or chaos.
+ */
 const action = (note: Note, { scripted }: Known): ChapterPlace =>
   opens(
     'action',
@@ -81,11 +99,17 @@ const action = (note: Note, { scripted }: Known): ChapterPlace =>
     ].join(' '),
   );
 
-/** A node that returns finds out by itself about a master whose failure and replacement have been told. */
+/**
+ * Whether a returning node only finds out about a master whose failure and replacement the story has already
+ * reported.
+ */
 const isOldNews = ({ about, context }: NoteOf<'pfail' | 'fail'>, { declared }: Known): boolean =>
   context?.isReplaced === true && declared.has(about);
 
-/** A node that is cut off from most others suspects them all. Its story is told when it loses the majority. */
+/**
+ * Places a PFAIL. An isolated node suspects all others, so its notes join the chapter in which it loses the
+ * majority.
+ */
 function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: Known): ChapterPlace {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   return isolated.has(process) && !isolated.has(about) ? joins('minority') : opens('suspected', about);
@@ -93,8 +117,8 @@ function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: 
 
 function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced, doubted }: Known): Choice {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
-  // Only its master matters to a sentinel. All else that a cut hides is told once.
-  // A replaced master is missed anew as a replica, which is no news.
+  // Only the master matters to a sentinel, so everything else that a cut hides from it shares one chapter. A
+  // replaced master is marked down again as a replica, which gets no new chapter.
   const isTold = replaced.has(about) && open.has(keyOf(joins('missed', about)));
   if (context?.isCutOff && context.quorum === undefined) return (isTold ? joins : opens)('unreached');
   const told = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
@@ -109,13 +133,19 @@ const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doub
   type === 'failCleared' || doubted.has(about) ? begins('cleared', about) : null,
 ];
 
-/** A node without any master has been reset. That the cluster is down after a FAIL is part of that chapter. */
+/**
+ * Places a clusterDown note. It joins the chapter of a reset if the node knows no master, and that of a FAIL
+ * if the FAIL caused it.
+ */
 function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, known: Known): Choice {
   if (context?.masters === 0) return joins('reset', process);
   return [why === 'uncovered' && causes.length > 0 ? into(latest(known, 'failed')) : null, opens(why)];
 }
 
-/** "Clients follow" reads as the end of an outage. A master that refuses for longer gets a chapter for its own end, as does a node whose refusal had one. */
+/**
+ * Places a clusterUp note. It gets its own chapter if the node's refusal had one, or if a master still
+ * refused after "Clients follow", which reads as the end of an outage.
+ */
 function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choice {
   if (known.refusing.has(process)) return opens('resumed', 'uncovered');
   if (context?.isMaster && known.outnumbered.has(process) && latest(known, 'followed'))
@@ -123,17 +153,25 @@ function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choic
   return [joins('minority'), into(latest(known, 'promoted'))];
 }
 
-/** The replicas of a master wait together. The chapter goes to the first that asks for votes. */
+/**
+ * Returns the `about` of the chapter in which all replicas of a master wait. It passes to the first replica
+ * that asks for votes.
+ */
 const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
 
-/** The chapter of the sentinel whose command has caused the note. */
+/**
+ * Places a note in the latest open chapter of this type that contains one of its causes, such as a sentinel's
+ * command.
+ */
 const orderedIn = (type: NotedType, { causes }: Note, known: Known): ChapterPlace | null =>
   into(latest(known, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
 
-/** A sentinel's order reaches a replica within this time, µs. After that it is not named as the cause. */
+/** The time within which a sentinel's command reaches a replica. After that, it is not named as the cause. */
 const ORDER_ARRIVES = 1_000_000;
 
-/** The chapter of a sentinel's correction that has yet to take effect. */
+/**
+ * Places a note in the chapter of a sentinel's +fix-slave-config for this node that has yet to take effect.
+ */
 const correction = (node: string, { at }: Note, known: Known): ChapterPlace | null =>
   into(
     latest(
@@ -163,27 +201,32 @@ function assignedPlace(note: NoteOf<'slotsAssigned'>, known: Known): Choice {
   return opens('moved', context?.previousOwner ? '' : 'unowned');
 }
 
-/** The end of redis-cli --cluster says nothing about a slot that is moved by hand. */
+/**
+ * Places the end of redis-cli --cluster in the open slot move, unless that move was made entirely by hand.
+ */
 function operatorEndPlace(_: Note, { open, byHand }: Known): ChapterPlace | null {
   const chapter = open.get(keyOf(joins('moved')));
   const steps = chapter ? all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
   return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
 }
 
-/** A leader has named the new master since the promotion, so its own switch is no news. */
+/**
+ * Places a +switch-master. The leader has named the new master since the promotion, so its own switch begins
+ * no chapter.
+ */
 function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, open }: Known): Choice {
   if (announced.get(process) !== to) return opens('told', to);
   const place = joins('told', to);
   return open.get(keyOf(place))?.notes.some((note) => note.process === process) ? place : null;
 }
 
-/** The writes that are lost in one instant are one chapter, whatever their reasons. */
+/** Places a lost write. All writes that are lost in one instant share a chapter, whatever their reasons. */
 const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, known: Known): Choice => [
   into(latest(known, 'lost', ({ notes }) => notes[0].at === at)),
   opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),
 ];
 
-/** While nodes are missing, these errors only repeat what the story has told. */
+/** Matches the errors that, while nodes are missing, only repeat what the story has already said. */
 const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 
 const errorPlace = (error: string, known: Known): Choice =>
@@ -340,7 +383,11 @@ const places: Places = {
   },
 };
 
-/** A note without an entry in the table belongs to an action. The compiler cannot follow that each type has its own function. */
+/**
+ * Returns the possible chapters of a note, the preferred one first. A note without a row in the table is an
+ * action, and begins a general chapter. The cast is needed because the compiler cannot match each type with
+ * its function.
+ */
 export function placesOf(note: Note, known: Known): readonly ChapterPlace[] {
   if (!Object.hasOwn(places, note.type)) return [did()];
   const choose = places[note.type as keyof Places] as ((note: Note, known: Known) => Choice) | null;

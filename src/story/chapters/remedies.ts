@@ -1,16 +1,20 @@
-// Which notes are remedies for load or memory, and why one cannot help. Pure.
+// Recognizes the actions that try to relieve overload or full memory, and why one cannot help. Pure.
 import type { Futility, Remedy } from '../../i18n/load';
 import { bytesIn } from '../state/memorySize';
 import type { Note, RunInfo } from '../state/run';
 
+/** A remedy that the user has tried. `futile` says why it cannot help, and is null if it can. */
 export interface Tried {
   readonly remedy: Remedy;
-  /** Requests a second, or bytes. */
+  /** The new capacity, in requests per second or in bytes. */
   readonly amount: number;
   readonly futile: Futility | null;
 }
 
-/** `notes` and `config` tell how fast a server was before. */
+/**
+ * Returns the remedy that a note applies, or null if it is none. `notes` and `config` are used to find how
+ * fast the server was before.
+ */
 export function remedyIn(note: Note, notes: readonly Note[], config?: RunInfo['config']): Tried | null {
   const shortage = note.context?.shortage;
   if (!shortage) return null;

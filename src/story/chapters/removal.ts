@@ -1,11 +1,14 @@
-// What looks like a fault, but belongs to taking a server out of the cluster. Pure.
+// Marks chapters that look like a fault, but are part of removing a server from the cluster. Pure.
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
 const isRefusedEnd = ({ type, context }: Note): boolean =>
   type === 'operatorDone' && context?.isRefusedByReplica === true;
 
-/** redis-cli goes on sending SETSLOT to a master that it has emptied, and ends when that one, now a replica, refuses. */
+/**
+ * Returns the master whose emptying made redis-cli fail in this chapter, if any. redis-cli keeps sending
+ * SETSLOT to a master that it has emptied, and stops when that node, now a replica, refuses.
+ */
 function emptiedIn({ notes: own }: Chapter, notes: readonly Note[]): string | undefined {
   const end = own.find(isRefusedEnd);
   if (!end) return undefined;
@@ -15,7 +18,10 @@ function emptiedIn({ notes: own }: Chapter, notes: readonly Note[]): string | un
   )?.process;
 }
 
-/** redis-cli --cluster del-node has reset the node by the time of that note, and it has met nobody since. */
+/**
+ * Whether redis-cli --cluster del-node had reset the node by the note number `until`, and it has met no node
+ * since.
+ */
 function isRemoved(node: string, until: number, notes: readonly Note[]): boolean {
   const last = notes.findLast(
     (note) =>
@@ -31,6 +37,10 @@ function isRemoved(node: string, until: number, notes: readonly Note[]): boolean
   );
 }
 
+/**
+ * Marks a reset, a shutdown or a failure of redis-cli as planned or harmless if it comes from removing a
+ * node.
+ */
 export function withRemoval(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary } = chapter;
   if (summary.type === 'reset' || (summary.type === 'ended' && summary.how === 'shutdown'))

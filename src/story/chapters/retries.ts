@@ -1,27 +1,32 @@
-// The steps of a chain of causes, with a replica's repeated attempts at a full copy folded into the latest. Pure.
+// Flattens a tree of causes into a chain of steps, and folds a replica's repeated attempts at a full resync
+// into the latest. Pure.
 import { isAction } from '../../engine/actions/notes';
 import type { Note } from '../state/run';
 
+/** A note with the tree of its causes. */
 export interface Caused {
   readonly note: Note;
-  /** The main line first. */
+  /** The note's causes, the main one first. */
   readonly because: readonly Caused[];
 }
 
 export interface ChainStep {
   readonly note: Note;
-  /** Its causes besides the next step. */
+  /** The note's other causes, apart from the next step of the chain. */
   readonly besides: readonly Caused[];
   readonly times: number;
 }
 
-/** The most notes that one attempt has in a chain. */
+/** The most notes that one resync attempt has in a chain. */
 const LONGEST_ATTEMPT = 8;
 
 const isRepeat = (one: ChainStep, other?: ChainStep): boolean =>
   other?.note.type === one.note.type && other.note.process === one.note.process && other.besides.length === 0;
 
-/** The attempt that the line begins with, and how often it comes in a row. A step that is no part of one comes once. */
+/**
+ * Returns the length of the resync attempt that the chain begins with, and how often it repeats in a row. A
+ * step outside such an attempt counts once.
+ */
 function firstOf(line: readonly ChainStep[]): { readonly length: number; readonly times: number } {
   for (let length = 1; length <= LONGEST_ATTEMPT; length++) {
     const attempt = line.slice(0, length);
@@ -34,7 +39,7 @@ function firstOf(line: readonly ChainStep[]): { readonly length: number; readonl
   return { length: 1, times: 1 };
 }
 
-/** The main line from `cause` on. */
+/** Returns the chain of main causes from `cause` back to its origin, with repeated resync attempts folded. */
 export function stepsOf(cause: Caused): readonly ChainStep[] {
   const line: ChainStep[] = [];
   for (let next: Caused | undefined = cause; next; next = next.because[0])
@@ -47,7 +52,7 @@ export function stepsOf(cause: Caused): readonly ChainStep[] {
   return steps;
 }
 
-/** The action that a loss goes back to, if other steps lie between them. */
+/** Returns the action that a lost write goes back to, or null unless other steps lie between them. */
 export function beginningOf(loss: Caused): Note | null {
   const [, ...steps] = stepsOf(loss);
   const first = steps.at(-1)?.note;

@@ -1,19 +1,19 @@
-// The notes of a chapter: repeated ones are folded into one row, and each knows the processes that took part. Pure; i18n
-// has the words.
+// Lists the notes of a chapter as rows, with repeated notes folded into one, and finds the processes that
+// took part in a note. Pure; i18n has the words.
 import type { Note } from '../state/run';
 import { inOrder } from '../../engine/names';
 
 export interface Row {
   readonly note: Note;
-  /** How often it happened to the same process before the next important note. */
+  /** How often the note repeated for the same process before the next important note. */
   readonly times: number;
-  /** Other processes to which the same happened. */
+  /** The other processes that had the same note. */
   readonly others: readonly string[];
 }
 
 /**
- * Rows, the oldest first. What every node does in turn, what clients repeat while a slot is unserved, and a replica's attempts
- * at a full copy are shown once.
+ * Returns the rows for a list of notes, oldest first. Repetitions share one row: what every node does in
+ * turn, what clients repeat while a slot is unserved, and a replica's attempts at a full resync.
  */
 export function rowsOf(notes: readonly Note[]): readonly Row[] {
   const rows: Row[] = [];
@@ -34,7 +34,7 @@ export function rowsOf(notes: readonly Note[]): readonly Row[] {
   return rows;
 }
 
-/** Once a quorum suspects a node, further reports change nothing. */
+/** Whether the note is a failure report beyond the quorum, which changes nothing. */
 const isMoot = (note: Note): boolean => note.type === 'failureReported' && note.reports > note.needed;
 
 function folded(row: Row, { process }: Note): Row {
@@ -42,7 +42,9 @@ function folded(row: Row, { process }: Note): Row {
   return row.others.includes(process) ? row : { ...row, others: [...row.others, process].sort(inOrder) };
 }
 
-/** Notes with the same key say the same; null: always shown. */
+/**
+ * Returns a key that is equal for notes which say the same, or null for a note that always gets its own row.
+ */
 function foldKey(note: Note): string | null {
   switch (note.type) {
     case 'fail':
@@ -85,13 +87,16 @@ function foldKey(note: Note): string | null {
   }
 }
 
-/** The note's own process, all that it names, and those in which its causes happened. */
+/**
+ * Returns the processes that took part in a note: its own, all that it names, and those of its causes.
+ * `noteByNumber` looks up a cause.
+ */
 export function participantsOf(note: Note, inOrder: (n: number) => Note | null): readonly string[] {
   const causes = note.causes.map(inOrder).filter((cause) => cause !== null);
   return [...new Set([note, ...causes].flatMap(namesIn))];
 }
 
-/** Something was prevented, so a person may ask why. */
+/** Whether the note says that something was refused or failed, so that the user may ask why. */
 export function isHindered(note: Note): boolean {
   switch (note.type) {
     case 'electionRefused':
@@ -106,7 +111,10 @@ export function isHindered(note: Note): boolean {
   }
 }
 
-/** The note has no cause and is no person's action, which is an answer as well. */
+/**
+ * Whether a chain of causes ends naturally at this note, although it is not an action. Such a note has no
+ * cause.
+ */
 export function endsHere({ type }: Note): boolean {
   return type === 'slotTableUpdated' || type === 'foundMaster' || type.endsWith('role-change');
 }

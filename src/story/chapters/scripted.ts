@@ -1,10 +1,10 @@
-// Tells the actions that come with a scenario from those of the reader and of chaos. Pure.
+// Distinguishes the actions that come with a scenario from those of the user and of chaos. Pure.
 import { isAction } from '../../engine/actions/notes';
 import type { By } from '../../i18n/chapters';
 import { scriptOf } from '../state/guide';
 import type { Note, RunInfo } from '../state/run';
 
-/** The instants of the scripted actions, µs. */
+/** Returns the instants (µs) of the actions that the preset schedules, or that set up a pasted state. */
 export const scriptedIn = ({ preset, setUp = [] }: Pick<RunInfo, 'preset' | 'setUp'>): ReadonlySet<number> =>
   new Set([...scriptOf(preset), ...setUp]);
 

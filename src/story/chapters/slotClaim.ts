@@ -1,4 +1,5 @@
-// The chapter of a slot that a node is given by hand while another master still has it. Its second note decides it. Pure.
+// The chapter of a slot that is assigned to a node by hand while another master still owns it. Its second
+// note decides who keeps the slot. Pure.
 import type { Note } from '../state/run';
 import type { Gathered, Summarize } from './chapter';
 
@@ -8,7 +9,10 @@ const covers = (slots: string, slot: number): boolean =>
     return first <= slot && slot <= last;
   });
 
-/** The claimant hears of a better owner, or its rival gives the slot up to it. */
+/**
+ * Whether the note settles the chapter's claim: the claimant hears of an owner that outranks it, or its rival
+ * gives up the slot.
+ */
 export function decides(note: Note, { notes: [claim, decision] }: Gathered): boolean {
   if (decision || claim.type !== 'slotsAssigned') return false;
   if (note.type !== 'slotsUpdated' && note.type !== 'slotsAssigned') return false;

@@ -1,4 +1,5 @@
-// What is still to come without a cluster: by the sentinels' outlook, or by the reader's hand. Pure.
+// Predicts the next steps outside a cluster: those of the sentinels, or those that the user must take by
+// hand. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { SentinelOutlook } from '../../engine/survey/view';
 import type { Never } from '../../i18n/chapters';
@@ -9,7 +10,7 @@ import type { Coming, Now } from './coming';
 function neverOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): Never | null {
   switch (obstacle?.type) {
     case 'answers':
-      // Before SDOWN it is open whether reports about the previous master will count.
+      // Before SDOWN, it is not known whether reports about the previous master will count.
       return step === 'sdown' && missedBy.length > 0
         ? { why: 'belowQuorum', node, have: obstacle.have, need: obstacle.need }
         : null;
@@ -37,6 +38,7 @@ const unsuitable = {
   none: 'noReplica',
 } as const;
 
+/** Predicts the remaining steps of a Sentinel failover, or why there will be none. */
 export function bySentinels({ nodes, notes }: Now): Coming {
   const acting = serversOf(nodes).find(({ sentinelOutlook }) => sentinelOutlook !== null);
   const outlook = acting?.sentinelOutlook;
@@ -44,7 +46,8 @@ export function bySentinels({ nodes, notes }: Now): Coming {
   const { step, obstacle, missedBy, delay, replica } = outlook;
   const master = outlook.master ?? acting.name;
   const isEarly = step === 'unnoticed' || step === 'sdown';
-  // A master that has become a replica still answers. Until the sentinels hold it down, its replicas may go stale.
+  // A master that has become a replica still answers. Until the sentinels mark it down, its replicas may go
+  // stale.
   const isDemoted = isEarly && nodes.some(({ name, role }) => name === master && role === 'replica');
   // With a master that has just come back, timing decides whether the leader finds a replica.
   const isBack = missedBy.length === 0 && !outlook.forced && replica === null;
@@ -63,7 +66,7 @@ export function bySentinels({ nodes, notes }: Now): Coming {
     succeeds && 'clientsTold',
   );
   const running = nodes.filter((node) => node.role === 'sentinel').filter(({ process }) => process === 'up');
-  // A sentinel with an old configuration may still learn of this master, and miss it.
+  // A sentinel with an old configuration may still learn of this master, and mark it down.
   const isBehind = new Set(running.flatMap(({ follows }) => follows ?? [])).size > 1;
   // A delayed hello may still introduce sentinels to each other.
   const mayMeet =
@@ -78,7 +81,7 @@ export function bySentinels({ nodes, notes }: Now): Coming {
   return { ...steps, never: differs ? { ...never, differs } : never, isDelayed };
 }
 
-/** The causes that another master would end. */
+/** The outage causes that switching to another master would end. */
 const gone: ReadonlySet<OutageCause> = new Set([
   'dead',
   'frozen',
@@ -87,7 +90,10 @@ const gone: ReadonlySet<OutageCause> = new Set([
   'readOnly',
 ] as const);
 
-/** R18. During FAILOVER there is no master for a moment, and the old one refuses REPLICAOF. */
+/**
+ * R18. Whether a FAILOVER command is under way. For a moment there is no master then, and the old one refuses
+ * REPLICAOF.
+ */
 function isHandingOver({ notes }: Now): boolean {
   const begun = notes.findLast(({ type }) => type === 'failoverStarted');
   const ends = ['failoverAborted', 'partialResync', 'fullResync', 'killed', 'unplugged', 'exited'];
@@ -97,6 +103,10 @@ function isHandingOver({ notes }: Now): boolean {
   );
 }
 
+/**
+ * Returns the steps by which the user can end an outage without sentinels: promote a replica, repoint the
+ * clients, or restart the master.
+ */
 export function byHand(now: Now): Coming {
   const blocker = now.ring[0]?.blocker;
   if (!blocker || !gone.has(blocker.cause)) return nothing;
@@ -109,7 +119,7 @@ export function byHand(now: Now): Coming {
   const master = usable.find(({ role, isEndpoint }) => role === 'master' && !isEndpoint);
   if (master) return stepsFor(master.name, 'repoint');
   const replica = usable.find(({ role }) => role === 'replica');
-  // Only the master that is gone has all acknowledged writes.
+  // The missing master may be the only server with all acknowledged writes.
   const holder = servers.find(({ name }) => name === blocker.node);
   // A master that still feeds a replica is healthy: it is the clients' network that needs the repair.
   const isFed = (one: ServerView): boolean =>

@@ -1,5 +1,7 @@
-// What a chapter says, with its figures, computed from its notes. Pure; i18n/chapters has the shape of the words.
-// The page gets only some notes of a kind (worker/frames/story.ts), so totals come from a note's context, never from counting.
+// Computes the summary of each chapter from its notes: the names and numbers that its text needs. Pure;
+// i18n/chapters has the types of the texts.
+// The page gets only some notes of a kind (worker/frames/story.ts), so totals come from a note's context,
+// never from counting.
 import { isRefusal } from '../../runs/rediscli/scriptError';
 import { failureIn } from '../../engine';
 import type { ChapterSummary } from '../../i18n/chapters';
@@ -30,7 +32,10 @@ const action: Summarize<'action'> = (chapter, scripted) => {
   };
 };
 
-/** Terminals and the like, and simulated clients beside real programs, are named only on a side that has nothing else. */
+/**
+ * Describes one side of a cut. Terminals and similar processes, and simulated clients beside real programs,
+ * are named only if the side has nothing else.
+ */
 function sideOf(names: readonly string[], other: readonly string[], { context }: Note): Side {
   const nodes = distinct(names.filter(hasSeat));
   const clients = context?.hasPrograms
@@ -56,10 +61,13 @@ const cut: Summarize<'cut'> = (chapter, scripted) => {
   return { from, to, oneWay: note.oneWay, ...programs, by: byWhom(note, scripted) };
 };
 
-/** A shorter move seems to happen at one time, µs. */
+/** The shortest slot move whose duration is reported. A shorter one reads as a single moment. */
 const LASTING = 500_000;
 
-/** The moves of redis-cli, and slots that no other master still has. The page gets such a note for each pair of nodes. */
+/**
+ * Summarizes a slot move by redis-cli, or the assignment of slots that no other master still has. The page
+ * gets one such note for each pair of nodes.
+ */
 const moved: Summarize<'moved'> = (chapter) => {
   const taken = all(chapter, 'slotsAssigned').filter(
     ({ owner, process, context }) => owner === process && context?.previousOwner !== owner,
@@ -125,7 +133,10 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
   };
 };
 
-/** A workload always remembers. A person's command may have come from a client that does not follow redirects. */
+/**
+ * Summarizes a redirect. A workload always remembers the new owner, but a user's command may come from a
+ * client that does not follow redirects.
+ */
 const redirected: Summarize<'redirected'> = (chapter) => {
   const [note] = all(chapter, 'redirected');
   if (!note) return null;
@@ -260,7 +271,10 @@ const summarizers: Summarizers<NotedType> = {
   fault: ({ about }) => ({ rule: about }),
 };
 
-/** The table has a function for each type, but the compiler cannot follow that. */
+/**
+ * Returns the summary of a chapter, or null if there is nothing to say. The casts are needed because the
+ * compiler cannot match each type with its function.
+ */
 export function summarize(chapter: Gathered, scripted: ReadonlySet<number>): ChapterSummary | null {
   const { type } = chapter;
   const told = (summarizers[type] as Summarize<typeof type>)(chapter, scripted);

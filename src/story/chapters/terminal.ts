@@ -1,10 +1,13 @@
-// A command from the terminal is told as one from the key field is. Pure.
+// Builds the chapters of terminal commands, in the same form as those of the command field. Pure.
 import { commandText, replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 import { byWhom } from './scripted';
 
-/** Only the answer says which command a line has sent. */
+/**
+ * Returns a chapter for each terminal line that has been answered. Only the answer says which command a line
+ * has sent.
+ */
 export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<number>): Chapter[] {
   const unanswered = new Map<string, Note>();
   return notes.flatMap((note): Chapter[] => {

@@ -1,4 +1,4 @@
-// The words of a chapter. Pure.
+// Turns a chapter's summary into its title and line. Pure.
 import { noteText, plain } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { whoOf } from '../../i18n/who';
@@ -10,12 +10,15 @@ export interface ChapterText {
   readonly line: string;
 }
 
-/** A node id, also one that the end of a long command has cut short. */
+/** Matches a node id, even one that was truncated at the end of a long command. */
 const NODE_ID = /\b([\da-f]{8})(?:[\da-f]{32}\b|[\da-f]{12,31}…)/g;
 
 const withShortIds = (title: string): string => title.replace(NODE_ID, '$1…');
 
-/** The table has texts for each type of chapter, but the compiler cannot follow that. */
+/**
+ * Returns the title and line of a chapter in a language. The cast is needed because the compiler cannot match
+ * each type with its texts.
+ */
 export function chapterText({ summary, notes: [note] }: Chapter, words: Catalogue): ChapterText {
   if (summary.type === 'did')
     return {

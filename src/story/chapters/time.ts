@@ -1,4 +1,5 @@
-// The time of a chapter: when the first process that it names did what its title says. Earlier notes may lead up to that. Pure.
+// Finds the time of a chapter: when the first process that it names did what its title says. Earlier notes
+// may lead up to that. Pure.
 import type { ChapterSummary } from '../../i18n/chapters';
 import type { Note } from '../state/run';
 import type { Gathered } from './chapter';

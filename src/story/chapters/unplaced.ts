@@ -1,4 +1,4 @@
-// The notes that belong to no chapter.
+// The types of note that belong to no chapter.
 export const unplaced = {
   conversionStep: null, // growth.ts tells these two
   clientsReconfigured: null,

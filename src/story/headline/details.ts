@@ -1,4 +1,5 @@
-// What the details of a link, a client and a range of slots say. Boundary: pure; the panels ask the questions and lay it out.
+// Computes the content of the details panel for a link, a client and a range of slots. Pure.
+// Boundary: the panels run the queries and do the layout.
 import type { SeenLink, SlotMap } from '../../engine';
 import { slotsText } from '../../i18n';
 import { readSlots } from '../state/picked';
@@ -9,7 +10,10 @@ interface Selected extends Pick<RunView, 'ring'> {
   readonly selection: string | null;
 }
 
-/** What the details are about. Only a cluster has slots; elsewhere the ring stands for the master. */
+/**
+ * Returns the name of the thing whose details are shown. That is the selection, except that outside a cluster
+ * a selected slot range means the master.
+ */
 export const subjectOf = ({ run, ring, selection }: Selected): string | null =>
   run?.config.deployment !== 'cluster' && readSlots(selection ?? '') ? (ring[0]?.owner ?? null) : selection;
 
@@ -21,7 +25,7 @@ export const cutOf = ({ ways: [there, back] }: SeenLink): LinkCut =>
 export const rangesText = (ranges: readonly Range[]): string =>
   slotsText(ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(','));
 
-/** A client's slot table by node; null for the slots of which it knows no node. */
+/** Groups a client's slot table by node. The key null has the slots for which the client knows no node. */
 export function slotTableOf(ring: readonly Segment[]): ReadonlyMap<string | null, readonly Range[]> {
   const owned = new Map<string | null, Range[]>();
   for (const { owner } of ring) owned.set(owner, []);
@@ -29,13 +33,16 @@ export function slotTableOf(ring: readonly Segment[]): ReadonlyMap<string | null
   return owned;
 }
 
+/** The details of a range of slots that have one owner. */
 export interface Stretch {
   readonly slots: Range;
   readonly owner: string | null;
   readonly blocker: Blocker | null;
   readonly readsFail: boolean;
   readonly replicas: readonly string[];
-  /** In the owner's memory; null if no owner has any, or they are not counted yet. */
+  /**
+   * The number of keys in the owner's memory. Null if there is no living owner, or they are not counted yet.
+   */
   readonly keys: number | null;
 }
 
@@ -48,6 +55,7 @@ function keysIn({ keys }: SlotMap, [first, last]: Range): number {
   return sum;
 }
 
+/** Returns the details of a selected range of slots, cut short to the segment in which it begins. */
 export function stretchOf(
   [first, end]: Range,
   { ring, nodes }: Pick<RunView, 'ring' | 'nodes'>,

@@ -1,5 +1,6 @@
-// Why the same faults have ended differently on two versions. Pure; i18n has the words.
-// Boundary: a rule is named only if the notes show it at work in one run and not in the other. Chance gets no sentence.
+// Explains why the same faults ended differently on two Redis versions. Pure; i18n has the words.
+// Boundary: a rule is named only if the notes show it at work in one run and not in the other. A difference
+// by chance is not explained.
 import { isFault, isLoss } from '../../engine/actions/notes';
 import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
@@ -8,12 +9,13 @@ import type { NodeView, Note } from '../state/run';
 import { isTooFarBehind } from '../state/facts';
 import { failoverTime } from './failoverTime';
 
+/** One of the two runs that are compared. */
 export interface Compared {
   readonly notes: readonly Note[];
   readonly nodes: readonly NodeView[];
-  /** Acknowledged writes and initial keys. */
+  /** The number of lost acknowledged writes and initial keys. */
   readonly lost: number;
-  /** The time without service, µs. */
+  /** The time without service, in µs. */
   readonly unserved: number;
 }
 
@@ -22,13 +24,20 @@ interface Side extends Compared {
   readonly traits: Traits;
 }
 
+/**
+ * Tests one possible explanation, taking `has` as the run whose version has a behaviour, and `lacks` as the
+ * other.
+ */
 type Rule = (has: Side, lacks: Side) => Difference | null;
 
 const names = (has: Side, lacks: Side) => ({ has: has.name, lacks: lacks.name });
 const promotionIn = ({ notes }: Side): Note | undefined =>
   notes.find(({ type }) => type === 'promoted' || type === 'becameMaster');
 
-/** The first failover, if the masters agreed on the failure and one election settled it. */
+/**
+ * Returns the timing of the run's first failover, if the masters agreed on the failure and one election
+ * settled it.
+ */
 function failoverIn(side: Side) {
   const promoted = promotionIn(side);
   if (!promoted) return null;
@@ -49,19 +58,28 @@ function failoverIn(side: Side) {
   return { node, took, at: promoted.at, waited: election.at - first.at, suspicions, isStranger };
 }
 
-/** The least difference that the figures show, and the least part of it that is more than the phase of a cron; µs. */
+/**
+ * The smallest difference in time that the page shows, and the smallest share of it that is more than cron
+ * jitter.
+ */
 const VISIBLE = 100_000;
 const NOTICEABLE = 300_000;
 
-/** The two runs are not drawn at quite the same instant, µs. */
+/** The tolerance for comparing outages, since the two runs are not drawn at quite the same instant. */
 const SLACK = 1_000_000;
 
-/** The worlds differ in more than the time of one failover, `by` µs: in what they have lost, or in their time without service. */
+/**
+ * Whether the runs differ in lost data or in time without service by more than a failover that is `by` µs
+ * later explains.
+ */
 const isOutweighed = (a: Side, b: Side, by: number): boolean =>
   2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
   Math.abs(a.unserved - b.unserved) > 2 * by + SLACK;
 
-/** A rule must account for half of the difference in time. The rest is the phase of the heartbeats. */
+/**
+ * Explains a different failover time by the election delay, or by the limit on reconnects. The rule must
+ * account for at least half of the difference; the rest is the phase of the heartbeats.
+ */
 const timing: Rule = (has, lacks) => {
   const own = failoverIn(has);
   const other = failoverIn(lacks);
@@ -77,7 +95,7 @@ const timing: Rule = (has, lacks) => {
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
       ? told('electionDelay', other.waited - own.waited)
       : null;
-  // The same number of masters, since more may suspect it while the reports travel.
+  // Compare the same number of masters, since more may come to suspect the node while the reports travel.
   const count = Math.min(own.suspicions.length, other.suspicions.length);
   const late = own.suspicions[count - 1];
   const early = other.suspicions[count - 1];
@@ -86,7 +104,7 @@ const timing: Rule = (has, lacks) => {
     : null;
 };
 
-/** A master came back with another ID, at any time of the run. Only one version has failed it, and so elected its replica. */
+/** Finds each master that came back with another ID, and that only one version marked FAIL and replaced. */
 function strangersIn(has: Side, lacks: Side): Difference[] {
   if (lacks.traits.strangerFails) return [];
   return has.notes.flatMap((failed): Difference[] => {
@@ -112,7 +130,10 @@ const emptied: Rule = (has, lacks) =>
   strangersIn(has, lacks).findLast((each) => each.rule === 'strangerFails' && each.isEmptied) ?? null;
 const stranger: Rule = (has, lacks) => strangersIn(has, lacks).at(-1) ?? null;
 
-/** Q7. SENTINEL FAILOVER has found all replicas too far behind in one run, and has promoted one in the other. */
+/**
+ * Q7. Explains a SENTINEL FAILOVER that found all replicas too far behind in one run, but promoted one in the
+ * other.
+ */
 const lateOrder: Rule = (has, lacks) => {
   if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
   const aborted = has.notes.find(isTooFarBehind);
@@ -143,7 +164,8 @@ const retry: Rule = (has, lacks) => {
         note.slots === failure.slots,
     )?.type;
   const starts = has.notes.filter(({ type }) => type === 'slotMigrationStarted');
-  // Where the command goes to the source, a dead source leaves no note of a migration: only the command fails.
+  // In a version that sends the command to the source, a dead source leaves no migration note: only the
+  // command fails.
   const ended = lacks.notes.findLast((note) => note.type === 'operatorDone');
   const isOrderLost = ended?.type === 'operatorDone' && !ended.ok;
   const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : isOrderLost;
@@ -152,7 +174,10 @@ const retry: Rule = (has, lacks) => {
     : null;
 };
 
-/** A slot was open when the heir took over without a mark. Only the notes know of a mark that the dead master alone had. */
+/**
+ * Whether a slot was open when a replica that did not know so took over. If only the dead master had marked
+ * it open, that shows only in the notes.
+ */
 function wasLeftOpen({ notes }: Side, promoted: Note, slot: number): boolean {
   const last = notes.findLast(
     (note) =>
@@ -170,7 +195,9 @@ const openSlot: Rule = (has, lacks) => {
     : null;
 };
 
-/** Null unless all servers have had one version all the time. */
+/**
+ * Adds the version and its traits to a run. Returns null unless all servers had the same version throughout.
+ */
 function sideOf(run: Compared): Side | null {
   const [version, second] = versionsAmong(run.nodes);
   if (!version || second || run.notes.some((note) => note.type === 'restarted' && note.version)) return null;
@@ -180,14 +207,14 @@ function sideOf(run: Compared): Side | null {
 const faultsIn = ({ notes }: Side): string =>
   notes.flatMap((note) => (isFault(note) ? `${note.at} ${note.type} ${note.process}` : [])).join();
 
-/** Null unless they have two versions and the same faults. */
+/** Returns both runs with their versions, or null unless they have different versions and the same faults. */
 function sidesOf(first: Compared, second: Compared): readonly [Side, Side] | null {
   const a = sideOf(first);
   const b = sideOf(second);
   return a && b && a.name !== b.name && faultsIn(a) === faultsIn(b) ? [a, b] : null;
 }
 
-/** Both versions promoted a replica less than a tenth of a second apart, and nothing larger sets them apart. */
+/** Whether both versions promoted a replica less than 0.1 s apart, and differ in nothing larger. */
 export function isSameFailover(first: Compared, second: Compared): boolean {
   const sides = sidesOf(first, second);
   const [a, b] = sides?.map(promotionIn) ?? [];
@@ -195,7 +222,10 @@ export function isSameFailover(first: Compared, second: Compared): boolean {
   return Math.abs(a.at - b.at) < VISIBLE && !isOutweighed(...sides, 0);
 }
 
-/** Both runs must have the same world and seed, but for the version. Lost data comes first, then lost service, then time. */
+/**
+ * Returns the behaviour that explains why two runs ended differently, or null. Lost data is explained first,
+ * then lost service, then time. The runs must have the same world and seed, apart from the version.
+ */
 export function differenceOf(first: Compared, second: Compared): Difference | null {
   const [a, b] = sidesOf(first, second) ?? [];
   if (!a || !b) return null;

@@ -1,5 +1,5 @@
-// What the store would hold of a run at this instant, where there is no page: for judges and tests.
-// Boundary: the caller lets time pass, and marks and collects the notes.
+// Reads from a simulation what the page's store would hold, for judges and tests that run without a page.
+// Boundary: the caller advances time, collects the notes and marks them on the strip.
 import type { Note, Simulation } from '../../engine';
 import { ofPresentDeployment } from '../../worker/frames/story';
 import { markConditions, paint, printStrip } from '../../worker/frames/strip';
@@ -14,6 +14,7 @@ export interface Look extends Known, Pick<RunView, 'strip'> {
 
 type Watched = Pick<Simulation, 'config' | 'seed' | 'now' | 'survey' | 'service' | 'read'>;
 
+/** Returns a function that takes a snapshot of the simulation at its current instant. */
 export function eyes(simulation: Watched, strip: StripLog, notes: readonly Note[]): () => Look {
   const config = simulation.config;
   const run = { number: 1, preset: null, config, seed: simulation.seed, processes: [] };

@@ -1,10 +1,10 @@
-// How long it took from the fault of a master until another node took over, read from the story. Pure.
+// Measures, from the notes, how long it took from a master's fault until another node took over. Pure.
 import { isLoss } from '../../engine/actions/notes';
 import type { Note, NoteType } from '../state/run';
 
 const isStart = (note: Note): boolean =>
   isLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';
-/** A master was found to have failed, or a failover was ordered. */
+/** The notes that decide on a failover: a master was found to have failed, or a failover was requested. */
 const decisions: ReadonlySet<NoteType> = new Set([
   'fail',
   '+try-failover',
@@ -13,7 +13,10 @@ const decisions: ReadonlySet<NoteType> = new Set([
 ]);
 const ends: ReadonlySet<NoteType> = new Set(['promoted', 'becameMaster']);
 
-/** The time of the first failover after an instant, µs; null while there is none. Its fault may lie before that instant. */
+/**
+ * Returns the duration in µs of the first failover that ends at or after `from`, or null while there is none.
+ * Its fault may be earlier than `from`.
+ */
 export function failoverTime(notes: readonly Note[], from: number): number | null {
   const end = notes.find(({ type, at }) => at >= from && ends.has(type));
   if (!end) return null;

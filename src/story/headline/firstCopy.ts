@@ -1,8 +1,8 @@
-// Replicas that wait for their first copy, with slots or without. Pure.
+// Finds replicas that wait for their first full resync, in any deployment. Pure.
 import type { AwaitsCopy } from '../../i18n/situation';
 import type { ServerView } from '../state/run';
 
-/** The replicas of one master that wait for their first copy. */
+/** Finds the replicas that wait for their first full resync. Only those of one master are returned. */
 export function awaitedCopyOf(replicas: readonly ServerView[]): AwaitsCopy | null {
   const waiting = replicas.filter(({ awaitsCopy }) => awaitsCopy);
   const master = waiting[0]?.master;

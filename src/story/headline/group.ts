@@ -1,4 +1,4 @@
-// A world without slots as its situations see it: one acting master, and the servers around it. Pure.
+// The input of headlines outside a cluster: one acting master, and the servers around it. Pure.
 import type { OutageCause } from '../../engine/survey/view';
 import type { Away } from '../../i18n';
 import { isAllWritable, isUp, namesOf } from '../state/run';
@@ -8,14 +8,14 @@ import type { Known } from '../state/facts';
 
 export interface MasterGroup extends Known {
   readonly master: ServerView;
-  /** All running replicas, whichever server they copy. */
+  /** All running replicas, whichever server they replicate. */
   readonly replicas: readonly ServerView[];
-  /** Clients can write. */
+  /** Whether clients can write. */
   readonly served: boolean;
   readonly readable: boolean;
 }
 
-/** What a client meets at the old master, until it turns to the new one. */
+/** The outage causes that a client meets at the old master until it switches to the new one. */
 export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
 export function groupOf(known: Known): MasterGroup | null {
@@ -33,7 +33,10 @@ export function groupOf(known: Known): MasterGroup | null {
     : null;
 }
 
-/** The running replicas from which no chain of fitting replicas leads to the master. */
+/**
+ * Returns the names of the running replicas that no replication chain connects to the master. Only replicas
+ * that pass `fits` count as links of a chain.
+ */
 export function detached(
   { nodes, master, replicas }: MasterGroup,
   fits: (replica: ServerView) => boolean,
@@ -44,7 +47,10 @@ export function detached(
   return namesOf(replicas).filter((name) => !attached.has(name));
 }
 
-/** The processes that went away in the same way as the first one that does not run. */
+/**
+ * Returns the stopped processes that stopped in the same way as the first of them, and that way. Null if all
+ * run.
+ */
 export function alikeAway(
   among: readonly NodeView[],
   notes: readonly Note[],

@@ -1,4 +1,5 @@
-// What the headline says while a world gets sentinels or becomes a cluster. Pure; i18n has the words.
+// Finds the headline situation while a deployment changes: it gets sentinels, becomes a cluster, gains a
+// replica or loses a master. Pure; i18n has the words.
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import type { GrowthSummary } from '../../i18n/growth';
@@ -12,7 +13,10 @@ const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === '
 const isStrained = ({ nodes }: Known): boolean =>
   nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
 
-/** With a pool, the usual headline is about load, and would not mention the replica that has just been added. */
+/**
+ * Finds a replica that was just added in a world with a connection pool. There the usual headline is about
+ * load, and would not mention it.
+ */
 function newReplicaIn(known: Known): GrowthSummary | null {
   const last = known.run.config.connections > 0 ? known.notes.findLast(isAction) : undefined;
   if (last?.type !== 'command' || last.argv[0] !== 'REPLICAOF') return null;
@@ -40,7 +44,7 @@ function removedMasterIn(known: Known): GrowthSummary | null {
   return isDone ? { type: 'growth', step: 'left', node: last.argv[1] ?? '' } : null;
 }
 
-/** Null where the sentences of the deployment say what there is to say. */
+/** Returns the current step of a change of the deployment, or null if the usual headline applies. */
 export const growthSituationOf = (known: Known): GrowthSummary | null =>
   latestStepIn(known) ?? newReplicaIn(known) ?? removedMasterIn(known);
 

@@ -1,4 +1,4 @@
-// The present situation in words, with slots or without.
+// Puts the current situation of a run into words, for any deployment.
 import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from '../chapters/gather';
@@ -23,6 +23,7 @@ export interface Headline extends Told {
   readonly tone: Tone;
 }
 
+/** Returns the traits of the headline that would be shown now, such as its tone. */
 export const headlineKindOf = (known: Known): HeadlineRow =>
   growthSituationOf(known)
     ? { tone: 'ink' }
@@ -30,6 +31,7 @@ export const headlineKindOf = (known: Known): HeadlineRow =>
       ? clusterKinds[situationOf(known).type]
       : slotlessKinds[slotlessSituationOf(known).type];
 
+/** Returns the headline and the line below it for the current situation, with their tone and subject. */
 export function headlineOf(known: Known, words: Catalogue): Headline {
   const said = newsOf(withoutIdleHeals(known), words);
   const stuck = stuckLine(known, words, 'stalled') ?? stuckLine(known, words, 'refused');
@@ -37,7 +39,10 @@ export function headlineOf(known: Known, words: Catalogue): Headline {
   return { ...said, line: `${said.line} ${stuck}`.trim(), essential: `${said.headline}. ${stuck}` };
 }
 
-/** Connections of real programs that get no service, whatever the servers could give. */
+/**
+ * Returns a sentence that counts the stalled or refused connections of real programs, or null if there are
+ * none. They get no service even if the servers are healthy.
+ */
 function stuckLine(known: Known, words: Catalogue, how: 'stalled' | 'refused'): string | null {
   const field = `${how}Connections` as const;
   const servers = [...known.nodes, ...known.sentinels].filter(({ relations }) => relations[field] > 0);
@@ -82,7 +87,9 @@ function newsOf(whole: Known, words: Catalogue): Headline {
 }
 
 /**
- * The text for this type of situation; the compiler cannot follow that they match. After a loss, the tone is not a good one.
+ * Builds the headline from a situation's text function, and adds a lost zone or lost data. After a loss, the
+ * tone is never green.
+ * `text` must belong to the situation's type, which the compiler cannot check.
  */
 function sentence<S extends Situation | SlotlessSituation>(
   text: (of: never) => Said,

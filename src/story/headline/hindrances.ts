@@ -1,5 +1,7 @@
-// The actions that kept a lost write from its master's replicas: cuts, slow links and stopped replicas. Pure.
-// Boundary: the engine's causes name only what took a copy away. These are read from the notes, so they change no hash.
+// Finds the actions that kept a lost write from reaching its master's replicas: cuts, slow links and stopped
+// replicas. Pure.
+// Boundary: the engine's causes name only what destroyed a copy. These obstacles are read from the notes, so
+// they change no hash.
 import { isProcessEnd } from '../../engine/actions/notes';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { NodeView, Note, RunInfo } from '../state/run';
@@ -12,10 +14,13 @@ interface Told {
 
 type Loss = NoteOf<'writeLost'>;
 
-/** The losses that a copy on a replica would have prevented. */
+/** The reasons for a loss that a copy on a replica would have prevented. */
 const uncopied: readonly Loss['why'][] = ['unreplicated', 'minority', 'copiedOver', 'memoryOnly', 'unsynced'];
 
-/** What a note does to the way from a master to a replica: it begins or ends a kind of hindrance. */
+/**
+ * Returns the kind of obstacle between a master and a replica that the note changes, and whether it begins
+ * (true) or ends. Null if it changes none. `usual` is the normal latency plus jitter, in µs.
+ */
 function changeOf(note: Note, master: string, replica: string, usual: number): [string, boolean] | null {
   const joins = (from: readonly string[], to: readonly string[]): boolean =>
     [master, replica].some((name) => from.includes(name)) &&
@@ -36,7 +41,11 @@ function changeOf(note: Note, master: string, replica: string, usual: number): [
   }
 }
 
-/** The hindrances that were in force between the acknowledgement (µs) and the end of the master or its replacement, the oldest first. */
+/**
+ * Returns the notes of the cuts, slow links and stopped replicas that kept a lost write from being
+ * replicated, oldest first. They count if they were in force between `ackedAt` (µs) and the master's end or
+ * replacement.
+ */
 export function hindrancesOf(loss: Loss, ackedAt: number, { notes, nodes, run }: Told): readonly Note[] {
   if (!uncopied.includes(loss.why)) return [];
   const servers = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : node));

@@ -1,21 +1,24 @@
-// One row for each kind of headline: its colour, and what may take its place. Pure.
-// Boundary: situation.ts and slotlessSituation.ts say when each is shown, and i18n has the words.
+// The traits of each kind of headline: its colour, and what may replace it. Pure.
+// Boundary: situation.ts and slotlessSituation.ts decide when each is shown, and i18n has the words.
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Tone } from './tone';
 
 export interface HeadlineRow {
   readonly tone: Tone;
-  /** Decides which news of the followed key may be shown. A kind without a phase keeps its whole sentence. */
+  /**
+   * The phase of an incident, which decides what news of the followed key may be shown. A kind without one is
+   * never replaced by such news.
+   */
   readonly phase?: 'calm' | 'lagging' | 'outcome' | 'lasting';
-  /** The line, or the headline too, says that every key can be used or that nothing was lost. */
+  /** Which part claims that every key can be used or that nothing was lost: the line, or the headline too. */
   readonly reassures?: 'line' | 'headline';
   /** The sentence only describes the world, so a lesson may show its own. */
   readonly isNoNews?: true;
-  /** While writes are at risk, a sentence about them is shown instead. */
+  /** While writes are at risk, a sentence about them is shown instead of this one. */
   readonly yieldsToRisk?: true;
   /** A new loss of data takes the headline, and this sentence moves to the line. */
   readonly yieldsToLoss?: true;
-  /** The headline tells of stopped processes, and begins with their zone if all of it has stopped. */
+  /** The headline is about stopped processes, and begins with their zone if the whole zone has stopped. */
   readonly namesZone?: true;
 }
 

@@ -1,4 +1,4 @@
-// The situations of a lab that is being set up. Null where the sentences of its deployment say what there is to say. Pure.
+// Finds the headline situations of a lab that is still being set up, and their subjects. Pure.
 import type { LabSituation } from '../../i18n/lab';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView } from '../state/run';
@@ -16,6 +16,10 @@ export const labSubjects: Subjects<LabSituation> = {
   sharedId: ({ one, other }) => about(one, other),
 };
 
+/**
+ * Returns the setup step or mistake that a lab is at, or null if the usual headline of its deployment
+ * applies.
+ */
 export function labSituationOf(known: Known): LabSituation | null {
   const { run, nodes, sentinels, cuts, atRisk } = known;
   if (!run.config.lab) return null;
@@ -29,7 +33,10 @@ export function labSituationOf(known: Known): LabSituation | null {
   return isApart && isCalm && known.lost === 0 ? { type: 'apart', nodes: namesOf(nodes) } : null;
 }
 
-/** Where no process of the run is, a sentinel's view has the address in place of a name. */
+/**
+ * Returns the address of a node's configured master if no process of the run is there. A sentinel's view then
+ * has the address in place of a name.
+ */
 const awaitedBy = (node: NodeView): string | null => {
   const master = node.role === 'sentinel' ? node.follows : node.awaits;
   return isUp(node) && master?.includes(':') ? master : null;
@@ -41,7 +48,10 @@ function waitingIn({ nodes, sentinels }: Known): LabSituation | null {
   return node ? { type: 'waiting', node: node.name, address: awaitedBy(node) ?? '' } : null;
 }
 
-/** Two that run come first. Once one has stopped, the failure of a third server or a cut is the greater news. */
+/**
+ * Finds two cluster nodes with the same ID, preferring two that both run. Once one has stopped, a cut or a
+ * third server's failure matters more.
+ */
 function sharedIdIn({ nodes, run, cuts }: Known): LabSituation | null {
   if (run.config.deployment !== 'cluster') return null;
   const pairs = nodes.flatMap((one, at) =>

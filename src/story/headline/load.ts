@@ -1,4 +1,5 @@
-// The headlines about load and memory, in any deployment. Pure; the engine says when a strain begins and ends.
+// Finds the headline situations about load and memory, in any deployment. Pure; the engine decides when a
+// strain (overload or eviction) begins and ends.
 import { isLoss } from '../../engine/actions/notes';
 import type { Strain } from '../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../i18n';
@@ -13,6 +14,10 @@ const helps: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = 
   eviction: ['larger', 'master', 'noMemory', 'noRoom'],
 };
 
+/**
+ * Finds the servers that are overloaded or evicting keys, with the remedy that was last tried and why it
+ * cannot help.
+ */
 export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): LoadSituation | null {
   const all = nodes.filter((node) => strainOn(node, kind));
   const strains = all.flatMap((node) => strainOn(node, kind) ?? []);
@@ -27,7 +32,7 @@ export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): Lo
   return { type: 'strained', kind, nodes: namesOf(all), hotKey, remedy, futile };
 }
 
-/** Only while no fault and no remedy has come since. */
+/** Finds a server that has evicted many keys at once, unless a fault or a remedy has followed. */
 function massEviction(known: Known): LoadSituation | null {
   const situation = strained(known, 'eviction');
   if (situation?.type !== 'strained') return null;
@@ -58,7 +63,7 @@ function balanced({ nodes, notes, run, readFrom = 'master' }: Known): LoadSituat
 
 type Kind = (Situation | SlotlessSituation)['type'];
 
-/** These say only that all is well, or tell of what load brings with it. */
+/** The situations that only say that all is well, or describe a side effect of load. */
 const calm: ReadonlySet<Kind> = new Set([
   'quiet',
   'redirected',
@@ -68,7 +73,7 @@ const calm: ReadonlySet<Kind> = new Set([
   'staleRead',
   'resynced',
 ] as const);
-/** The steps by which a server joins. */
+/** The situations that a server passes through while it joins. */
 const joining: ReadonlySet<Kind> = new Set([
   'newcomer',
   'moving',
@@ -81,7 +86,10 @@ const joining: ReadonlySet<Kind> = new Set([
   'follows',
 ] as const);
 
-/** Evictions matter more than routine, and a world with a pool is about load even while it is calm. */
+/**
+ * Replaces a routine situation with one about load or memory, where one applies. Evictions matter more than
+ * routine, and a world with a connection pool is about load even while it is calm.
+ */
 export function unlessAboutLoad<S extends Situation | SlotlessSituation>(
   situation: S,
   known: Known,

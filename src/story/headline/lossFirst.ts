@@ -1,10 +1,14 @@
-// Makes lost data the headline, where it is the outcome or a person may see nothing else of a world. The usual sentence moves to the line below. Pure.
+// Makes lost data the headline, and moves the usual sentence to the line below. Used where the loss is the
+// outcome, or where the user may see nothing of a world but its headline. Pure.
 import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
 import type { Known } from '../state/facts';
 import type { Told } from './subjects/shared';
 
-/** The counts that have grown since the latest fault. Null if none has. */
+/**
+ * Returns the counts of lost keys and writes, with 0 for one that has not grown since the latest fault. Null
+ * if neither has.
+ */
 export function newLoss({ nodes, notes, lost, keysLost }: Known) {
   const from = notes.findLast(isLoss)?.at ?? 0;
   const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= from)) ? keysLost : 0;
@@ -12,6 +16,7 @@ export function newLoss({ nodes, notes, lost, keysLost }: Known) {
   return keys + writes > 0 ? { keys, writes } : null;
 }
 
+/** Returns the sentence of `describe`, under a headline about the loss if the latest fault has lost data. */
 export function withLossFirst(known: Known, say: (known: Known) => Told, { initialKeys }: Catalogue): Told {
   const loss = newLoss(known);
   if (!loss) return say(known);

@@ -5,7 +5,10 @@ import type { Known } from '../state/facts';
 import { about } from './subjects/shared';
 import type { Told } from './subjects/shared';
 
-/** The subject has the zone in any case. The headline begins with it only if `isNamed`. */
+/**
+ * Adds the zone to a sentence about a server whose whole zone has stopped. The subject always gets the zone;
+ * the headline begins with it only if `isNamed`.
+ */
 export function withLostZone(
   told: Told,
   isNamed: boolean,

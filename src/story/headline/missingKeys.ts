@@ -1,6 +1,6 @@
-// While initial keys are gone, keys are stranded by a move, or a start has just deleted keys,
-// no sentence may say that all is well with the data. Pure.
-// Boundary: a sentence with a cost tells the loss itself; this amends the others.
+// Corrects a sentence that says all is well with the data while initial keys are gone, a move has stranded
+// keys, or a server has just deleted keys at startup. Pure.
+// Boundary: a sentence that reports a cost names the loss itself; this file amends the others.
 import { isLoss } from '../../engine/actions/notes';
 import type { Said, Situation, SlotlessSituation } from '../../i18n';
 import type { InitialKeysTexts } from '../../i18n/initialKeys';
@@ -15,7 +15,10 @@ import type { Told } from './subjects/shared';
 type Any = Situation | SlotlessSituation;
 type Amendment = Said & Partial<Pick<Told, 'subject'>>;
 
-/** The replica has come from another shard. Its keys are those of its former master, and this one has its own. */
+/**
+ * Whether the replica has come from another shard. Its keys are then those of its former master, and are not
+ * missing from `master`.
+ */
 const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolean =>
   run.config.deployment === 'cluster' &&
   nodes.some(
@@ -26,7 +29,10 @@ const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolea
       node.relations.lacksWritesOf.includes(master),
   );
 
-/** A serving master lacks data that is not lost yet. Acknowledged writes among it would count as at risk. */
+/**
+ * Returns a sentence saying that a serving master lacks initial keys which another node still has, or null.
+ * Acknowledged writes count as at risk instead.
+ */
 function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string | null {
   const { run, nodes } = known;
   if (run.config.preload === 0) return null;
@@ -44,7 +50,10 @@ function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string |
 const isIncident = (note: Note): boolean =>
   isLoss(note) || isPromotion(note) || note.type === 'restarted' || note.type === 'slotOpened';
 
-/** Tells that a master has deleted keys at its start. Null if that is no longer the latest event, or the node is no master. */
+/**
+ * Returns a sentence saying that a master deleted keys at startup. Null if that is no longer the latest
+ * event, or the node is not a master.
+ */
 function deletionAtStart(known: Known, texts: InitialKeysTexts): Amendment | null {
   const note = known.notes.findLast((each) => each.context?.keysLoaded !== undefined || isIncident(each));
   const loaded = note?.context?.keysLoaded;
@@ -56,7 +65,7 @@ function deletionAtStart(known: Known, texts: InitialKeysTexts): Amendment | nul
   return { headline, line: hasLoss(cost) ? `${line} ${texts.lost(cost)}` : line, subject: about(node) };
 }
 
-/** Null if the sentence stands as it is. */
+/** Returns the corrected sentence if it would hide missing keys, or null if it can stay as it is. */
 export function withMissingKeys(
   said: Said,
   { situation, reassures }: { readonly situation: Any; readonly reassures: HeadlineRow['reassures'] },
@@ -65,7 +74,7 @@ export function withMissingKeys(
 ): Amendment | null {
   if (!reassures && situation.type !== 'astray') return null;
   const cost = costOf(known);
-  // While redis-cli runs, it may be about to move them.
+  // While redis-cli runs, it may be about to move the stranded keys.
   const holder = known.nodes.find(({ relations }) => relations.stranded && !relations.operated);
   if (holder?.relations.stranded && !cost.ongoing) {
     const line = texts.stranded(holder.name, holder.relations.stranded);

@@ -1,4 +1,5 @@
-// Why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the causes, and i18n the words.
+// Finds why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the
+// causes, and i18n the words.
 import type { Blocker } from '../../engine/survey/view';
 import type { Outage } from '../../i18n';
 import { chainedTo } from '../state/servers';
@@ -6,7 +7,10 @@ import { hasPool } from '../state/run';
 import { awayOf, isCutTowards } from '../state/facts';
 import type { Known } from '../state/facts';
 
-/** The first cause that fits for which writes fail, or else reads. */
+/**
+ * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `fits`,
+ * looking at writes before reads.
+ */
 export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
   const { ring } = known;
   for (const side of ['blocker', 'readBlocker'] as const) {
@@ -52,7 +56,10 @@ const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): bo
   isCutTowards(cuts, node, client) &&
   !isCutTowards(cuts, client, node);
 
-/** A server that is busy, overloaded, loading or has a stalled disk. It says nothing of requests: ask `outageOf` first. load.ts tells of a pool's queues. */
+/**
+ * Finds a server that is busy, overloaded, loading or has a stalled disk. The result says nothing about
+ * requests, so call `outageOf` first. Overload with a connection pool is left to load.ts.
+ */
 export function strainOf(known: Known): Outage | null {
   for (const { name: node, process, condition, diskStalled } of known.nodes) {
     const isStrain =

@@ -1,9 +1,11 @@
-// A replica that catches up, with slots or without: whether its resync is partial or full, and why. Pure.
+// Describes a replica that catches up, in any deployment: whether its resync is partial or full, and why.
+// Pure.
 import type { ResyncSituation } from '../../i18n/resync';
 import { named, newsIn, reachesMaster } from './cluster/nodes';
 import { latest } from '../state/facts';
 import type { Known } from '../state/facts';
 
+/** Describes a full resync in progress, and whether it is needed because the backlog was too short. */
 export function copyingOf(node: string, master: string, { notes }: Known): ResyncSituation {
   const last = latest(
     notes.filter(({ process }) => process === node),
@@ -14,12 +16,16 @@ export function copyingOf(node: string, master: string, { notes }: Known): Resyn
   return { type: 'copying', node, master, ...(last?.context?.isPastBacklog && { isPastBacklog: true }) };
 }
 
-/** How a break has ended, unless it has cost something, or roles have changed or slots have moved since. */
+/**
+ * Finds a replica that has just caught up after a broken link. Null if the incident has cost anything, or if
+ * roles have changed or slots have moved since.
+ */
 export function resyncedOf(known: Known): ResyncSituation | null {
   const { unserved, lost, keysLost, atRisk, earlierLoss } = known;
   if (unserved + lost + keysLost + atRisk > 0 || earlierLoss) return null;
   const news = newsIn(known);
-  // R29. Another version may have loaded a full copy that the old one had left on its disk.
+  // R29. After a change of version, the server may have loaded a full copy that the old version left on its
+  // disk.
   if (latest(news, 'restarted')?.version) return null;
   const last = latest(news, 'partialResync', 'fullResync');
   if (!last || latest(news, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun'))

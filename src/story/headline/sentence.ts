@@ -1,4 +1,5 @@
-// The sentence above the scene, on the page and in a figure: the answer to a command, news of the followed key, or the headline.
+// Chooses the sentence above the scene, on the page and in a figure: the answer to a command, news of the
+// followed key, or the usual headline.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import { answerOf, answerText } from './key/answer';
@@ -18,20 +19,27 @@ import type { Told } from './subjects/shared';
 
 interface Besides {
   readonly keyView: KeyView | null;
-  /** The headline of a lesson's step. It is shown while there is no news. */
+  /** The headline of a lesson's step, which is shown while nothing else is worth reporting. */
   readonly ofStep: string | null;
-  /** A lesson has written the key, and the reader has done nothing yet. */
+  /** Whether a lesson wrote the key, and the reader has done nothing yet. */
   readonly isScripted?: boolean;
-  /** Beside another world. There may be no room for the quiet line, nor for the labels of the picture. */
+  /**
+   * Whether the world is shown beside another one. There may then be no room for the line, or for the
+   * picture's labels.
+   */
   readonly isCompared?: boolean;
 }
 
-/** That the key has moved before its slot says more than its value. */
+/**
+ * Whether the user's command was just redirected because its key has moved ahead of its slot. That says more
+ * than the key's value.
+ */
 function isAsk(known: Known): boolean {
   const redirect = asked(known);
   return redirect?.type === 'redirected' && redirect.key !== undefined;
 }
 
+/** Returns the sentence to show above the scene, with its subject. */
 export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Told {
   const { keyView, ofStep, isScripted, isCompared } = besides;
   const tellsReply = keyView !== null || ofStep === null;

@@ -1,4 +1,5 @@
-// What the sentinels do about their master, or why they cannot, from the engine's outlook. Pure; i18n has the words.
+// Finds the headline situations about sentinels: what they do about their master, or why they cannot act.
+// Pure; the engine's outlook has the facts, and i18n the words.
 import { isFault } from '../../engine/actions/notes';
 import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
 import type { SlotlessSituation } from '../../i18n';
@@ -15,7 +16,10 @@ const watching = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
 const areAllTilted = (group: MasterGroup): boolean =>
   watching(group).length > 0 && watching(group).every(({ tilt }) => tilt);
 
-/** Null unless enough sentinels miss the master, or one of them replaces it. */
+/**
+ * Describes the current step of a Sentinel failover, or what prevents it. Null unless enough sentinels get no
+ * answer from the master, or one of them is replacing it.
+ */
 export function failover(group: MasterGroup): SlotlessSituation | null {
   const { master, served, readable } = group;
   const outlook = master.sentinelOutlook;
@@ -31,7 +35,7 @@ export function failover(group: MasterGroup): SlotlessSituation | null {
   if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
   const shutOut = noPassword(group, outlook);
   if (shutOut) return shutOut;
-  // What keeps a running master from answering its clients says more than the sentinels' doubts.
+  // What keeps a running master from answering its clients says more than the sentinels' suspicion.
   const cause = outageOf(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
   if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
   const never = obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
@@ -50,7 +54,10 @@ export function failover(group: MasterGroup): SlotlessSituation | null {
     : { type: 'leader', node, alone, sentinel, have, need, agreed: sure.length > 0 };
 }
 
-/** Sentinels that never got in know no replica and no other sentinel, so that is only a consequence. */
+/**
+ * Finds sentinels that all lack the master's password. They then know no replica and no other sentinel, but
+ * that is only a consequence.
+ */
 function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
   const { master, served, atRisk } = group;
   const all = watching(group);
@@ -61,6 +68,7 @@ function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook)
     : null;
 }
 
+/** Finds a server that acts as a master while clients still turn to the stopped one. */
 function ignored({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
   const rival = nodes.find((node) => isUp(node) && node.claims !== null);
   return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
@@ -87,7 +95,10 @@ function led(
   };
 }
 
-/** The pause and the change of roles belong to it. Any other outage is the news. */
+/**
+ * Describes a coordinated failover. Its write pause and change of roles are expected; any other outage is
+ * shown instead.
+ */
 function coordinated(
   group: MasterGroup,
   { leader, step, replica, have, need }: SentinelOutlook,
@@ -124,7 +135,10 @@ function missed(
   };
 }
 
-/** Q7. Each sentinel has been ordered to fail over, and has found no replica. So more sentinels would not help. */
+/**
+ * Q7. Whether every sentinel was told to fail over and found no fit replica. More sentinels would not help
+ * then.
+ */
 function areOrdersInVain(group: MasterGroup): boolean {
   const { notes, master, replicas } = group;
   const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isTooFarBehind);
@@ -137,6 +151,10 @@ function areOrdersInVain(group: MasterGroup): boolean {
   );
 }
 
+/**
+ * Describes why the master cannot be replaced: too few sentinels, or no fit replica. `wanted` says whether a
+ * failover is needed now.
+ */
 function irreplaceable(
   group: MasterGroup,
   obstacle: SentinelObstacle | null,
@@ -156,7 +174,7 @@ function irreplaceable(
   return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
 }
 
-/** Some sentinels miss the master or hold it down, but too few for a failover. */
+/** Finds a master that some sentinels cannot reach or have marked down, but too few for a failover. */
 export function doubts(group: MasterGroup): SlotlessSituation | null {
   const { name: node, sentinelOutlook: outlook, suspectedBy } = group.master;
   if (outlook?.obstacle?.type !== 'answers' || suspectedBy.length === 0) return null;
@@ -187,7 +205,7 @@ export function sentinelTrouble(group: MasterGroup): SlotlessSituation | null {
   return tilted ? { type: 'tilt', sentinel: tilted.name } : null;
 }
 
-/** The master is well, but could not be replaced. */
+/** Finds a healthy master that could not be replaced if it failed. */
 export function unready(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (group.sentinels.length === 0) return null;
@@ -196,7 +214,7 @@ export function unready(group: MasterGroup): SlotlessSituation | null {
     : { type: 'unwatched', node };
 }
 
-/** That cuts leave too few sentinels for a failover says more than the cuts themselves. */
+/** Finds cuts that leave too few sentinels for a failover. That says more than the cuts themselves. */
 export function sentinelsApart(group: MasterGroup): SlotlessSituation | null {
   const isShort = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
   return isShort && group.cuts.length > 0 && group.atRisk === 0 ? unready(group) : null;

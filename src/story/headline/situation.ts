@@ -1,5 +1,6 @@
-// Finds the present situation of a cluster. The first that holds is shown: a failover, then why requests fail, then what has
-// happened, then smaller trouble. Notes only say which of the true things is the news. Pure; i18n has the words.
+// Finds the current situation of a cluster, which its headline describes. The first that holds is shown: a
+// failover, why requests fail, what has just happened, then minor trouble. Notes only decide which of several
+// true situations is the most recent. Pure; i18n has the words.
 import { isLoss } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
 import { sinceConversion } from '../chapters/growth';

@@ -1,5 +1,6 @@
-// Finds the present situation of a world without slots. The first that holds is shown: a failover, what keeps clients from their
-// data, what has changed, smaller trouble, calm. The state decides; notes only say how it came about. Pure; i18n has the words.
+// Finds the current situation of a standalone, replicated or Sentinel world, which its headline describes.
+// The first that holds is shown: a failover, why requests fail, what has changed, minor trouble, then calm.
+// The state decides; notes only say how it came about. Pure; i18n has the words.
 import { isLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
@@ -56,17 +57,19 @@ export function slotlessSituationOf(known: Known): SlotlessSituation {
 const unlessEndangered = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
   atRisk > 0 && slotlessKinds[situation.type].yieldsToRisk ? { type: 'endangered', atRisk } : situation;
 
-/** The number of the last such note of a server, or 0. */
+/** Returns the number of the server's last note of these types, or 0. */
 const when = ({ notes }: MasterGroup, { name }: ServerView, ...types: readonly Note['type'][]): number =>
   notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
 
-/** When the server was promoted in its present life, or 0. */
+/** Returns the number of the note that promoted the server since its last restart, or 0. */
 function promotedAt(group: MasterGroup, node: ServerView): number {
   const promoted = when(group, node, 'becameMaster');
   return promoted > when(group, node, 'restarted') ? promoted : 0;
 }
 
-/** When the server was restarted or thawed, or when its last cut healed; or 0. */
+/**
+ * Returns the number of the note with which the server last came back (a restart, a thaw or a heal), or 0.
+ */
 function returnedAt(group: MasterGroup, node: ServerView): number {
   const { notes } = group;
   const cut = notes.findLast((note) => note.type === 'cut' && [...note.from, ...note.to].includes(node.name));
@@ -78,7 +81,10 @@ function returnedAt(group: MasterGroup, node: ServerView): number {
 
 const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
 
-/** Until its FAILOVER is over, the server refuses REPLICAOF. */
+/**
+ * Finds a master whose FAILOVER command still waits for its target. Until that is over, the server refuses
+ * REPLICAOF.
+ */
 function awaitsHeir({ master, nodes, notes, cuts, served, readable }: MasterGroup): SlotlessSituation | null {
   const { name: node, master: heir } = master;
   if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
@@ -123,7 +129,10 @@ function oldAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSit
     : null;
 }
 
-/** The master that takes the writes of all clients. If the sentinels have replaced it, the split brain is the news. */
+/**
+ * Returns the master that takes the writes of all clients. Null if the sentinels have replaced it, since the
+ * split brain matters more then.
+ */
 function soleTarget({ served, writesTo, nodes, sentinels }: MasterGroup): string | null {
   const [newest] = sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
   const isTaking = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
@@ -160,6 +169,10 @@ function failing(group: MasterGroup): SlotlessSituation | null {
 
 // ── What has changed since the last loss ───────────────────────────────────────────────────────────────────────
 
+/**
+ * Finds what has changed since the last fault: a server has rejoined as a replica, or the master was promoted
+ * or restarted.
+ */
 function aftermath(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
   const loss = notes.findLast(isLoss)?.n ?? 0;
@@ -212,12 +225,18 @@ function serverAway(group: MasterGroup): SlotlessSituation | null {
   );
 }
 
-/** Writes that only a stopped server may have matter more than a missing sentinel. */
+/**
+ * Finds a stopped server while writes are at risk. Writes that only it may have matter more than a missing
+ * sentinel.
+ */
 function awayWithRisk(group: MasterGroup): SlotlessSituation | null {
   return group.atRisk > 0 ? serverAway(group) : null;
 }
 
-/** Writes that reach no replica matter more than a sentinel that the others can do without. */
+/**
+ * Finds trouble with a sentinel, unless the others can do without it and a cut keeps writes from all
+ * replicas. Then it returns the cut.
+ */
 function sentinelOrCut(group: MasterGroup): SlotlessSituation | null {
   const trouble = sentinelTrouble(group);
   if (!trouble || (trouble.type === 'sentinelAway' && trouble.enough === false)) return trouble;

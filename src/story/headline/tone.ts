@@ -1,4 +1,5 @@
-// The meaning of each colour: red failed, amber suspected or redirected, violet asking for votes, green agreed and served.
+// The colour (tone) of a headline or chapter: red for failed, amber for suspected or redirected, violet for
+// asking for votes, green for agreed and served.
 import type { SummaryType } from '../../i18n/chapters';
 
 export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected';
@@ -64,7 +65,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
   fault: 'failed',
 };
 
-/** Repairs are not red. */
+/** The actions that are repairs. Unlike other actions, they are not red. */
 const mending = new Set(['thawed', 'restarted', 'emptied']);
 
 export function toneOfSummary(summary: {

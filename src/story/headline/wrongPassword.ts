@@ -1,4 +1,4 @@
-// A replica that cannot log in at its master, in any deployment. Pure.
+// Finds a replica that cannot authenticate with its master, in any deployment. Pure.
 import type { WrongPassword } from '../../i18n/situation';
 import type { Known } from '../state/facts';
 

@@ -1,4 +1,5 @@
-// The sentence under the field on the stage: how the typed command has ended. It comes from the notes, so it rewinds. Pure.
+// The feedback under the stage's command field: the reply to the typed command, or why there is none. Pure.
+// It is computed from the notes, so it follows a rewind.
 import { isAction } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
 import { replyText } from '../../i18n/wire';
@@ -9,11 +10,14 @@ import type { Typed } from './typed';
 export interface FieldReply {
   readonly text: string;
   readonly isError: boolean;
-  /** The text is data, of which the beginning is enough. */
+  /** The text is a returned value, so it may be truncated. */
   readonly isValue?: boolean;
 }
 
-/** Null unless the command is the last thing that the person did. */
+/**
+ * Returns the feedback for a sent command: its reply, or that it is waiting or got none. Null unless it is
+ * the latest action.
+ */
 export function commandReply(
   argv: readonly string[],
   notes: readonly Note[],
@@ -32,6 +36,9 @@ export function commandReply(
   return { text: to === null ? field.noReply : field.noResult(to), isError: true };
 }
 
+/**
+ * Returns the feedback for a parsed line: why the field cannot send it, or else how its command has ended.
+ */
 export function replyTo(
   typed: Typed,
   notes: readonly Note[],

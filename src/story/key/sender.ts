@@ -1,10 +1,10 @@
-// Who sends what is typed into the field on the stage. Pure.
+// Chooses the process that sends what is typed into the stage's command field. Pure.
 import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
 import type { ClientView } from '../../engine/survey/view';
 import { cutTest } from '../state/cuts';
 import type { Note, RunView } from '../state/run';
 
-/** This client follows redirects, and asks the sentinels. */
+/** The default client of the command field. It follows redirects, and asks the sentinels for the master. */
 const FIELD_CLIENT = 'c1';
 
 const ownClient = (notes: readonly Note[]): string =>
@@ -13,8 +13,10 @@ const ownClient = (notes: readonly Note[]): string =>
   )?.process ?? FIELD_CLIENT;
 
 /**
- * A person keeps their client, with all that it has learned, as long as it gets where the workload gets: the picture has one
- * place for clients. Else the command goes to the master to which the workload still writes, or through a client with its cuts.
+ * Returns the name of the process that sends the field's next command.
+ * The picture has one place for all clients, so the sender must reach the same servers as the workload. While
+ * it does, the user keeps their client and its routing table. Otherwise the command goes straight to the
+ * master to which the workload still writes, or through a client that has the workload's cuts.
  */
 export function senderOf(
   { nodes, cuts, notes }: Pick<RunView, 'nodes' | 'cuts'> & { readonly notes: readonly Note[] },

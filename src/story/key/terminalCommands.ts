@@ -1,9 +1,13 @@
-// A terminal's commands on keys, in the form of the key field's commands, so that one code tells both. Pure.
+// Converts the notes of terminal commands into the form that the command field's commands have, so that the
+// same code can describe both. Pure.
 import type { Note } from '../../engine';
 
 const converted = new WeakMap<readonly Note[], readonly Note[]>();
 
-/** A typed line becomes a `command`, and its answer a `reply`. Both keep their numbers. */
+/**
+ * Returns the notes with each answered terminal line turned into a `command` note, and its answer into a
+ * `reply` note. Both keep their numbers. The result is cached.
+ */
 export function withTerminalCommands(notes: readonly Note[]): readonly Note[] {
   const known = converted.get(notes);
   if (known?.length === notes.length) return known;

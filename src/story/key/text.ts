@@ -1,4 +1,5 @@
-// Keys and values as they are shown: on one line, with redis-cli's escapes for what is not printable, and shortened. Pure.
+// Formats keys and values for display: on one line, truncated, and with redis-cli's escapes for unprintable
+// bytes. Pure.
 import type { Catalogue } from '../../i18n';
 import { quotable } from '../../runs/rediscli/printable';
 import { toText } from '../../runs/transcript/bytes';
@@ -7,13 +8,16 @@ import type { ShortValue } from '../../worker/key/values';
 const KEY_LETTERS = 20;
 const VALUE_LETTERS = 22;
 
-/** At most so many letters, the ellipsis included. */
+/** Truncates a text to at most `maxLength` characters, including the ellipsis. */
 export function cutTo(text: string, most: number): string {
   const letters = Array.from(text);
   return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text;
 }
 
-/** In quotes only if it would not be read as one word. */
+/**
+ * Formats a key, truncated to `letters` characters. It is quoted only if it is empty, or has white space or
+ * an escape.
+ */
 export function keyTextWithin(key: string, letters: number): string {
   const text = cutTo(quotable(key), letters);
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
@@ -24,7 +28,10 @@ export const keyText = (key: string): string => keyTextWithin(key, KEY_LETTERS);
 export const commandName = ([name = '']: readonly string[]): string =>
   keyText(name.replace(/[a-z]/g, (letter) => letter.toUpperCase()));
 
-/** `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a hash `{field: value}` or a sorted set `{member (1)}`. */
+/**
+ * Formats a value by its type: a string `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a
+ * hash `{field: value}` or a sorted set `{member (1)}`. Elements that do not fit are counted: `[a, b +3]`.
+ */
 export function valueText({ type, elements, count }: ShortValue, most = VALUE_LETTERS): string {
   const texts = elements.map((parts) => {
     const [first = '', second = ''] = parts.map(quotable);
@@ -36,10 +43,15 @@ export function valueText({ type, elements, count }: ShortValue, most = VALUE_LE
   return type === 'list' || type === 'stream' ? `[${inside}]` : `{${inside}}`;
 }
 
-/** A value in a sentence. `unlike` is another value in it, which is known to differ. */
+/**
+ * Formats a value for a sentence. `unlike` is another value in the same sentence, which is known to differ.
+ */
 export type Show = (value: ShortValue, unlike?: ShortValue | null) => string;
 
-/** The ids of a stream tell a reader nothing, so its entries are counted. */
+/**
+ * Returns the value formatter for a language. A stream is shown as its number of entries, since its ids tell
+ * a reader nothing.
+ */
 export const showIn =
   ({ key }: Catalogue): Show =>
   (value, unlike) =>
@@ -47,5 +59,5 @@ export const showIn =
       ? key.stream(value.count, unlike?.type === 'stream' && unlike.count === value.count)
       : valueText(value);
 
-/** The whole key, as `data-key` has it. */
+/** Formats a key without truncating it, as the `data-key` attribute has it. */
 export const wholeKeyText = (key: string): string => toText(key) ?? quotable(key);

@@ -1,32 +1,41 @@
-// What a line in the field on the stage means: a command, a bare key, or something that the field cannot send. Pure.
+// Parses a line typed into the stage's command field: a command, a bare key, or something that the field
+// cannot send. Pure.
 import type { AnswerTo, Question } from '../../engine';
 import { toBytes } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
 import type { ShortValue } from '../../worker/key/values';
 
+/**
+ * A parsed line of the command field. `quotes` and `curlyQuotes` are quoting mistakes, and `needsTerminal` is
+ * a command that needs a connection of its own.
+ */
 export type Typed =
   | { readonly type: 'nothing' | 'quotes' | 'curlyQuotes' }
   | { readonly type: 'key'; readonly key: string }
-  /** `key` is its first one. */
+  /** A command to send. `key` is its first key. */
   | { readonly type: 'command'; readonly argv: readonly string[]; readonly key: string | null }
   | { readonly type: 'needsTerminal'; readonly command: string };
 
-/** These commands would keep the client's connection busy, or change it for the commands after them. */
+/** Matches commands that would keep the client's connection busy, or change it for later commands. */
 const ownConnection =
   /^(?:[ps]?(?:un)?subscribe|monitor|p?sync|multi|exec|discard|(?:un)?watch|wait|select|hello|auth|reset|quit|client|asking|read(?:only|write))$/i;
 
-/** Phones and word processors put them in. Redis would store them, and split the words between them. */
+/**
+ * Matches a curly quote at the start of a word. Phones and word processors insert them, but Redis does not
+ * treat them as quotes.
+ */
 const curlyQuote = /(?:^|\s)[“”„‘’]/;
 const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 
 type CommandQuestion = Extract<Question, { readonly kind: 'command' }>;
 
-/** The table of commands is in the engine, which the page does not load. */
+/** Builds the query that looks a line up in the engine's command table, which the page does not load. */
 export const questionOf = (line: string): CommandQuestion => ({
   kind: 'command',
   argv: splitText(line.trim()) ?? line.trim().split(/\s+/),
 });
 
+/** Parses a line of the command field, given what the engine's command table says about it. */
 export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<CommandQuestion>): Typed {
   const text = line.trim();
   if (text === '') return { type: 'nothing' };
@@ -34,7 +43,7 @@ export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<
   const argv = splitText(text);
   const isQuoted = /^["']/.test(text) && argv?.length === 1;
   if (curlyQuote.test(first)) return { type: 'curlyQuotes' };
-  // A misspelt command gets the server's error.
+  // An unknown word in capitals with arguments is sent as a command, so that a typo gets the server's error.
   if (isQuoted || (!isKnown && !(second !== undefined && /^[A-Z]{3,}$/.test(first)))) {
     return { type: 'key', key: isQuoted ? (argv[0] ?? '') : toBytes(text) };
   }
@@ -46,19 +55,19 @@ export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<
   return { type: 'command', argv, key: keys[0] ?? null };
 }
 
-/** The question about a line that is being typed, with its open quote closed. */
+/** Builds the command-table query for a line that is still being typed. An open quote is closed first. */
 export const draftQuestionOf = (line: string): CommandQuestion => ({
   kind: 'command',
   argv: splitText(line) ?? splitText(`${line}"`) ?? splitText(`${line}'`) ?? toBytes(line).trim().split(/ +/),
 });
 
-/** The keys that a line names so far. */
+/** Returns the keys that an unfinished line names so far. */
 export function draftKeysOf(line: string, known: AnswerTo<CommandQuestion>): readonly string[] {
   const typed = readTyped(line, known);
   return typed.type === 'key' ? [typed.key] : known.keys;
 }
 
-/** The command that reads a key of this type. */
+/** Returns the command that reads the whole value of a key of this type. */
 export const readCommand = (key: string, type: ShortValue['type'] = 'string'): readonly string[] =>
   ({
     string: ['GET', key],

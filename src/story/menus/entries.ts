@@ -1,4 +1,5 @@
-// The offers in the menu of each thing that is no node, in a steady order. Pure. Boundary: offers/safety.ts says which may lose data.
+// Lists the offers in the context menu of each thing on the stage, in a stable order. Pure.
+// Boundary: offers/safety.ts decides which of them may lose data.
 import { deploymentOffers, growthIn, replicaOffer, scaleInOffers } from '../offers/growth';
 import { nodeMenuOffers } from '../offers/nodeMenu';
 import { checkVolume } from '../../engine/actions/ranges';
@@ -21,7 +22,7 @@ import type { Target } from '../state/targets';
 export interface MenuContext extends OfferContext {
   readonly preset: string | null;
   readonly processes: readonly string[];
-  /** The actions up to this instant. */
+  /** The actions that have happened up to now. */
   readonly past: readonly Action[];
 }
 
@@ -29,7 +30,7 @@ const SLOW_US = 500_000;
 const LOSS_PERCENT = 30;
 const LARGE_VALUE = 8192;
 const FAULTS_A_MINUTE = 6;
-/** Of one kind of entry that names a server. */
+/** The most entries of one kind that a menu lists, where each names another server or zone. */
 const FEW = 3;
 const MOST_SLOTS = 1000;
 const clientNames = ['shop', 'billing', 'search'];
@@ -42,6 +43,7 @@ const cut = (from: readonly string[], to: readonly string[]): Action => ({
 });
 const mastersIn = ({ servers }: OfferContext) =>
   servers.filter((node) => isUp(node) && isMaster(node) && hasSlots(node));
+/** Picks the last offer of each of the given kinds, in the order of `kinds`. */
 const ofKind = (offers: readonly Offer[], ...kinds: readonly Offer['kind'][]): Offer[] =>
   kinds.flatMap((wanted) => offers.findLast(({ kind }) => kind === wanted) ?? []);
 
@@ -65,7 +67,10 @@ function linkOffers(from: string, to: string, { isApart, config, past }: MenuCon
   ];
 }
 
-/** Each is a switch: its amount is 0 if it turns the thing off. */
+/**
+ * Returns the toggles for the workload: hot key, reads from replicas, and large values. An `amount` of 0
+ * means that the offer turns its feature off.
+ */
 function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }: MenuContext): Offer[] {
   if (!config || rate === 0) return [];
   const spread = past.flatMap((each) => (each.type === 'workload' ? (each.distribution ?? []) : [])).at(-1);
@@ -180,7 +185,10 @@ function worldOffers(context: MenuContext): Offer[] {
   ];
 }
 
-/** A server joins only a deployment that works. In the lab, its name is not known in advance. */
+/**
+ * Returns the offers that add a replica or a master. There are none in a cluster that is not healthy, while
+ * the deployment changes, or in the lab, where a new server's name is not known in advance.
+ */
 function memberOffers(context: MenuContext): Offer[] {
   const isCluster = context.deployment === 'cluster';
   if (
@@ -202,7 +210,7 @@ function memberOffers(context: MenuContext): Offer[] {
 }
 
 function addOffers(context: MenuContext): Offer[] {
-  // c1 is the client of the key field.
+  // New clients start at c2, because the command field uses c1.
   const number =
     Math.max(1, ...context.processes.filter(isClientName).map((name) => Number(name.slice(1)))) + 1;
   const id = `c${number}`;
@@ -218,6 +226,7 @@ function addOffers(context: MenuContext): Offer[] {
   ];
 }
 
+/** Returns the entries of a target's context menu. */
 export function menuOffers(target: Target, context: MenuContext): readonly Offer[] {
   switch (target.kind) {
     case 'node':

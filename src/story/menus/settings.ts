@@ -1,4 +1,5 @@
-// The settings of the whole world: which suit a deployment, their choices, and how a choice is carried out. Pure.
+// The settings that apply to the whole world: which ones a deployment has, their choices, and the actions
+// that apply a choice. Pure.
 import { configFields } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { ALL_SERVERS } from '../../engine/names';
@@ -27,7 +28,11 @@ export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[]
 const each = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
   values.map((value) => ({ [parameter]: `${value}` }));
 
-/** The present limit. Without one: what the fullest server uses now, the backlog that it may still fill, and room for more keys. */
+/**
+ * Returns the choices for the memory limit: none, or a limit with or without eviction. The limit is the
+ * present one. If none is set, it is what the fullest server uses now, plus room for the backlog and for more
+ * keys.
+ */
 function memoryChoices({ servers }: OfferContext): SettingValues[] {
   const used = Math.max(0, ...servers.map(({ memory }) => memory));
   const limit = Math.max(0, ...servers.map((server) => server.maxmemory));
@@ -60,9 +65,13 @@ const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingVa
 export const choicesOf = (name: SettingName, context: OfferContext): SettingValues[] =>
   choices[name](context);
 
-/** Without a pool, a queue would form in the slowed server, and keep it from answering its peers. */
+/**
+ * Returns the size of the workload's connection pool for a speed setting; 0 means no pool. Without a pool, a
+ * queue would form in a slowed server and keep it from answering its peers.
+ */
 const poolFor = (values: SettingValues): number => (values['command-time'] === REAL_SPEED ? 0 : POOL);
 
+/** Returns the actions that apply a setting to a running world. */
 export function settingActions(name: SettingName, values: SettingValues, context: OfferContext): Action[] {
   const pairs = Object.entries(values).flat();
   if (name === 'downAfter' || name === 'quorum')
@@ -75,12 +84,15 @@ export function settingActions(name: SettingName, values: SettingValues, context
   ];
 }
 
-/** While something is broken, any setting may let a doomed master take writes, or start a failover. */
+/**
+ * Whether changing a setting now might lose data. During a cut, a freeze or a slow link, any setting may
+ * start a failover, or let a master that is about to be replaced take writes.
+ */
 export const maySettingLoseData = ({ cuts, nodes }: OfferContext): boolean =>
   cuts.length > 0 ||
   nodes.some((node) => node.process === 'frozen' || (isUp(node) && node.relations.slowTo.length > 0));
 
-/** The same world with that setting from its beginning. */
+/** Returns the configuration of the same world with the setting applied from time 0. */
 export function withSetting(config: Config, name: SettingName, values: SettingValues): Config {
   const entries = Object.entries(values);
   const fields = entries

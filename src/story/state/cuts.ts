@@ -1,5 +1,6 @@
-// What the cuts in force amount to: sides that are walled off, borders that some nodes get past, and single links.
-// Source: Survey.cuts. Boundary: pure; names only. walls.ts gives them shapes.
+// Reduces the network cuts in force to what is drawn: isolated sides, borders with a few working links, and
+// single cut links. Pure.
+// Source: Survey.cuts. Boundary: it deals only in names; walls.ts gives them shapes.
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { Cut, NodeView } from './run';
 
@@ -7,29 +8,31 @@ type Names = readonly string[];
 type Pair = readonly [string, string];
 type IsCut = (from: string, to: string) => boolean;
 
+/** A partition around a group of nodes. */
 export interface Border {
   readonly inside: Names;
-  /** The nodes that they are cut from, unless these are all others. */
+  /** The nodes that the inside is cut from, or null for all other nodes. */
   readonly against: Names | null;
-  /** Links across the border that work. */
+  /** The links across the border that still work. */
   readonly open: readonly Pair[];
-  /** Apart from those links, whether a message gets in, and whether one gets out. */
+  /** Whether messages get in, and whether they get out, not counting the `open` links. */
   readonly letsIn: boolean;
   readonly letsOut: boolean;
 }
 
+/** How the cuts partition the nodes. */
 export interface Division {
-  /** Nodes without a way to the largest side and back, not even through other nodes. */
+  /** The nodes that have no two-way path to the largest side, not even through other nodes. */
   readonly walled: ReadonlySet<string>;
   readonly borders: readonly Border[];
-  /** The cut links that no border stands for. */
+  /** The cut links that are not part of any border. */
   readonly links: readonly Pair[];
 }
 
-/** More single links than this are hard to tell apart. */
+/** The most links that are shown one by one. More would be hard to tell apart. */
 const mostLinks = 3;
 
-/** Whether a message from one process to another is swallowed. */
+/** Returns a function that tests whether the cuts drop a message from one process to another. */
 export function cutTest(cuts: readonly Cut[]): IsCut {
   const sets = cuts.map(({ from, to, oneWay }) => ({ from: new Set(from), to: new Set(to), oneWay }));
   return (a, b) =>
@@ -43,7 +46,7 @@ const without = (names: Names, some: Names): Names => {
 
 const pairsOf = (from: Names, to: Names): Pair[] => from.flatMap((a) => to.map((b): Pair => [a, b]));
 
-/** The connected components of the links that work in both directions. */
+/** Returns the connected components of the nodes, over the links that work in both directions. */
 function sidesOf(names: Names, isApart: IsCut): Names[] {
   const left = new Set(names);
   const sides: Names[] = [];
@@ -62,7 +65,10 @@ function directions(inside: Names, outside: Names, isCut: IsCut): Pick<Border, '
   return { letsIn: passes(outside, inside), letsOut: passes(inside, outside) };
 }
 
-/** A border of which a few links were healed, or null. */
+/**
+ * Returns the border between `side` and the other nodes if all but a few links across it are cut, or else
+ * null.
+ */
 function leaking(side: Names, names: Names, isCut: IsCut): Border | null {
   const others = without(names, side);
   const [inside, outside] = side.length < others.length ? [side, others] : [others, side];
@@ -73,7 +79,7 @@ function leaking(side: Names, names: Names, isCut: IsCut): Border | null {
   return { inside, against: null, open, ...directions(inside, outside, isCut) };
 }
 
-/** The parts of cuts that lie within one of the sides. */
+/** Returns the parts of the cuts whose two ends lie within the same side. */
 const within = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
   sides.flatMap((side) => {
     const members = new Set(side);
@@ -90,7 +96,7 @@ function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
   const hidden = (side: Names) => side.filter((name) => clients.some((each) => isApart(each, name))).length;
   const isOneLink = names.length === 2 && hidden(names) !== 1;
   const votes = (side: Names) => side.length - without(side, voters).length;
-  // Of two equal sides, the one with fewer votes, or else the one without the clients, is walled off.
+  // Of two equally large sides, the one with fewer votes is walled off, or else the one without the clients.
   const sides = isOneLink
     ? [names]
     : sidesOf(names, isApart).toSorted(
@@ -121,10 +127,13 @@ function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
 }
 
 const undivided: Division = { walled: new Set(), borders: [], links: [] };
-/** A division looks at every pair of nodes, and cuts seldom change. */
+/**
+ * Caches the division for each list of cuts. Computing it looks at every pair of nodes, and cuts seldom
+ * change.
+ */
 const known = new WeakMap<readonly Cut[], { readonly world: string; readonly division: Division }>();
 
-/** `nodes` are all servers and sentinels. */
+/** Returns how the cuts partition the nodes. `nodes` must be all servers and sentinels. */
 export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Division {
   if (cuts.length === 0) return undivided;
   const names = nodes.map(({ name }) => name);
@@ -138,7 +147,10 @@ export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Di
   return division;
 }
 
-/** The clients in the middle cannot talk to this node. A cut of a node from all others spares terminals and its own redis-cli. */
+/**
+ * Whether a cut separates the node from the clients that the picture shows. Terminals and the node's own
+ * redis-cli do not count, since isolating a node spares them.
+ */
 export function isCutFromClients(node: string, cuts: readonly Cut[]): boolean {
   const names = cuts.flatMap(({ from, to }) => [...from, ...to]);
   const isCut = cutTest(cuts);

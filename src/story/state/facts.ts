@@ -1,4 +1,5 @@
-// Questions about the run that several situations ask, with slots or without. Pure.
+// The facts about a run from which headlines are chosen, and helpers on them that all deployments share.
+// Pure.
 import type { ClientView } from '../../engine';
 import { isLoss, isProcessEnd } from '../../engine/actions/notes';
 import type { WorkloadView } from '../../engine/survey/view';
@@ -8,17 +9,21 @@ import { isAllServed, isAllWritable } from './run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
 import { hasSeat } from '../../engine/names';
 
+/** What the page knows about a run at one instant. It is the input of every headline. */
 export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
   readonly run: RunInfo;
-  /** Number of the first note that is still new. What passes quickly is shown for a moment only. */
+  /** The number of the first note that is less than a second old. Passing events are shown only that long. */
   readonly justFrom: number;
-  /** The same for the answer to a person's command, which stays a little longer. */
+  /**
+   * The number of the first note that is less than five seconds old. The answer to a user's command is shown
+   * that long.
+   */
   readonly recentFrom: number;
 } & Figures;
 
-/** The present settings of the workload, if there is one. */
+/** The current settings of the workload. Empty if there is no workload. */
 export type Traffic = Partial<Pick<WorkloadView, 'rate' | 'keys' | 'readFrom'>>;
 
 export function trafficOf(clients: readonly ClientView[]): Traffic {
@@ -29,7 +34,10 @@ export function trafficOf(clients: readonly ClientView[]): Traffic {
 type Figures = Traffic &
   Omit<Cost, 'ongoing'> &
   Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'> & {
-    /** Without a cluster: the master to which all clients write. Null if they differ, or if there are none. */
+    /**
+     * The master to which all clients write, outside a cluster. Null if they differ, or if there are no
+     * clients.
+     */
     readonly writesTo: string | null;
   };
 
@@ -38,14 +46,14 @@ function commonMaster(clients: readonly ClientView[]): string | null {
   return clients.every(({ master }) => master === first) ? first : null;
 }
 
-/** No figure of a run is read in µs. */
+/** Rounds µs to a whole number of milliseconds, and returns µs. No duration is shown more precisely. */
 export const toWholeMs = (us: number): number => Math.round(us / 1000) * 1000;
 
-/** Sentences speak only of writes that are not back. The counter also has those that are. */
+/** Returns the number of lost writes that have not been recovered. Sentences count only these. */
 export const writesStillLost = ({ writesLost, writesRecovered }: Totals): number =>
   writesLost - writesRecovered;
 
-/** What sentences take from the counters and the clients, which change all the time. */
+/** Extracts what sentences need from the run's counters and clients, which change all the time. */
 export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figures => ({
   ...trafficOf(clients),
   writesTo: commonMaster(clients),
@@ -61,12 +69,16 @@ export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figur
   earlierLoss: writesStillLost(totals) > totals.lostInIncident,
 });
 
-/** How long a redirect or a stale read is shown, µs of virtual time. */
+/** How long a redirect or a stale read is shown, in virtual time. */
 const MOMENT = 1_000_000;
 
-/** And how long if a person has asked. */
+/** How long the answer to a user's command is shown, in virtual time. */
 export const WHILE = 5_000_000;
 
+/**
+ * Returns a function that finds the number of the first note less than `us` old. It gives Infinity if there
+ * is none.
+ */
 const firstWithin =
   (us: number) =>
   (notes: readonly Note[], at: number): number =>
@@ -77,27 +89,34 @@ export const recentFrom = firstWithin(WHILE);
 
 type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 
+/** Returns the last note of any of the given types. */
 export const latest = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
   notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
 
 export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
 
-/** A sentinel gave up a failover, with a replica that had lost its link too long ago. */
+/**
+ * Whether the note says that a sentinel aborted a failover, and found a replica unfit because its link had
+ * been down too long.
+ */
 export const isTooFarBehind = ({ type, context }: Note): boolean =>
   type === '-failover-abort-no-good-slave' && (context?.unfit ?? []).some(({ why }) => why === 'linkDown');
 
-/** The side that a cut has shut off. */
+/** Returns the smaller side of a cut, which counts as the one that is cut off. */
 export const smallerSide = ({ from, to }: Pick<NoteOf<'cut'>, 'from' | 'to'>): readonly string[] =>
   from.length <= to.length ? from : to;
 
-/** Whether a cut swallows what `a` sends to `b`. */
+/** Whether a cut drops the messages that `a` sends to `b`. */
 export const isCutTowards = (cuts: Known['cuts'], a: string, b: string): boolean =>
   cuts.some(
     ({ from, to, oneWay }) =>
       (from.includes(a) && to.includes(b)) || (!oneWay && from.includes(b) && to.includes(a)),
   );
 
-/** The widest cut that is in force. */
+/**
+ * Returns the situation that describes the widest cut in force, or null if no cut touches a server or a
+ * sentinel.
+ */
 export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
   const seen = cuts
     .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
@@ -114,11 +133,14 @@ export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
   return lone?.process === 'up' ? { ...line, unreplicated: lone.name } : line;
 }
 
-/** Why a process is away, according to the notes. */
+/**
+ * Returns why a process is unavailable: cut off, frozen, or the way in which it ended. A running one is taken
+ * to be cut off.
+ */
 export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Away {
   if (process === 'up') return 'cutOff';
   if (process === 'frozen') return 'frozen';
-  // The story has one note for all that make-cluster shuts down.
+  // One note covers all the processes that make-cluster shuts down.
   const end = notes.findLast((note) =>
     note.type === 'conversionStep' ? note.step === 'stopping' : note.process === name && isProcessEnd(note),
   );
@@ -126,16 +148,20 @@ export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Awa
   return end ? (end.type as Away) : 'killed';
 }
 
+/** Returns what the current incident has cost so far: time without service, lost data, and writes at risk. */
 export function costOf(known: Known): Cost {
   const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = known;
   const ongoing = !isAllWritable(known);
   return { unserved, outages, ongoing, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline };
 }
 
-/** With this delay or more, or with any loss, a replica falls behind visibly, µs. */
+/** The latency from which a link counts as slow, because a replica behind it lags visibly. */
 const slowUs = 50_000;
 
-/** Whether a person has made a link of this node slow; with `master`, its link to that one. */
+/**
+ * Whether an action has made a link of this node slow or lossy. With `master`, only its link to that node
+ * counts.
+ */
 export function isSlow(name: string, notes: readonly Note[], master?: string | null): boolean {
   const set = notes.findLast(
     (note): note is NoteOf<'linkChanged'> =>
@@ -146,7 +172,10 @@ export function isSlow(name: string, notes: readonly Note[], master?: string | n
   return set !== undefined && (set.loss > 0 || set.latency >= slowUs);
 }
 
-/** Whether the cuts up to that note, since the network was last whole, had parted the node from most of the others. */
+/**
+ * Whether cuts had separated the node from most other nodes before the note number `healed`. Only cuts since
+ * the last complete heal count.
+ */
 export function wasShutOff(name: string, healed: number, { notes, nodes, sentinels }: Known): boolean {
   const whole = notes.findLast((note) => note.n < healed && note.type === 'healed' && note.from.length === 0);
   const apart = notes.flatMap((note) => {
@@ -157,12 +186,14 @@ export function wasShutOff(name: string, healed: number, { notes, nodes, sentine
   return others.filter((other) => apart.includes(other.name)).length > others.length / 2;
 }
 
-/** So much of an outage may have another cause, and it still counts as that of a failover, µs. */
+/** How much of an outage may have another cause while it is still attributed to the failover. */
 const OVERLAP_US = 500_000;
 
 /**
- * The cost under the news of a promotion. It `overlaps` if the outage began before the fault (those of `bystanders`, the
- * masters that have no part in the failover, do not count); if another cause prolonged it; or if another began after all was settled.
+ * Returns the cost to report with a promotion. `overlaps` is set if the failover does not explain the whole
+ * outage: it began before the fault, another cause prolonged it, or another outage began after everything had
+ * settled.
+ * `bystanders` are the masters that took no part in the failover. Their faults are ignored.
  */
 export function failoverCostOf(known: Known, bystanders: readonly ServerView[] = []): FailoverCost {
   const cost = costOf(known);

@@ -1,4 +1,4 @@
-// Sizes as `maxmemory` takes them. Pure.
+// Parses and formats memory sizes in the syntax of `maxmemory`, such as `16mb`. Pure.
 const units: Readonly<Record<string, number>> = {
   '': 1,
   k: 1e3,
@@ -9,7 +9,7 @@ const units: Readonly<Record<string, number>> = {
   gb: 1 << 30,
 };
 
-/** NaN if the text is no size. */
+/** Parses a size such as `16mb` into bytes. Returns NaN if the text is not a size. */
 export function bytesIn(text: string): number {
   const [, digits, unit = ''] = /^(\d+)([kmg]b?)?$/.exec(text.toLowerCase()) ?? [];
   return Number(digits) * (units[unit] ?? 1);

@@ -1,7 +1,10 @@
-// The names of what can be selected besides a process: a link between two, `n1-n4`; a message, `n1>n4@12345` with the µs of its
-// arrival, and `#1` after it if another one arrives before it in that instant; and a piece of the ring, `slots 0-5460`. Boundary: names only, as a selection holds them.
+// Formats and parses the names by which a selection refers to things other than a process:
+// - a link: `n1-n4`
+// - a message: `n1>n4@12345`, with its arrival in µs, and `#1` appended if one other arrives before it in
+// that instant
+// - a range of slots: `slots 0-5460`
 
-/** A message under way, as it is drawn. Without an arrival, it waits behind a cut. */
+/** A message in flight, as it is drawn. One that is held up by a cut has no arrival yet. */
 export interface PickedMessage {
   readonly from: string;
   readonly to: string;
@@ -9,15 +12,19 @@ export interface PickedMessage {
   readonly arrivesAt: number;
 }
 
+/** A selected link or message. */
 interface Picked {
   readonly from: string;
   readonly to: string;
-  /** The arrival of a message; null for a link. */
+  /** When the message arrives, in µs. Null for a link. */
   readonly arrivesAt: number | null;
   readonly rank?: number;
 }
 
-/** A name that the simulation has given. Others may have a dash in them, so a link between them is `cache-0~cache-3`. */
+/**
+ * Matches the process names that the simulation generates. Other names may contain a dash, so their links are
+ * written with a tilde: `cache-0~cache-3`.
+ */
 const given = /^(?:[cnpstw]s?\d+|op|clients|outside)$/;
 
 export const linkName = (a: string, b: string): string =>
@@ -28,7 +35,7 @@ export const messageName = ({ from, to, arrivesAt }: Omit<PickedMessage, 'sentAt
 
 export const slotsName = (first: number, last: number): string => `slots ${first}-${last}`;
 
-/** Null when it is a process, a piece of the ring, or nothing. */
+/** Parses a selection that names a link or a message. Returns null for any other selection. */
 export function readPicked(selection: string | null): Picked | null {
   const [, from, to, at, rank] =
     /^([\w.-]+)>([\w.-]+)@(\d+)(?:#(\d+))?$/.exec(selection ?? '') ??
@@ -39,7 +46,7 @@ export function readPicked(selection: string | null): Picked | null {
   return { from, to, arrivesAt: at === undefined ? null : Number(at), ...(rank && { rank: Number(rank) }) };
 }
 
-/** Null when it is no piece of the ring. */
+/** Parses a selection that names a range of slots. Returns null for any other selection. */
 export function readSlots(selection: string | null): readonly [first: number, last: number] | null {
   const [, first, last] = /^slots (\d{1,5})-(\d{1,5})$/.exec(selection ?? '') ?? [];
   if (first === undefined || last === undefined) return null;

@@ -1,4 +1,4 @@
-// Questions about servers and sentinels. Only servers have slots and a shard. Pure.
+// Predicates and lookups on servers and sentinels. Only servers have slots and a shard. Pure.
 import type { Deployment } from '../../i18n';
 import { isUp } from './run';
 import type { NodeView, SentinelView, ServerView } from './run';
@@ -8,14 +8,14 @@ export const isSentinel = (node: NodeView): node is SentinelView => node.role ==
 
 export const hasSlots = (node: NodeView): boolean => isServer(node) && node.slots.length > 0;
 
-/** A sentinel belongs to no shard: it gets a negative number of its own. */
+/** Returns the node's shard number. A sentinel belongs to no shard, so it gets a unique negative number. */
 export const shardOf = (node: NodeView): number => (isServer(node) ? node.shard : -1 - node.index);
 
-/** Shards that have slots. */
+/** Returns the numbers of the shards that own slots. */
 export const ownedShards = (nodes: readonly NodeView[]): ReadonlySet<number> =>
   new Set(nodes.filter(hasSlots).map(shardOf));
 
-/** What hinders a running server. A stalled disk counts before it blocks a write. */
+/** Returns what hinders a running server, or null. A stalled disk counts even before it blocks a write. */
 export const conditionOf = (node: NodeView): ServerView['condition'] =>
   isServer(node) && node.process === 'up'
     ? (node.condition ?? (node.diskStalled ? 'diskStalled' : null))
@@ -32,14 +32,14 @@ const stallingConditions: ReadonlySet<ServerView['condition']> = new Set([
 export const isStalled = (node: NodeView): boolean =>
   isServer(node) && stallingConditions.has(node.condition);
 
-/** The longest time for each command, in µs, at which a server still answers its peers in time. */
+/** The longest time per command at which a server still answers its peers in time. */
 export const slowestPrompt = 10_000;
 
 /** Whether the node answers its peers in time. */
 export const isPrompt = (node: NodeView): boolean =>
   isUp(node) && !isStalled(node) && (isSentinel(node) || node.commandTime <= slowestPrompt);
 
-/** The running servers that copy one of its replicas. */
+/** Returns the running servers that replicate one of this server's replicas. */
 export function chainedTo({ name }: ServerView, servers: readonly ServerView[]): readonly ServerView[] {
   const direct = new Set(servers.flatMap((node) => (node.master === name ? node.name : [])));
   return servers.filter(({ master, process }) => process === 'up' && master !== null && direct.has(master));
@@ -50,7 +50,10 @@ interface Servers {
   readonly servers: readonly ServerView[];
 }
 
-/** A person has added or removed it, and no other server or client needs it. */
+/**
+ * Whether a server can be stopped without harm: the user has added or removed it, and no other server or
+ * client needs it.
+ */
 export function isDispensable(node: ServerView, { deployment, servers }: Servers): boolean {
   const { scaling, relations } = node;
   if (deployment === 'cluster')
@@ -63,11 +66,11 @@ export function isDispensable(node: ServerView, { deployment, servers }: Servers
   );
 }
 
-/** The server was shut down on purpose, so it has not failed, and its return is no repair. */
+/** Whether the server was shut down on purpose. It has not failed, so restarting it is not a repair. */
 export const isRetired = (node: ServerView, all: Servers): boolean =>
   node.process === 'dead' && node.scaling?.isShutDown === true && isDispensable(node, all);
 
-/** It has taken the place of a master that has no new role yet. */
+/** Whether the node has replaced a master that has not become a replica yet. */
 export const isPromoted = (node: NodeView | undefined, nodes: readonly NodeView[]): boolean =>
   node?.role === 'master' &&
   node.state === 'up' &&
@@ -76,7 +79,10 @@ export const isPromoted = (node: NodeView | undefined, nodes: readonly NodeView[
     (old) => old.role === 'master' && old.shard === node.shard && old !== node && old.relations.replaced,
   );
 
-/** The servers that have been removed, or have yet to join. Before a cluster is formed, there is nothing to be outside of. */
+/**
+ * Returns the names of the servers that have been removed or have yet to join. It is empty before a cluster
+ * is formed, when that would be all of them.
+ */
 export function outsidersIn(nodes: readonly NodeView[], deployment: Deployment): ReadonlySet<string> {
   const servers = nodes.filter(isServer);
   const isOutside = (node: ServerView): boolean =>

@@ -1,18 +1,21 @@
-// The things on the stage that have a menu. Pure.
+// The things on the stage that have a context menu. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
 import { readPicked, readSlots } from './picked';
 
+/** The thing that a context menu is opened for. */
 export type Target =
-  /** A key's name is in bytes, and a disk has the name of its server. */
+  /** A key's name is a byte string. A disk has the name of its server. */
   | { readonly kind: 'client' | 'key' | 'disk' | 'zone'; readonly name: string }
-  /** In a view that has no place for a menu beside it. */
+  /** A node is a target only in views that have no room for its actions beside it. */
   | { readonly kind: 'node'; readonly name: string }
   | { readonly kind: 'link'; readonly from: string; readonly to: string }
   | { readonly kind: 'slots'; readonly first: number; readonly last: number }
   | { readonly kind: 'cut'; readonly names: readonly string[] }
   | { readonly kind: 'world' | 'add' };
 
-/** Null for a node or a message. */
+/**
+ * Returns the menu target for a selected link, slot range or client. Returns null for a node or a message.
+ */
 export function targetOfSelection(name: string): Target | null {
   const link = readPicked(name);
   const slots = readSlots(name);

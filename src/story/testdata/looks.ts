@@ -1,4 +1,4 @@
-// A world played with the page's own eyes: what the store would hold of it at each look, and what the page says. For tests.
+// Test helpers that run a world, take snapshots of what the page's store would hold, and list the headlines.
 import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine';
 import type { Catalogue } from '../../i18n';
@@ -12,11 +12,11 @@ export interface Played {
   readonly config?: object;
   readonly seed?: number;
   readonly acts?: readonly (readonly [seconds: number, action: Action])[];
-  /** Seconds. */
+  /** When the run ends, in seconds. */
   readonly until: number;
 }
 
-/** One look at least so often, and one after every event that people are told of. */
+/** The longest time between two snapshots. One is also taken after every note that the page shows. */
 const EVERY = 0.2;
 const micros = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
 
@@ -50,7 +50,7 @@ export function* play({ config, seed = 7, acts = [], until }: Played): Generator
   }
 }
 
-/** The page as it reads: each thing that it says, with the second at which it begins to say it. */
+/** Returns the headlines of a run as text, each with the second at which it first appears. */
 export function pageOf(played: Played, languages: readonly Catalogue[]): string {
   const lines: string[] = [];
   let last = '';

@@ -1,4 +1,4 @@
-// A preset played in the engine, as the page would hear of it: for tests of the story.
+// Test helpers that run a preset in the engine, and return its state as the page would receive it.
 import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine/record';
 import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../state/run';
@@ -23,7 +23,7 @@ interface Playing {
   look(): Played;
 }
 
-/** What the preset's own script does comes at its instants. */
+/** Starts a preset for a test to drive. The preset's scripted actions happen at their instants. */
 export function begin(name: PresetName): Playing {
   const preset = presetNamed(name);
   if (!preset) throw new Error(`there is no preset ${name}`);
@@ -51,7 +51,7 @@ export function begin(name: PresetName): Playing {
   };
 }
 
-/** `acts` are what a person does, each at its second. */
+/** Runs a preset with the user's `acts`, each at its second, and returns the state at `until` seconds. */
 export function play(
   name: PresetName,
   acts: readonly (readonly [seconds: number, action: Action])[],

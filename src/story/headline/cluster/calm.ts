@@ -1,4 +1,5 @@
-// Situations in which clients can read and write every key: smaller trouble, and none. Pure.
+// Finds the headline situations of a cluster in which clients can read and write every key: minor trouble, or
+// none. Pure.
 import { isLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
@@ -13,13 +14,20 @@ import type { Known } from '../../state/facts';
 import { claimsSlots, isIsolated, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { redirected } from './operations';
 
-/** The server of the latest fault is back, and data are lost. That is the news, and not a server that stopped before. */
+/**
+ * Whether the latest fault has lost data, and was a cut or hit a server that runs again. That loss matters
+ * more than a server that stopped earlier.
+ */
 function isOutdone(known: Known): boolean {
   const fault = known.notes.findLast(isLoss);
   const node = named(known, fault?.process);
   return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && newLoss(known) !== null;
 }
 
+/**
+ * Finds trouble that does not affect clients, such as a stopped replica or a cut. A cut comes first if it is
+ * the latest fault.
+ */
 export function trouble(known: Known): Situation | null {
   const isCutNews = newsIn(known)[0]?.type === 'cut';
   const stopped = (): Situation | null =>
@@ -42,7 +50,10 @@ function separate({ nodes, notes }: Known): Situation | null {
   return node ? { type: 'separate', node: node.name, away: isUp(node) ? null : awayOf(node, notes) } : null;
 }
 
-/** `among` are the owners in question. */
+/**
+ * Finds a running node that still claims slots which another master owns (split brain). Only owners in
+ * `among` are considered.
+ */
 export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation | null {
   for (const old of nodes.filter((node) => isUp(node) && !isOwner(node) && claimsSlots(node))) {
     const slot = old.claims?.[0]?.[0] ?? -1;
@@ -62,7 +73,10 @@ export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation |
   return null;
 }
 
-/** The only stopped server was its master's last replica, the others miss it, and another master has several. */
+/**
+ * Finds a master whose last replica is the only stopped server and is already suspected, while another master
+ * has several replicas.
+ */
 function orphaned({ nodes }: Known): Situation | null {
   const [lost, another] = nodes.filter((one) => !isUp(one));
   if (!lost || another || (!lost.failed && lost.suspicions === 0)) return null;
@@ -76,6 +90,10 @@ function orphaned({ nodes }: Known): Situation | null {
   return master ? { type: 'orphaned', node, master, count: spares.length, isDue } : null;
 }
 
+/**
+ * Finds the nodes without slots that match `isGone`, and are unavailable in the same way as the most recent
+ * one.
+ */
 function away(isGone: (node: ServerView) => boolean, known: Known): Situation | null {
   const { nodes, notes } = known;
   const gone = nodes.filter((node) => !isOwner(node) && !node.relations.isSeparate && isGone(node));
@@ -93,10 +111,10 @@ function away(isGone: (node: ServerView) => boolean, known: Known): Situation | 
   return { type: 'replicaAway', nodes: namesOf(alike), away: how, masters, alone, atRisk: known.atRisk };
 }
 
-/** From then on it is worth a word, µs. */
+/** How far a cut-off replica must lag before the headline mentions it. */
 const UNFED_US = 1_000_000;
 
-/** The only cut is between a replica and its master, and the replica lacks writes. */
+/** Finds a replica that lacks writes because of a cut from its master, if that is the only cut. */
 function unfed(known: Known): Situation | null {
   const cut = cutLine(known);
   if (!cut || cut.more || cut.oneWay || cut.from.length !== 1 || cut.to.length !== 1) return null;
@@ -106,7 +124,7 @@ function unfed(known: Known): Situation | null {
   return node && master ? { type: 'unfed', node: node.name, master } : null;
 }
 
-/** Nothing has happened since redis-cli gave the masters their replicas. */
+/** Whether redis-cli has created the cluster, and no fault or repair has followed. */
 const isCreated = (known: Known): boolean => newsIn(known).some(({ context }) => context?.isCreating);
 
 const SECOND = 1_000_000;
@@ -124,7 +142,10 @@ function lagging({ nodes, notes }: Known): SituationOf<'lagging'> | null {
   return { type: 'lagging', replicas: namesOf(slow), masters, ...last };
 }
 
-/** If the ends of bad links only suspect each other, the links are still the news. */
+/**
+ * Returns the situation for running nodes that are suspected. If only the ends of slow links suspect each
+ * other, it describes those links instead.
+ */
 function doubted(suspects: readonly ServerView[], known: Known): Situation {
   const slow = lagging(known);
   const isEnd = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
@@ -138,7 +159,7 @@ function unsettled(known: Known): Situation | null {
   const { nodes } = known;
   const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
   if (suspects.length > 0) return doubted(suspects, known);
-  // What an incident has cost matters more than the copy that follows it.
+  // What an incident has cost matters more than the resync that follows it.
   if (known.lost + known.keysLost + known.atRisk > 0) return null;
   const unlinked = nodes.filter((one) => one.role === 'replica' && !one.linkUp && reachesMaster(known, one));
   if (isCreated(known) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
@@ -149,14 +170,20 @@ function unsettled(known: Known): Situation | null {
   return copying === null ? { type: 'unsynced', node: name, master } : copyingOf(name, master, known);
 }
 
-/** The first sentence of a run needs so long to be read: twelve real seconds at the director's calm pace, µs. */
+/**
+ * How long the first sentence of a run is protected from redirects. At the director's calm pace, this is
+ * twelve real seconds.
+ */
 const OPENING_US = 3_000_000;
 
 function isJustRepaired({ notes, recentFrom }: Known): boolean {
   return (latest(notes, 'restarted', 'thawed', 'healed')?.n ?? -1) >= recentFrom;
 }
 
-/** A redirect of the workload is routine: the first sentence, a recovery and writes at risk matter more. */
+/**
+ * Finds a redirect that the workload has just received. That is routine, so it yields to the run's first
+ * sentence, a recent repair and writes at risk.
+ */
 export function passing(known: Known): Situation | null {
   const { notes, justFrom, atRisk } = known;
   if (atRisk > 0 || isJustRepaired(known)) return null;
@@ -168,7 +195,10 @@ export function passing(known: Known): Situation | null {
   return isByPerson ? null : redirected(known, note, true);
 }
 
-/** Writes that clients will not find matter more than a cluster that works. */
+/**
+ * Replaces the situation with `astray` if writes are at risk, or were lost with a moved slot. That matters
+ * more than a cluster that works.
+ */
 export function unlessAstray(situation: Situation, known: Known): Situation {
   const { notes, lost, atRisk } = known;
   const last = latest(notes, 'writeLost', 'slotOpened');
@@ -179,9 +209,10 @@ export function unlessAstray(situation: Situation, known: Known): Situation {
     : situation;
 }
 
+/** Returns the situation of a healthy cluster: lagging, resynced, recovered, just created, or quiet. */
 export function calm(known: Known): Situation {
   const { nodes, notes, unserved, lost, keysLost, atRisk } = known;
-  // After a move of slots, an earlier outage would read as its cost.
+  // After slots have moved, an earlier outage would read as the cost of the move.
   const move = newsIn(known).find(({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun');
   const hasMovedOn = move !== undefined && move.at > (known.lastOutageFrom ?? Infinity);
   const hasRecovered =
@@ -204,7 +235,10 @@ export function calm(known: Known): Situation {
   return { type: 'ready', ...size, waiting };
 }
 
-/** S7 to S10. The other masters stop, too, if they require full coverage, or are no majority. */
+/**
+ * S7 to S10. Returns which masters stop serving if one shard fails: `all`, `some`, or only that shard
+ * (`own`). The others stop if they require full coverage, or are no longer a majority.
+ */
 function stopsAmong(owners: readonly ServerView[]): SituationOf<'quiet'>['stops'] {
   const strict = owners.filter(({ needsCoverage }) => needsCoverage).length;
   return owners.length < 3 || strict === owners.length ? 'all' : strict === 0 ? 'own' : 'some';

@@ -1,4 +1,5 @@
-// Situations in which the others miss a master: how far its replacement has come, or why none comes. Pure.
+// Finds the headline situations in which a cluster's master does not answer: how far its failover has come,
+// or why there will be none. Pure.
 import { wasNever } from '../../../i18n';
 import type { Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
@@ -10,6 +11,10 @@ import { claimsSlots, isIsolated, isOwner, named } from './nodes';
 import { heirOf } from './outcome';
 import { refusedBy } from './service';
 
+/**
+ * Finds the situations in which no running node is part of a cluster: all have stopped, or it was never
+ * formed.
+ */
 export function withoutCluster({ nodes, run }: Known): Situation | null {
   const isMember = (node: ServerView): boolean => node.knows > 1 || claimsSlots(node);
   if (nodes.some((node) => isUp(node) && isMember(node))) return null;
@@ -18,7 +23,10 @@ export function withoutCluster({ nodes, run }: Known): Situation | null {
   return nodes.length > 1 ? { type: 'unformed', nodes: nodes.length, allRun: nodes.every(isUp) } : null;
 }
 
-/** The order in which failovers are shown: the furthest first, then those that will never come, then those that may. */
+/**
+ * The order in which failovers are shown, lowest first: the most advanced, then those that cannot happen,
+ * then those that may.
+ */
 const urgency: Readonly<Record<Outlook['state'], number>> = {
   waitingVotes: 0,
   waitingElection: 1,
@@ -36,15 +44,20 @@ const urgency: Readonly<Record<Outlook['state'], number>> = {
   minority: 13,
 };
 
-/** A busy master comes back by itself, so its command is the news until a failover is under way. */
+/**
+ * Whether the headline should describe this failover. A busy master recovers by itself, so its long command
+ * is shown instead until a failover is under way.
+ */
 const isTold = ({ silence, state }: Outlook): boolean =>
   silence !== 'busy' || state === 'suspected' || urgency[state] <= urgency.waitingElection;
 
+/** Finds the most urgent failover that is under way or is prevented. */
 export function failover(known: Known): Situation | null {
   const told = known.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
   for (const first of told) {
     const master = named(known, first.master);
-    // The replica has taken over behind a cut. The others miss a replica, and still have their master.
+    // The replica has taken over behind a cut. To the other nodes a replica is missing, and the master is
+    // unchanged.
     const split = master && isUp(master) && first.state === 'uncertain' && twoMasters(known, [master]);
     if (split && isAllServed(known)) return split;
     if (split) continue;
@@ -60,7 +73,10 @@ export function failover(known: Known): Situation | null {
   return null;
 }
 
-/** A replica has taken over, but only the slots of which it had heard. No election for the rest is in sight. */
+/**
+ * Finds slots that are left with a failed master, because its replica took over only those that it had heard
+ * of. No election for the rest is in sight.
+ */
 function stranded({ state }: Outlook, master: ServerView, known: Known): Situation | null {
   if (!master.failed || !isOwner(master) || (state !== 'uncertain' && state !== 'noReplica')) return null;
   const heir = heirOf(master, known);
@@ -75,11 +91,14 @@ function stranded({ state }: Outlook, master: ServerView, known: Known): Situati
   };
 }
 
-/** E6. A master gives no vote to the replica of a node that it does not know. */
+/**
+ * E6. Finds a stopped master that cannot be replaced, because too many masters have forgotten it. They give
+ * no vote to the replica of a node that they do not know.
+ */
 function forgotten({ state }: Outlook, master: ServerView, known: Known): Situation | null {
   const { nodes, notes } = known;
   const { name: node, needed } = master;
-  // Votes that were given before may still be on their way.
+  // Votes that were given earlier may still be in flight.
   if (isUp(master) || !isOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
   const voters = nodes.filter((one) => isUp(one) && isOwner(one));
   const unaware = namesOf(voters.filter(({ relations }) => relations.lacks.includes(node)));
@@ -92,7 +111,10 @@ function forgotten({ state }: Outlook, master: ServerView, known: Known): Situat
 
 const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ master }) => master);
 
-/** `alike` are all masters in the same state. */
+/**
+ * Describes the current step of a failover that is making progress, or returns null. `alike` are the outlooks
+ * of all masters in the same state.
+ */
 function underWay(
   first: Outlook,
   master: ServerView,
@@ -133,6 +155,7 @@ function underWay(
   }
 }
 
+/** Describes why a failover cannot happen, or returns null if nothing rules it out. */
 function ruledOut(first: Outlook, alike: readonly Outlook[], known: Known): Situation | null {
   const { master: node, have, need, state } = first;
   const replica = first.replica ?? '';
@@ -162,7 +185,9 @@ function ruledOut(first: Outlook, alike: readonly Outlook[], known: Known): Situ
   }
 }
 
-/** With all masters that were taken away in the same way and are not missed yet. */
+/**
+ * Describes a master that is gone but not suspected yet, together with all others that went in the same way.
+ */
 function unnoticed({ silence }: Outlook, master: ServerView, known: Known): Situation | null {
   const { nodes, notes, atRisk } = known;
   if (isUp(master) && silence !== 'cut') return null;

@@ -1,20 +1,21 @@
-// Questions about the nodes of a cluster that several situations ask. Pure.
+// Helpers on the nodes and notes of a cluster that several headline situations share. Pure.
 import { isFault } from '../../../engine/actions/notes';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import type { Known } from '../../state/facts';
 
 export const isOwner = ({ slots }: ServerView): boolean => slots.length > 0;
-/** The node has slots by its own table. */
+/** Whether the node owns slots according to its own slot table. */
 export const claimsSlots = ({ slots, claims }: ServerView): boolean => (claims ?? slots).length > 0;
 
 export const named = ({ nodes }: Known, name: string | null | undefined): ServerView | undefined =>
   nodes.find((node) => node.name === name);
 
-/** The processes that a cut keeps this node from talking with, in either direction. */
+/** Returns the processes that a cut separates from this node, in either direction. */
 export const cutFrom = ({ cuts }: Known, name: string): ReadonlySet<string> =>
   new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : [])));
 
+/** Whether cuts separate the node from every other running server. */
 export function isIsolated(known: Known, name: string): boolean {
   const apart = cutFrom(known, name);
   return (
@@ -22,7 +23,7 @@ export function isIsolated(known: Known, name: string): boolean {
   );
 }
 
-/** The node and its master run, and no cut is between them. */
+/** Whether the node and its master are both running, with no cut between them. */
 export function reachesMaster(known: Known, node: ServerView): boolean {
   const master = named(known, node.master);
   return master !== undefined && isUp(node) && isUp(master) && !cutFrom(known, node.name).has(master.name);
@@ -30,7 +31,10 @@ export function reachesMaster(known: Known, node: ServerView): boolean {
 
 const isTurn = (note: Note): boolean => isFault(note) || note.type === 'exited' || note.type === 'nodeReset';
 
-/** The notes from the last fault or repair on. */
+/**
+ * Returns the notes from the last fault or repair on, including that note. Returns all notes if there was
+ * none.
+ */
 export const newsIn = ({ notes }: Known): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(isTurn)));
 

@@ -1,5 +1,5 @@
-// Situations that people have caused: a manual failover, slots that move, a node that forgets the others, a command to the wrong
-// server. Pure.
+// Finds the headline situations that commands cause in a cluster: a manual failover, moving slots, a reset or
+// new node, a command to the wrong server. Pure.
 import { isAction } from '../../../engine/actions/notes';
 import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
@@ -13,7 +13,7 @@ import { refusedBy } from './service';
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;
 
-/** A CLUSTER FAILOVER, until it is done or has timed out. */
+/** Finds a CLUSTER FAILOVER that has neither finished nor timed out. */
 export function manualFailover(known: Known): Situation | null {
   const node = known.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
   const master = named(known, node?.master);
@@ -33,7 +33,7 @@ export function manualFailover(known: Known): Situation | null {
   };
 }
 
-/** A person has just asked the wrong server. */
+/** Finds the redirect that the user's latest command has just received. */
 export function asked(known: Known): Situation | null {
   const action = known.notes.findLast((note) => isAction(note) || note.type === 'promoted');
   if (action?.type !== 'command' && action?.type !== 'typed') return null;
@@ -43,7 +43,10 @@ export function asked(known: Known): Situation | null {
   return note && note.n >= known.recentFrom ? redirected(known, note, isClientName(action.process)) : null;
 }
 
-/** Null once the answer is out of date. `learns`: the client keeps a table of the slots. */
+/**
+ * Describes a MOVED or ASK redirect, or returns null if its target no longer has the slot. `learns` says
+ * whether the client keeps a slot table.
+ */
 export function redirected(
   known: Known,
   { process: by, to, how, slot, context }: Redirect,
@@ -56,7 +59,10 @@ export function redirected(
   return holds ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
 }
 
-/** Slots move only while redis-cli moves them. Any other open slot waits for a person. */
+/**
+ * Finds slots that are open for migration. They count as `moving` only while redis-cli moves them; otherwise
+ * they are an `openSlot` that waits for the user.
+ */
 export function moving({ nodes }: Known): Situation | null {
   const sources = nodes.filter(({ name, movesSlotsTo }) => movesSlotsTo !== null && movesSlotsTo !== name);
   const resharded = sources.filter(({ isResharded }) => isResharded);
@@ -66,7 +72,7 @@ export function moving({ nodes }: Known): Situation | null {
   return second ? { type, from: null, to: null } : { type, from: first.name, to: first.movesSlotsTo };
 }
 
-/** An atomic migration, as long as its source owns the slots. */
+/** Finds an atomic slot migration that is being retried, or whose source still owns the slots. */
 export function migrating(known: Known): Situation | null {
   for (const node of known.nodes.filter(isUp))
     for (const { end, peer, step, slots } of node.migrations ?? []) {
@@ -80,7 +86,10 @@ export function migrating(known: Known): Situation | null {
 
 const isStranger = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
 
-/** A master that has lost its table, by CLUSTER RESET or with its disk, while the others still count on it. */
+/**
+ * Finds a master that has lost its node table, by CLUSTER RESET or with its disk, while the other nodes still
+ * count on it.
+ */
 export function reset(known: Known): Situation | null {
   const { nodes, notes, ring } = known;
   const soft = nodes.find((node) => isStranger(node) && isOwner(node));
@@ -101,7 +110,10 @@ export function reset(known: Known): Situation | null {
     : null;
 }
 
-/** The replica that a forced failover would promote, in a cluster that has no other trouble. */
+/**
+ * Returns the replica that a forced failover would promote in place of a reset master. Null if the cluster
+ * has any other trouble.
+ */
 function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known): string | null {
   const others = nodes.filter((node) => node !== old && (isOwner(node) || node.role === 'replica'));
   const isWell = ({
@@ -117,14 +129,16 @@ function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known)
   return others.find(({ role, master }) => role === 'replica' && master === follows)?.name ?? null;
 }
 
-/** A server without slots that was just added, or has just left. */
-/** The node was reset, and the others have forgotten it. */
+/** Whether the node was reset, and the others have forgotten it. */
 const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): boolean =>
   scaling?.hasLeft === true &&
   !relations.stillListed &&
   notes.some((note) => note.type === 'forgotten' && note.about === name);
 
-/** The server that has joined after all other changes, however long ago it was started. */
+/**
+ * Returns the empty master whose joining is the latest change to the cluster, however long ago it was
+ * started.
+ */
 function lastJoined(news: readonly Note[], known: Known): ServerView | undefined {
   const last = latest(news, 'met', 'promoted', 'demoted', 'replicates', 'replicaMigrated', 'slotOpened');
   if (last?.type !== 'met' || latest(news, 'demoted') === undefined) return undefined;
@@ -138,6 +152,7 @@ function lastJoined(news: readonly Note[], known: Known): ServerView | undefined
   );
 }
 
+/** Finds a server without slots that was just added, or has just left. */
 export function newcomer(known: Known): Situation | null {
   const news = newsIn(known);
   const joined = lastJoined(news, known);
@@ -154,6 +169,7 @@ export function newcomer(known: Known): Situation | null {
   return turn.type === 'restarted' ? null : { type: 'newcomer', node: node.name, step: 'meeting' };
 }
 
+/** Finds slots that have no owner. */
 export function unowned(known: Known): Situation | null {
   const free = known.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
   if (free.length === 0) return null;

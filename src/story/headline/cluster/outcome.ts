@@ -1,4 +1,5 @@
-// What a fault, a repair or a command has led to. Each is told only while the nodes still show it. Pure.
+// Finds the headline situations that say what a fault, a repair or a command has led to in a cluster. Each
+// holds only while the nodes' state still shows it. Pure.
 import { isAction } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
@@ -9,7 +10,7 @@ import type { Known } from '../../state/facts';
 import { claimsSlots, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { refusedBy } from './service';
 
-/** The nodes promoted since the last fault that are still masters. */
+/** Returns the nodes that were promoted since the last fault and are still masters. */
 function newMasters(known: Known): ServerView[] {
   const names = new Set(newsIn(known).flatMap(({ type, process }) => (type === 'promoted' ? process : [])));
   return known.nodes.filter(
@@ -17,7 +18,7 @@ function newMasters(known: Known): ServerView[] {
   );
 }
 
-/** A replica is promoted, and requests fail only because others have not followed. */
+/** Finds a promotion after which requests fail only because other nodes have not learned of it yet. */
 export function switchover(known: Known): Situation | null {
   const masters = newMasters(known);
   if (masters.length === 0) return null;
@@ -34,12 +35,16 @@ export function switchover(known: Known): Situation | null {
   return old ? { type: 'switchover', nodes, old: old.name } : null;
 }
 
-/** What came before a person's last move or repair of slots has had its headline, and does not get it again. */
+/**
+ * Returns the note number of the action that last moved or repaired slots, or 0. Earlier notes have had their
+ * headline, and do not get it again.
+ */
 function lastOrderIn(news: readonly Note[]): number {
   const move = latest(news, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
   return news.findLast((note) => note.n < (move?.n ?? 0) && isAction(note))?.n ?? 0;
 }
 
+/** Finds the latest promotion or change of master since the last fault that is still in effect. */
 export function outcome(known: Known): Situation | null {
   const news = newsIn(known);
   const masters = newMasters(known);
@@ -52,7 +57,7 @@ export function outcome(known: Known): Situation | null {
   return null;
 }
 
-/** The note with which the node's last promotion began: a command, or an election of its own accord. */
+/** Returns the note with which the node's last promotion began: a TAKEOVER, or the start of an election. */
 function originOf(name: string, { notes }: Known): Note | undefined {
   const promoted = notes.findLast(({ type, process }) => type === 'promoted' && process === name)?.n ?? 0;
   return notes.findLast(
@@ -63,13 +68,13 @@ function originOf(name: string, { notes }: Known): Note | undefined {
   );
 }
 
-/** The master whose place the node has last taken. */
+/** Returns the name of the master that the node replaced in its last promotion. */
 export function predecessorOf(name: string, known: Known): string | null | undefined {
   const origin = originOf(name, known);
   return origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
 }
 
-/** The running replica that has taken over since the others agreed that the master has failed. */
+/** Returns the running replica that has taken over since this master was marked FAIL. */
 export function heirOf({ name }: ServerView, known: Known): ServerView | undefined {
   const { notes } = known;
   const cleared = notes.findLast((note) => note.type === 'failCleared' && note.about === name)?.n ?? 0;
@@ -92,7 +97,10 @@ function promotion({ process: node }: Note, masters: readonly ServerView[], know
   return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...cost };
 }
 
-/** What the master was doing when the others last agreed that it had failed, before that note. */
+/**
+ * Returns the long command that kept the master busy when it was last marked FAIL before the note number
+ * `before`. Null if it was not busy.
+ */
 function longCommandOf(master: ServerView | undefined, before: number, { notes }: Known): LongCommand | null {
   if (!master || !isUp(master) || master.cutOff) return null;
   const failedAt =
@@ -134,7 +142,7 @@ function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Know
   return { type: 'rejoined', node, master, ...costOf(known) };
 }
 
-/** The nodes that the last repair has brought back. */
+/** Returns the nodes that came back with the last restart, thaw or heal. */
 function returned(known: Known): readonly string[] {
   const [turn] = newsIn(known);
   if (turn?.type === 'restarted' || turn?.type === 'thawed') return [turn.process];
@@ -144,7 +152,7 @@ function returned(known: Known): readonly string[] {
     : [];
 }
 
-/** F6. A master with slots has come back before the others may clear its FAIL. */
+/** F6. Whether a master with slots has come back before the other nodes are allowed to clear its FAIL. */
 function isKeptFailed(node: ServerView, known: Known): boolean {
   const backAt = newsIn(known)[0]?.at ?? Infinity;
   return (
@@ -156,7 +164,10 @@ function isKeptFailed(node: ServerView, known: Known): boolean {
   );
 }
 
-/** A node runs and can be reached again, but something is not settled yet. */
+/**
+ * Finds a node that is reachable again, but still claims old slots, is still flagged, or waits before it
+ * serves.
+ */
 export function returning(known: Known): Situation | null {
   const names = new Set(returned(known));
   for (const node of known.nodes) {

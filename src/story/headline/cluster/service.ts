@@ -1,9 +1,10 @@
-// What the clients of a cluster get, as sentences need it. Pure.
+// Describes which requests a cluster refuses, for its headlines. Pure.
 import type { Refused, Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
 import type { Known } from '../../state/facts';
 import { claimsSlots } from './nodes';
 
+/** Returns which requests fail now. `masters` are the masters that the headline is about. */
 export function refusedBy(masters: readonly string[], known: Known): Refused {
   const { ring, nodes } = known;
   const down = ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
@@ -28,6 +29,7 @@ export function refusedBy(masters: readonly string[], known: Known): Refused {
   return isAllServed(known) ? 'none' : 'some';
 }
 
+/** Finds nodes that answer clients with CLUSTERDOWN, and why they do. */
 export function clusterDown(known: Known): Situation | null {
   const { nodes, ring } = known;
   const why = (['minority', 'uncovered', 'openImport', 'waiting'] as const).find((one) =>

@@ -1,4 +1,5 @@
-// The headline after a client's command of which the followed key tells nothing: it got an error, or it names no key. Pure.
+// The headline that shows the reply to a client's command which got an error or names no key. The followed
+// key cannot describe those. Pure.
 import { isClientName } from '../../../engine/names';
 import type { Catalogue, Said } from '../../../i18n';
 import type { Answer } from '../../../i18n/key';
@@ -12,7 +13,10 @@ import { commandName, cutTo } from '../../key/text';
 
 const REPLY_LETTERS = 90;
 
-/** Trouble keeps its headline, and so does a state that the command may have caused, such as an open slot. */
+/**
+ * Returns the reply to show as the headline, or null. It never replaces the headline of an outage, or of a
+ * state that the command may have caused, such as an open slot.
+ */
 export function answerOf(view: KeyView | null, known: Known): Answer | null {
   const sent = latestDeed(known.notes);
   if (sent?.type !== 'command' || !isClientName(sent.process)) return null;

@@ -1,4 +1,5 @@
-// The outcome for a person with several keys: which are lost, and which have an older value again. Pure.
+// The headline for a user who wrote several keys: which of them are lost, and which have an older value
+// again. Pure.
 import { isLoss } from '../../../engine/actions/notes';
 import type { Catalogue } from '../../../i18n';
 import type { KeyView } from '../../../worker/key/keyView';
@@ -7,10 +8,13 @@ import { headlineKindOf } from '../headline';
 import type { Told } from '../subjects/shared';
 import { keyText } from '../../key/text';
 
-/** Null while requests fail, after the next fault or command, and if the followed key's own news tells it all. */
+/**
+ * Returns the headline that lists the user's lost keys. Null while requests fail, after the next fault or
+ * command, and if only the followed key is lost.
+ */
 export function lostKeysHeadline({ own, key }: KeyView, known: Known, words: Catalogue): Told | null {
   if (!own || own.lost.every((lost) => lost.key === key) || !headlineKindOf(known).phase) return null;
-  // A command during the outage does not count: the outcome had not been told yet.
+  // A command during the outage does not count, since the outcome had not been shown yet.
   const repair = known.notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;
   const since =
     known.notes.findLast((note) => isLoss(note) || (note.type === 'command' && note.n > repair))?.n ?? 0;

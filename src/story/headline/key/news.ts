@@ -1,4 +1,5 @@
-// What there is to say about the followed key, and when it takes the headline or the line below it. Pure; i18n has the words.
+// Finds what there is to say about the followed key, and whether it replaces the headline or only the line
+// below. Pure; i18n has the words.
 import { isAction, isLoss } from '../../../engine/actions/notes';
 import type { Catalogue, Said } from '../../../i18n';
 import type { Copy, KeyNews, KeySaid, Spread } from '../../../i18n/key';
@@ -13,6 +14,7 @@ import { withTerminalCommands } from '../../key/terminalCommands';
 import { keyText } from '../../key/text';
 import type { Show } from '../../key/text';
 
+/** Returns the copy of the key on its current master. */
 export const actingCopy = ({ copies, master }: KeyView): CopyView | undefined =>
   copies.find(({ name }) => name === master);
 
@@ -27,7 +29,10 @@ function spreadOf({ copies }: KeyView, { name: master, value }: CopyView, show: 
   return { master, others: others.map(({ name }) => name), odd: odd ? copyOf(odd, show, value) : null };
 }
 
-/** The key's master does not have what the person wrote. */
+/**
+ * Returns why the key's master does not have the user's last write, such as a loss, an eviction or an expiry.
+ * Null if it has the write, or no sentence fits.
+ */
 function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
   const { write, copies } = view;
   if (!write || acting.isOwn) return null;
@@ -39,7 +44,7 @@ function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
   if (write.evictedBy) return now === null ? { type: 'evicted', key, master, node: write.evictedBy } : null;
   const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
   const fields = { key, master, now, by: write.by, isOk: write.isOk, value, ttl };
-  // Without `ttl` the sentence names only the value, so no server may have that.
+  // Without `ttl` the sentence names only the value, so it is true only if no server has that value.
   const isGone = value === null || (ttl ? !copies.some(({ isOwn }) => isOwn) : !write.isValueLeft);
   if (write.fate?.type === 'lost' && isGone) return { type: 'lost', ...fields };
   if (write.isUndone && !write.hasExpired)
@@ -48,7 +53,10 @@ function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
   return write.by === master || write.hasFailed ? null : { type: 'missed', ...fields };
 }
 
-/** The replica that has answered the person's last command without their write, as long as it lacks that. */
+/**
+ * Returns the copy on the replica that answered the user's last command with a stale value, as long as it is
+ * still stale.
+ */
 function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): CopyView | undefined {
   const fate = fates.at(-1);
   const command = latestCommand(notes, key);
@@ -56,7 +64,10 @@ function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): Cop
   return copies.find(({ name, differs }) => name === fate.node && differs === 'value');
 }
 
-/** Null while the key has no running master: then the failover is the news. */
+/**
+ * Returns the state of the followed key as a piece of news. Null while the key has no running master, since
+ * the failover is shown then.
+ */
 export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): KeyNews | null {
   const { write, copies, slot, missingWrites } = view;
   const acting = actingCopy(view);
@@ -91,11 +102,11 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): Ke
 
 export interface KeyHeadline {
   readonly news: KeyNews;
-  /** The news takes only the line below the headline. */
+  /** Whether the news replaces only the line below the headline. */
   readonly isAside: boolean;
 }
 
-/** Whether the news is part of how the last fault has ended. */
+/** Whether the news is part of the outcome of the last fault. */
 function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly Note[]): boolean {
   const since = notes.findLast(isLoss)?.n ?? 0;
   if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= since;
@@ -106,7 +117,10 @@ function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
 
-/** Whether nothing but repairs has followed the incident that cost writes until `endedAt`. Its own failover may come later than that. */
+/**
+ * Whether only repairs have followed the incident that lost writes until `endedAt`. The incident's own
+ * failover may come after `endedAt`.
+ */
 function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
   const beganAt = notes.findLast((note) => isLoss(note) && note.at <= endedAt)?.at ?? endedAt;
   const turn = notes.find((note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'));
@@ -116,7 +130,10 @@ function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
   return !notes.some((note) => note.at > end && isNew(note));
 }
 
-/** A failover and an outage keep their headlines, and the opening of a world does until the key is used. */
+/**
+ * Returns the key's news and where to show it, or null to leave the headline alone. A failover and an outage
+ * keep their headlines, and so does a fresh world until the key is used.
+ */
 export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadline | null {
   const { notes } = known;
   const news = keyNewsOf(view, notes, show);
@@ -136,10 +153,14 @@ export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadl
   return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && isOdd)) ? whole : null;
 }
 
-/** The table has a text for each type of news, but the compiler cannot follow that. */
+/**
+ * Returns the words for news of the followed key. The cast is needed because the compiler cannot match each
+ * type with its text.
+ */
 export const newsText = (news: KeyNews, { key }: Catalogue): KeySaid =>
   (key.news[news.type] as (of: KeyNews) => KeySaid)(news);
 
+/** Returns the usual sentence with the key's news in place of its line, or of all of it. */
 export function withKey(usual: Said, found: KeyHeadline | null, words: Catalogue): Said {
   if (!found) return usual;
   const { news, isAside } = found;

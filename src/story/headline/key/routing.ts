@@ -1,4 +1,5 @@
-// The headline after a command in a cluster, where the slots of its keys explain the outcome. Pure; i18n has the words.
+// The headline that explains the outcome of a cluster command by the slots of its keys, such as CROSSSLOT or
+// a hash tag. Pure; i18n has the words.
 import { isClientName } from '../../../engine/names';
 import { hashedPart, keySlot } from '../../../engine/server/keyspace/slot';
 import type { Routing } from '../../../i18n/key';
@@ -18,7 +19,10 @@ type Reply = Extract<Note, { readonly type: 'reply' | 'clientError' }>;
 const errorIn = (note: Reply): string =>
   note.type === 'clientError' ? note.error : note.reply.type === 'error' ? note.reply.text : '';
 
-/** Trouble keeps its headline. `followed` is the followed key, whose value is the news of a command on it alone. */
+/**
+ * Explains how the latest command was routed, or returns null. An outage keeps its own headline.
+ * `followed` is the followed key. A command on that key alone is left to the key's own news.
+ */
 export function routingOf(known: Known, followed: string | null): Routing | null {
   const { notes, nodes, run, recentFrom } = known;
   const sent = latestDeed(notes);
@@ -50,7 +54,7 @@ export function routingOf(known: Known, followed: string | null): Routing | null
     return errorIn(reply).startsWith('TRYAGAIN ') && isOpen ? routing('tryAgain', reply.from) : null;
   }
   if (!isClientName(sent.process)) return null;
-  // Beside a workload, one command is no news unless its key is followed.
+  // While a workload runs, a single command gets a headline only if its key is followed.
   if (!isNoNews || (followed === null ? run.config.rate > 0 : !keys.includes(followed))) return null;
   if (keys.length === 1)
     return followed === null && sent.n >= recentFrom

@@ -1,4 +1,4 @@
-// What each headline of a cluster is about. Those whom it names come first. Pure.
+// The subject of each headline of a cluster. The nodes that the headline names come first. Pure.
 import type { Situation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import { wholeWorld } from '../subject';

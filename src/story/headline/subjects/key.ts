@@ -1,4 +1,4 @@
-// What each piece of news about the followed key is about, beside the key. Pure.
+// The subject of each kind of news about the followed key, apart from the key itself. Pure.
 import { keySlot } from '../../../engine/server/keyspace/slot';
 import type { KeyNews, Routing, Spread } from '../../../i18n/key';
 import { latestDeed } from '../../key/commands';
@@ -26,7 +26,10 @@ export const keySubjects: Subjects<KeyNews> = {
   absent: ({ master, odd }) => request(master, odd?.node),
 };
 
-/** The servers that own or import the slots of the command's keys. */
+/**
+ * Returns the subject of a routing headline: its node, and the servers that own or import the slots of the
+ * command's keys.
+ */
 export function routingSubject({ node }: Routing, { nodes, notes }: Known): Subject {
   const slots = latestDeed(notes)?.context?.keys?.map(keySlot) ?? [];
   const holders = nodes.filter((one) =>

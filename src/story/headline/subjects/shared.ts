@@ -1,13 +1,14 @@
-// What the tables of subjects are made of, and their rows for the situations that all deployments share. Pure.
+// Builders for the tables of subjects, and the rows for the situations that all deployments share. Pure.
 import type { Said, Situation } from '../../../i18n';
 import type { Subject } from '../subject';
 import type { Known } from '../../state/facts';
 
-/** A sentence, and what it is about. */
+/** A headline and its line, with their subject. */
 export interface Told extends Said {
   readonly subject: Subject;
 }
 
+/** A table that has, for each type of situation, the function that returns its subject. */
 export type Subjects<S extends { readonly type: string }> = {
   readonly [K in S['type']]: (of: Extract<S, { readonly type: K }>, known: Known) => Subject;
 };
@@ -25,11 +26,14 @@ interface Pair {
   readonly master: string;
 }
 
-/** A link leads from the master to its replica. */
+/** Returns the subject for a replication link, which leads from the master to its replica. */
 export const link = ({ node, master }: Pair): Subject => ({ ...about(node, master), link: [master, node] });
 export const sync = (pair: Pair): Subject => ({ ...link(pair), message: 'sync' });
 
-/** Replicas, their masters, and the link of the first. Too many replicas for a headline to name come last. */
+/**
+ * Returns a subject with replicas, their masters, and the link of the first replica. If there are too many
+ * replicas for a headline to name, the masters come before the others.
+ */
 export function links(replicas: readonly string[], masters: readonly string[], { nodes }: Known): Subject {
   const first = nodes.find(({ name }) => name === replicas[0]);
   return {
@@ -38,7 +42,7 @@ export function links(replicas: readonly string[], masters: readonly string[], {
   };
 }
 
-/** The servers with writes that a master lacks, and that master. */
+/** Returns a subject with each master that lacks writes, and the servers that have them. */
 export const atRisk = (_: unknown, { nodes }: Known): Subject =>
   about(
     ...nodes.flatMap(({ name, slots, relations: { lacksWritesOf } }) =>
@@ -81,7 +85,10 @@ type Shared =
   | 'unreadableCopy'
   | 'wrongPassword';
 
-/** A situation may name a client or an address. Those have no place in a subject. */
+/**
+ * Looks up the subject of a situation in its table. Names of clients and addresses are dropped, since a
+ * subject has only servers and sentinels.
+ */
 export function subjectFrom<S extends { readonly type: string }>(
   table: Subjects<S>,
   of: S,

@@ -1,4 +1,5 @@
-// What each headline of a world without slots is about. Those whom it names come first. Pure.
+// The subject of each headline of a standalone, replicated or Sentinel world. The nodes that the headline
+// names come first. Pure.
 import type { SlotlessSituation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import { wholeWorld } from '../subject';
