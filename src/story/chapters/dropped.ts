@@ -1,5 +1,5 @@
-// Assigns writes that were dropped because a later write replaced them to chapters. They make no note, so
-// they are reported in the chapter that led to their end. Pure.
+// Finds the chapter that reports writes of real programs whose last copy is gone, but that do not count as
+// lost. They make no note, so they go into the chapter that led to their end. Pure.
 import type { Dropped } from '../../engine';
 import type { Chapter } from './chapter';
 

@@ -1,4 +1,5 @@
-// The actions that the author of a figure allows, as offers: lines of a transcript. Pure.
+// Parses the actions that a figure's author allows the reader, written as transcript lines, and finds those
+// that make sense now. Pure.
 import type { Action } from '../../engine/record';
 import { cutTest } from '../state/cuts';
 import type { NodeView } from '../state/run';
@@ -12,11 +13,14 @@ import { hasSeat, withoutConnection } from '../../engine/names';
 
 export interface Allowed {
   readonly action: Action;
-  /** The node at which its button stands, or null. */
+  /** The node beside which the action's button is shown, or null. */
   readonly node: string | null;
 }
 
-/** Lines are read as in a transcript; figureMistakes.ts reports the wrong ones. `listed` are the names of servers that the world lists. */
+/**
+ * Parses the author's lines as in a transcript. Invalid lines are skipped; figureMistakes.ts reports them.
+ * `listed` are the server names that the world defines.
+ */
 export function readAllowed(
   lines: readonly string[],
   listed: readonly string[] = [],
@@ -35,10 +39,13 @@ function placeOf(action: Action): string | null {
   return action.type === 'cut' && action.from.length === 1 ? (action.from[0] ?? null) : null;
 }
 
-/** What a process can undergo only in some states: then the page's own offers tell whether it makes sense now. */
+/**
+ * The actions that work only in some states of a process. They make sense now only if the page would offer
+ * them itself.
+ */
 const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw']);
 
-/** The actions that make sense now, in the author's order. */
+/** Returns the allowed actions that make sense now, in the author's order. */
 export function possible(allowed: readonly Allowed[], context: OfferContext): readonly Allowed[] {
   const offers: readonly Offer[] = [
     ...context.nodes.flatMap((node: NodeView) => offersFor(node, context)),
@@ -82,7 +89,7 @@ function wouldHeal(
   );
 }
 
-/** A restart makes sense wherever and as whatever version it is to be. */
+/** Strips the address and version from a restart, since they do not affect whether it makes sense. */
 function plainly(action: Action): Action {
   if (action.type !== 'restart') return action;
   const { ip: _ip, port: _port, bus: _bus, version: _version, ...rest } = action;

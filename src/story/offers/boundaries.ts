@@ -1,8 +1,9 @@
-// The boundaries between masters on the ring or the bar, and the slots that change hands when one is moved. Boundary: pure.
+// Finds the boundaries between masters on the ring or the slot bar, and the slots that change owner when one
+// is dragged. Pure.
 import { SLOTS } from '../../engine/server/keyspace/slot';
 import type { Range, Segment } from '../state/run';
 
-/** Neighbouring slots of one master. On the ring, they may go on past slot 0. */
+/** A run of adjacent slots with one owner. On the ring, it may wrap around slot 0. */
 interface Side {
   readonly owner: string;
   readonly shard: number;
@@ -20,13 +21,16 @@ export interface SlotMove {
   readonly from: string;
   readonly to: string;
   readonly count: number;
-  /** In ascending order; two if they lie on both sides of slot 0. */
+  /** The slots that move, in ascending order. There are two ranges if they wrap around slot 0. */
   readonly ranges: readonly Range[];
 }
 
 const wrapped = (slot: number): number => ((slot % SLOTS) + SLOTS) % SLOTS;
 
-/** Slots without an owner have no boundary, and neither have the ends of a line that is not closed. */
+/**
+ * Returns the boundaries at which the slots of two masters meet. Slots without an owner have none. `isClosed`
+ * says whether the last slot touches the first, as on the ring.
+ */
 export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundary[] {
   const previous = <T>(all: readonly T[], index: number) => (isClosed ? all.at(index - 1) : all[index - 1]);
   const starts = ring.filter(({ owner }, index) => owner !== previous(ring, index)?.owner);
@@ -44,10 +48,14 @@ export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundar
 export const isSameBoundary = (a: Boundary, b: Boundary): boolean =>
   a.at === b.at && a.before.owner === b.before.owner && a.after.owner === b.after.owner;
 
-/** A boundary moves by whole slots, upwards if positive, and at most up to the next one. */
+/**
+ * Rounds a boundary's displacement to whole slots, and clamps it to the neighbouring boundaries. Positive
+ * values move it towards higher slots.
+ */
 export const clamped = ({ before, after }: Boundary, by: number): number =>
   Math.max(-before.length, Math.min(after.length, Math.round(by)));
 
+/** Returns the slot move that results from shifting a boundary by `by` slots. */
 export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
   const [source, target] = by > 0 ? [after, before] : [before, after];
   const first = wrapped(at + Math.min(0, by));
@@ -58,12 +66,13 @@ export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
   return { from: source.owner, to: target.owner, count, ranges };
 }
 
-/** What is dragged onto a server: of the piece with this slot, the half in which it lies. */
+/** Half of a run of one master's slots, which can be dragged onto a server. */
 export interface Half {
   readonly from: string;
   readonly range: Range;
 }
 
+/** Returns the half that contains `slot` of its owner's run of slots, or null if the slot has no owner. */
 export function halfAt(slot: number, ring: readonly Segment[]): Half | null {
   const at = ring.findLastIndex(({ first }) => first <= slot);
   const from = ring[at]?.owner;

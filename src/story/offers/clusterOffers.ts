@@ -1,4 +1,5 @@
-// Offers for the members of a cluster and their slots, by commands to nodes and by redis-cli --cluster. Pure.
+// The offers that change a cluster's members, roles and slots, by commands to nodes and by redis-cli
+// --cluster. Pure.
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
 import { hasSlots, isPrompt } from '../state/servers';
@@ -34,7 +35,10 @@ const hears = (a: ServerView, b: ServerView, context: OfferContext): boolean =>
 const membersOf = ({ servers }: OfferContext): readonly ServerView[] =>
   servers.filter((node) => !isStranger(node) || hasSlots(node) || node.relations.stillListed);
 
-/** redis-cli --cluster connects to every member. It skips a dead replica, and waits for or fails at anything else. */
+/**
+ * Whether redis-cli --cluster can work with this member. It connects to every member, skips a dead replica,
+ * and hangs or fails on any other trouble.
+ */
 function isOperable(node: ServerView): boolean {
   const { process, condition, cutOff, state, relations } = node;
   const { operated, locked, lacks, slowTo, resendsTo, addressUnknown, agrees, manualFailover } = relations;
@@ -50,14 +54,20 @@ function isOperable(node: ServerView): boolean {
   );
 }
 
-/** The node to which redis-cli --cluster connects first. */
+/**
+ * Returns a master other than `but` for redis-cli --cluster to connect to first. Undefined unless it can work
+ * with all members.
+ */
 const entryFor = (context: OfferContext, but?: ServerView): ServerView | undefined =>
   membersOf(context).every(isOperable) &&
   context.servers.every((node) => isPrompt(node) || (node.process === 'dead' && !node.relations.dark))
     ? mastersOf(context).find((node) => node !== but)
     : undefined;
 
-/** What `redis-cli --cluster check` asks for: all slots have an owner, and none is open. SETSLOT also needs that none migrates. */
+/**
+ * Whether `redis-cli --cluster check` would pass: all slots have an owner, and none is open. No atomic
+ * migration may run either, since SETSLOT needs that.
+ */
 const isHealthy = (context: OfferContext): boolean =>
   membersOf(context)
     .filter(isUp)
@@ -66,17 +76,23 @@ const isHealthy = (context: OfferContext): boolean =>
         clusterState === 'ok' && !migrations && freeSlots.length + migrating.length + importing.length === 0,
     );
 
-/** redis-cli would find nothing wrong with the cluster, and could move slots. */
+/** Whether redis-cli would find nothing wrong with the cluster, and could move slots. */
 export const canReshard = (context: OfferContext): boolean =>
   entryFor(context) !== undefined && isHealthy(context);
 
-/** A master that does not know the node ignores its claim, so the slots would keep their old owner there. */
+/**
+ * Offers CLUSTER FAILOVER TAKEOVER, unless a master does not know the node. That master would ignore its
+ * claim, and keep the slots' old owner.
+ */
 const takeovers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   mastersOf(context).some((master) => isUp(master) && master.relations.lacks.includes(node.name))
     ? []
     : [offer('promoteUnvoted', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER'))];
 
-/** The replica's master cannot be asked any more, so it takes FORCE or TAKEOVER. */
+/**
+ * Offers to promote a replica whose master is gone for good. The master cannot be asked, so this takes FORCE
+ * or TAKEOVER.
+ */
 function orphanPromotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const isUnderWay = context.servers.some(
     (one) => isUp(one) && one.relations.manualFailover && isOrphan(one, context),
@@ -98,7 +114,10 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
   ];
 }
 
-/** A replica takes over with its master's help, without it (FORCE), or without any votes (TAKEOVER). */
+/**
+ * Offers to promote a replica with its master's help, without it (FORCE), or without any votes (TAKEOVER).
+ * The gentlest comes first.
+ */
 export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
   if (isOrphan(node, context)) return orphanPromotions(node, context);
   const master = serverNamed(context, node.master);
@@ -146,14 +165,20 @@ function replicateOffers(node: ServerView, context: OfferContext): readonly Offe
     .map((whom) => offer('follow', { who: node, whom }, say(node, 'CLUSTER', 'REPLICATE', whom.id)));
 }
 
-/** Two nodes that do not know each other: one of them is new, or was forgotten. */
+/**
+ * Offers CLUSTER MEET with each node that this one does not know, because one of the two is new or was
+ * forgotten.
+ */
 function meetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   return context.servers
     .filter((whom) => obeys(node) && !knows(node, whom) && canMeet(node, whom, context))
     .map((whom) => offer('meet', { who: node, whom }, say(node, 'CLUSTER', 'MEET', ...placeOf(whom))));
 }
 
-/** CLUSTER MEET for a running node that is no part of the cluster. One that claims slots would lose their keys. */
+/**
+ * Offers CLUSTER MEET for a running node that is not part of the cluster. Not for one that claims slots,
+ * since it would lose their keys.
+ */
 export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
   const node = context.servers.find(
     (one) => one.knows === 1 && !hasSlots(one) && one.claims === null && obeys(one),
@@ -161,7 +186,10 @@ export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
   return node ? meetOffers(node, { ...context, servers: mastersOf(context) }).slice(0, 1) : [];
 }
 
-/** All nodes that know it are told to forget it. A replica would refuse to forget its master. */
+/**
+ * Offers to send CLUSTER FORGET for this node to all nodes that know it. Not if one is its replica, which
+ * would refuse.
+ */
 function forgetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const others = context.servers.filter(
     (other) => other !== node && other.process !== 'dead' && knows(other, node),
@@ -197,7 +225,7 @@ function joinOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   ];
 }
 
-/** A master with slots is removed in two steps: first its slots go to the others. */
+/** Offers the next step in removing a node. A master with slots is first emptied, and only then deleted. */
 function leaveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const entry = entryFor(context, node);
   if (!entry) return [];
@@ -207,12 +235,13 @@ function leaveOffers(node: ServerView, context: OfferContext): readonly Offer[] 
     : [];
 }
 
-/** The node's replicas, each with the gentlest way to promote it. */
+/** Returns the gentlest promotion for each running replica of the node. */
 const heirs = (node: ServerView, context: OfferContext): readonly Offer[] =>
   replicasOf(node, context)
     .filter(isUp)
     .flatMap((replica) => promotions(replica, context).slice(0, 1));
 
+/** Returns the offers that change one node's role or membership in a cluster. */
 export function clusterRoles(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!isUp(node))
     return hasSlots(node) ? heirs(node, context) : isStranger(node) ? [] : forgetOffers(node, context);
@@ -240,7 +269,10 @@ function isUneven(context: OfferContext): boolean {
   return masters.some((node) => Math.abs(slotsOf(node) - share) > share * tolerated);
 }
 
-/** Offers for the whole cluster. */
+/**
+ * Returns the offers for the cluster as a whole: rebalance and fix, or else to introduce nodes that have lost
+ * each other.
+ */
 export function cluster(context: OfferContext): readonly Offer[] {
   const entry = entryFor(context);
   if (!entry) return meetAllOffers(context);
@@ -257,7 +289,10 @@ export function cluster(context: OfferContext): readonly Offer[] {
   ];
 }
 
-/** The node has the id of a master with slots, and those slots in its own table: a nodes.conf was copied. */
+/**
+ * Whether the node has the id of a master with slots, and claims slots in its own table. That happens when a
+ * nodes.conf was copied.
+ */
 export const sharesOwnersId = (node: ServerView, { servers }: OfferContext): boolean =>
   node.claims !== null &&
   servers.some((other) => other.id === node.id && other.name !== node.name && hasSlots(other));

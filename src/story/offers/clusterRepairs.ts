@@ -1,4 +1,4 @@
-// Offers that repair the tables of a cluster's nodes: members, addresses and slots that they lack. Pure.
+// The offers that repair the tables of a cluster's nodes: missing members, addresses and slots. Pure.
 import { canStartOn } from '../../engine/versions';
 import { hasSlots, isPrompt } from '../state/servers';
 import type { Range, ServerView } from '../state/run';
@@ -18,7 +18,10 @@ import type { Offer, OfferContext } from './offer';
 import { unlockOffers } from './serverRepairs';
 import { MOVE_SLOTS } from './typed';
 
-/** MEET for each node that has forgotten another, was reset or has moved. Gossip does the rest. */
+/**
+ * Offers one CLUSTER MEET for each node that has forgotten another, was reset or has moved. Gossip does the
+ * rest.
+ */
 export function meetAllOffers(context: OfferContext): readonly Offer[] {
   const members = context.servers.filter(
     (node) => obeys(node) && (!isStranger(node) || hasSlots(node) || node.relations.stillListed),
@@ -37,10 +40,16 @@ export function meetAllOffers(context: OfferContext): readonly Offer[] {
   return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
 }
 
-/** The node belongs to no cluster. With slots, it would be a cluster of its own. */
+/**
+ * Whether the node belongs to no cluster: it knows no other node and has no slots. With slots, it would be a
+ * cluster of its own.
+ */
 export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
 
-/** `redis-cli --cluster create` takes at least three masters, and only empty servers. */
+/**
+ * Offers `redis-cli --cluster create`, which needs at least three servers, all empty. If some are locked, it
+ * offers to unlock them first.
+ */
 export function createOffers(context: OfferContext): readonly Offer[] {
   const { servers } = context;
   const isReady = (node: ServerView): boolean =>
@@ -60,13 +69,17 @@ const common = (some: readonly Range[], others: readonly Range[]): Range[] =>
     .flatMap(([a, b]) => others.map(([c, d]): Range => [Math.max(a, c), Math.min(b, d)]))
     .filter(([first, last]) => first <= last);
 
-/** A replica whose master is gone for good, and whose slots no node has taken. It may have the only copy of their keys. */
+/**
+ * Whether the node is a replica whose master is gone for good, and whose slots no node has taken. It may have
+ * the only copy of their keys.
+ */
 export const isOrphan = ({ relations: { orphanedSlots } }: ServerView, { ring }: OfferContext): boolean =>
   orphanedSlots.length > 0 &&
   ring.every(
     ({ first, last, owner }) => owner === null || common([[first, last]], orphanedSlots).length === 0,
   );
 
+/** Offers to assign all slots without an owner to this master. */
 export function assignOffers(node: ServerView, { ring }: OfferContext): readonly Offer[] {
   if (!isMaster(node) || !obeys(node) || node.relations.operated) return [];
   const unclaimed = ring
@@ -76,7 +89,8 @@ export function assignOffers(node: ServerView, { ring }: OfferContext): readonly
   const taken = common(unclaimed, complement(node.relations.freeSlots));
   const range = (verb: string, slots: readonly Range[]) =>
     say(node, 'CLUSTER', verb, ...slots.flat().map(String));
-  // A node refuses a slot that has an owner in its table, and the others believe it only with a newer epoch.
+  // A node refuses a slot that has an owner in its table, and the others accept its claim only with a newer
+  // epoch.
   return [
     offer(
       'assign',
@@ -100,7 +114,10 @@ export function closeSlotsOffers(node: ServerView): readonly Offer[] {
     : [];
 }
 
-/** Of a target: a slot that is open at both ends, and in which `--cluster fix` may delete keys. */
+/**
+ * Returns a slot that this node imports and that is open at both ends, with its owner, if `--cluster fix`
+ * might delete keys. Otherwise null.
+ */
 function riskyImport(node: ServerView, { servers }: OfferContext) {
   const { importing } = node.relations;
   const source = servers.find(({ movesSlotsTo }) => movesSlotsTo === node.name);
@@ -111,7 +128,10 @@ function riskyImport(node: ServerView, { servers }: OfferContext) {
   return isOwner && isMaster(node) ? { slot, owner: source.name } : null;
 }
 
-/** The node has keys that the slot's owner lacks, so it gets the others and the slot. `--cluster fix` may delete the owner's instead. */
+/**
+ * Offers to finish a slot move by hand. The node has keys that the slot's owner lacks, so it gets the
+ * remaining keys and the slot. `--cluster fix` might delete the owner's keys instead.
+ */
 export function finishMoveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { stranded, operated } = node.relations;
   const move = stranded ?? riskyImport(node, context);
@@ -126,7 +146,7 @@ export function finishMoveOffers(node: ServerView, context: OfferContext): reado
     offer(
       'finishMove',
       { who: node, whom: owner, amount: move.slot },
-      // A node takes no owner from gossip for a slot that it imports.
+      // A node ignores what gossip says about the owner of a slot that it imports.
       ...(stranded ? [say(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id)] : []),
       operate(MOVE_SLOTS, owner.name, slot, ...ends, '--cluster-replace'),
     ),

@@ -1,11 +1,11 @@
-// Whose data may replace whose in a shard, once an offer is carried out. Pure.
+// Works out which servers' data may overwrite which others' in a shard once an offer is carried out. Pure.
 import { hasSlots } from '../state/servers';
 import type { ServerView } from '../state/run';
 import { isMaster, isReached, isReplica, lacksWritesOf } from './offer';
 import type { OfferContext } from './offer';
 import type { Reach } from './reach';
 
-/** The data of any of `winners` may replace those of all `losers`. */
+/** A possible overwrite: the data of any of `winners` may replace that of all `losers`. */
 interface Contest {
   readonly winners: readonly ServerView[];
   readonly losers: readonly ServerView[];
@@ -17,7 +17,7 @@ export const shardOf = (node: ServerView, { servers }: OfferContext): readonly S
 export const failsOver = ({ deployment }: OfferContext): boolean =>
   deployment === 'cluster' || deployment === 'sentinel';
 
-/** Another server is the master of its shard, can be reached, and has all its writes. */
+/** Whether another server is the master of the node's shard, is reachable, and has all the node's writes. */
 export const isCovered = (node: ServerView, context: OfferContext): boolean =>
   shardOf(node, context).some(
     (one) =>
@@ -29,7 +29,10 @@ export const isCovered = (node: ServerView, context: OfferContext): boolean =>
       !lacksWritesOf(one, node),
   );
 
-/** What the servers of one shard may do by themselves once processes run or meet again. */
+/**
+ * Returns the overwrites that may happen in one shard by themselves, through failovers and resyncs, once the
+ * offer has restarted or reconnected processes.
+ */
 export function contestsIn(
   shard: readonly ServerView[],
   reach: Reach,
@@ -48,7 +51,7 @@ export function contestsIn(
   // Without a cluster, redis.conf gives a server its role when it starts.
   const startsAsMaster = ({ process, relations }: ServerView): boolean =>
     context.deployment !== 'cluster' && process === 'dead' && relations.startsAsReplicaOf === null;
-  // A replaced master that hears of its absent heir becomes a replica, and a candidate like any other.
+  // A replaced master that hears of its absent successor becomes a replica, and a candidate like any other.
   const stepsDown = (node: ServerView): boolean =>
     context.deployment === 'cluster' && isVacant && node !== owner && node.claims !== null && touches(node);
   const mayLead = (node: ServerView): boolean =>
@@ -93,6 +96,6 @@ export function contestsIn(
   ];
 }
 
-/** No server ends up with fewer writes than another one had. */
+/** Whether an overwrite loses nothing: no winner lacks a write that a loser has. */
 export const keepsAll = ({ winners, losers }: Contest): boolean =>
   winners.every((winner) => !losers.some((loser) => lacksWritesOf(winner, loser)));

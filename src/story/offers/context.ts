@@ -1,4 +1,4 @@
-// Makes the world of offers from what the page knows. Pure.
+// Builds the context from which offers are made, out of the page's state. Pure.
 import { CLIENTS } from '../../engine/names';
 import { cutTest, divisionOf } from '../state/cuts';
 import { isSentinel, isServer } from '../state/servers';
@@ -12,7 +12,10 @@ type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
     readonly run: (Pick<RunInfo, 'config'> & Partial<RunInfo>) | null;
   };
 
-/** The queue of a pool is in the client. The server still answers its peers and a person in time. */
+/**
+ * Clears the `overloaded` condition. With a connection pool the queue is in the client, so the server still
+ * answers its peers and the user in time.
+ */
 const withoutQueue = (node: NodeView): NodeView =>
   isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;
 

@@ -1,5 +1,7 @@
-// Whether a master may be replaced while it runs, or has a rival that clients may write to. Either can discard writes. Pure.
-// Boundary: counts what may happen, not what will. safety.ts decides for which offers and shards it matters.
+// Checks whether a master may be replaced while it runs, or has a rival that clients may write to. Either can
+// discard writes. Pure.
+// Boundary: it counts what may happen, not what will. safety.ts decides for which offers and shards that
+// matters.
 import { SLOTS } from '../../engine/server/keyspace/slot';
 import { hasSlots, isPrompt } from '../state/servers';
 import { isUp } from '../state/run';
@@ -8,16 +10,19 @@ import { actingMaster, isMaster, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 import type { Reach } from './reach';
 
-/** The processes whose suspicions and votes count. */
+/** Returns the processes whose suspicions and votes count: a cluster's masters, or the sentinels. */
 const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>
   deployment === 'cluster' ? servers.filter((node) => hasSlots(node) || node.claims !== null) : sentinels;
 
-/** Tells whether a master is marked as failed, or enough voters may miss it. A node that returns brings its old suspicions with it. */
+/**
+ * Returns a test for whether a master is marked as failed, or enough voters may suspect it. `wakes` says
+ * which nodes the offer brings back; they return with their old suspicions.
+ */
 export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (master: ServerView) => boolean {
   const voters = votersIn(context);
   const running = voters.filter((one) => isUp(one) || wakes(one));
   const woken = voters.filter(wakes);
-  // A frozen node may add up old reports to a new FAIL, and tell all others.
+  // A frozen node may add up old reports to a new FAIL, and broadcast it.
   const heldFailed = new Set(
     context.servers
       .filter(wakes)
@@ -51,13 +56,19 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
 const namesApartFrom = ({ name }: ServerView, { cuts }: OfferContext): readonly string[] =>
   cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []));
 
-/** A replica of a running, trusted master of a cluster. It has no vote, and no election is about it. */
+/**
+ * Whether the named node is a cluster replica whose master runs and is not marked as failed. It has no vote,
+ * and no election concerns it.
+ */
 export function isBystander(name: string | null, context: OfferContext): boolean {
   const master = serverNamed(context, serverNamed(context, name)?.master ?? null);
   return context.deployment === 'cluster' && !!master && isUp(master) && hasSlots(master) && !master.failed;
 }
 
-/** A cut does not hinder a node if it only parts it from bystanders of other shards. */
+/**
+ * Whether a cut affects the node. One that only separates it from bystanders (`isBystander`) of other shards
+ * does not.
+ */
 export const isHinderedByCut = (node: ServerView, context: OfferContext): boolean =>
   node.cutOff &&
   (context.isolated.has(node.name) ||
@@ -65,7 +76,10 @@ export const isHinderedByCut = (node: ServerView, context: OfferContext): boolea
       (name) => !isBystander(name, context) || serverNamed(context, name)?.shard === node.shard,
     ));
 
-/** A trusted master of a cluster whose cuts part it only from its own replicas. Their suspicions do not count. */
+/**
+ * Whether a cluster master that is not marked as failed is cut off only from its own replicas. Their
+ * suspicions do not count.
+ */
 export const missesOnlyReplicas = (master: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   isUp(master) &&
@@ -73,7 +87,7 @@ export const missesOnlyReplicas = (master: ServerView, context: OfferContext): b
   !master.failed &&
   namesApartFrom(master, context).every((name) => serverNamed(context, name)?.master === master.name);
 
-/** A sentinel would send clients to a master that the others have replaced. */
+/** Whether a sentinel would send clients to a master that the other sentinels have replaced. */
 export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): boolean {
   const master = actingMaster(context);
   return context.sentinels.filter(runs).some(({ follows }) => {
@@ -82,7 +96,7 @@ export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): b
   });
 }
 
-/** Another server has or claims a slot that this one claims. */
+/** Whether another server owns or claims a slot that this one claims. */
 export function sharesSlots(node: ServerView, { servers }: OfferContext): boolean {
   const own = new Uint8Array(SLOTS);
   for (const [first, last] of node.claims ?? node.slots) own.fill(1, first, last + 1);

@@ -1,5 +1,6 @@
-// What a drag on the stage would do, or why it is refused: slots to another master, and a replica to another master.
-// Boundary: pure. i18n/gestures.ts has the words.
+// Decides what a drag and drop on the stage would do, or why it is refused: slots to another master, or a
+// replica to another master. Pure.
+// Boundary: i18n/gestures.ts has the words.
 import type { Action } from '../../engine/record';
 import type { GestureRefusal } from '../../i18n/gestures';
 import type { SlotMove } from './boundaries';
@@ -22,7 +23,7 @@ const isOperated = ({ servers }: OfferContext): boolean =>
 const countOf = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-/** Why no slots can move between these two masters now, or null. */
+/** Returns why no slots can move between the named masters now, or null if they can. */
 export function whyNoMove(names: readonly string[], context: OfferContext): GestureRefusal | null {
   if (isOperated(context)) return refusal('busy');
   const stopped = context.servers.find((node) => names.includes(node.name) && !isUp(node));
@@ -34,11 +35,14 @@ export function whyNoMove(names: readonly string[], context: OfferContext): Gest
   return canReshard(context) ? null : refusal('unsettled');
 }
 
-/** Running masters without slots. They have no boundary, so slots are dropped on them. */
+/**
+ * Returns a cluster's running masters without slots. They have no boundary to drag, so slots are dropped on
+ * them.
+ */
 export const emptyMastersIn = ({ deployment, servers }: OfferContext): readonly ServerView[] =>
   deployment === 'cluster' ? servers.filter((node) => isUp(node) && isMaster(node) && !hasSlots(node)) : [];
 
-/** Why slots of `from` cannot be dropped on that node now, or null. */
+/** Returns why slots of `from` cannot be dropped on the empty master `to` now, or null if they can. */
 export function whyNoFill(from: string, to: string | null, context: OfferContext): GestureRefusal | null {
   const target = emptyMastersIn(context).find(({ name }) => name === to);
   if (!target) return refusal('notEmpty');
@@ -46,7 +50,10 @@ export function whyNoFill(from: string, to: string | null, context: OfferContext
   return whyNoMove([from, target.name], context);
 }
 
-/** A running node that has a slot open for a move. */
+/**
+ * Finds a slot that is open for a move, with the first running node that has it open and all that do. Null if
+ * there is none.
+ */
 export function openSlotAt({
   servers,
 }: OfferContext): { readonly node: string; readonly slot: number; readonly nodes: readonly string[] } | null {
@@ -62,10 +69,14 @@ export function openSlotAt({
   return null;
 }
 
+/** Whether the move takes all slots of its source. */
 export const takesAll = ({ from, count }: SlotMove, context: OfferContext): boolean =>
   count === countOf(serverNamed(context, from)?.slots ?? []);
 
-/** `redis-cli --cluster reshard` takes the lowest slots of the source. Any others are moved by hand (SPEC O10). */
+/**
+ * Returns the action for a slot move. `redis-cli --cluster reshard` takes the source's lowest slots, so any
+ * others are moved by hand (SPEC O10).
+ */
 export function reshardOf({ from, to, count, ranges }: SlotMove, context: OfferContext): Action {
   const highest = ranges.at(-1)?.[1] ?? 0;
   const below = (serverNamed(context, from)?.slots ?? [])
@@ -77,7 +88,7 @@ export function reshardOf({ from, to, count, ranges }: SlotMove, context: OfferC
     : operate(MOVE_SLOTS, from, ranges.map((range) => range.join('-')).join(), ...ends);
 }
 
-/** The same move as an atomic migration. Null if the two servers cannot do that. */
+/** Returns the command for a slot move as an atomic migration, or null if the two servers cannot do that. */
 export function atomicMoveOf(
   { from, to, ranges }: Pick<SlotMove, 'from' | 'to' | 'ranges'>,
   { servers }: Pick<OfferContext, 'servers'>,
@@ -87,18 +98,21 @@ export function atomicMoveOf(
   return { type: 'command', ...migrationOrder(source, target, ranges) };
 }
 
-/** A replica, or a server without keys to serve. */
+/** Whether a node can be dragged to another master: it is a replica, or a server without slots. */
 export const isMovable = (node: NodeView): node is ServerView =>
   isServer(node) && (isReplica(node) || !hasSlots(node));
 
-/** One offer for each server that it can become a replica of. */
+/** Returns one offer for each server that the node can become a replica of. */
 export function newMastersOf(node: NodeView, context: OfferContext): readonly Offer[] {
   if (!isMovable(node) || isOperated(context)) return [];
   const offers = context.deployment === 'cluster' ? clusterRoles(node, context) : followOffers(node, context);
   return offers.filter(({ kind }) => kind === 'follow' || kind === 'joinAsReplica');
 }
 
-/** The master with keys to serve whose last running replica this is. */
+/**
+ * Returns the master that would lose its last living replica if this node moved, or null. Only a master with
+ * slots counts.
+ */
 export function leftBare(node: ServerView, context: OfferContext): string | null {
   const master = serverNamed(context, node.master);
   if (!master || !hasSlots(master)) return null;
@@ -107,14 +121,14 @@ export function leftBare(node: ServerView, context: OfferContext): string | null
     : master.name;
 }
 
-/** `former` was the master of a replica that has been moved. It has keys to serve, and no running replica now. */
+/** Whether `former`, the previous master of a moved replica, has slots and no living replica left. */
 export function isBareNow(former: string | null, context: OfferContext): boolean {
   const master = serverNamed(context, former);
   if (!master || !hasSlots(master)) return false;
   return replicasOf(master, context).every(({ process }) => process === 'dead');
 }
 
-/** For a target that `newMastersOf` does not have. */
+/** Returns why a replica cannot be dropped on a target for which `newMastersOf` has no offer. */
 export function whyNoDrop(
   node: ServerView,
   target: NodeView | undefined,
@@ -134,7 +148,11 @@ export function whyNoDrop(
   return refusal(context.isApart(...both) ? 'cut' : 'unready', ...both);
 }
 
-/** Sentinels point each replica that they know at their master. They will if nothing hinders them, and otherwise they may. */
+/**
+ * Returns whether sentinels would undo an offer that gives a replica another master, or null if they would
+ * not. They point each replica that they know at their own master: they `will` if nothing hinders them, and
+ * otherwise they `may`.
+ */
 export function undoingOf({ who, whom }: Offer, context: OfferContext): 'will' | 'may' | null {
   const { sentinels, servers, nodes, cuts } = context;
   const master = actingMaster(context);

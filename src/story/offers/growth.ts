@@ -1,4 +1,4 @@
-// The steps from one server to a cluster, and of a cluster that shrinks, as offers of one press each. Pure.
+// The one-press offers that grow a world from one server to a cluster, and that shrink a cluster. Pure.
 import type { Action, ServerView } from '../../engine';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import { hasSlots } from '../state/servers';
@@ -8,9 +8,10 @@ import { recruit } from './loadOffers';
 import { actingMaster, isMaster, offer, operate, placeOf, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-/** redis-cli creates no smaller cluster. */
+/** The size of the smallest cluster that redis-cli creates. */
 const FEWEST_MASTERS = 3;
 
+/** Returns the engine's view of how the world can grow, and of a conversion that is under way. */
 export const growthIn = ({ servers }: OfferContext): ServerView['growth'] =>
   servers.find(({ growth }) => growth)?.growth;
 
@@ -23,7 +24,10 @@ export function replicaOffer(master: ServerView, context: OfferContext): Offer {
   return offer('newReplica', { who: master, whom: name }, ...start, joining);
 }
 
-/** Sentinels, and a cluster. With the amount 1, an unfinished one is continued. */
+/**
+ * Offers to add sentinels, and to become a cluster. An `amount` of 1 means that an unfinished conversion is
+ * continued.
+ */
 export function deploymentOffers(context: OfferContext): Offer[] {
   const growth = growthIn(context);
   return [
@@ -42,7 +46,7 @@ export function deploymentOffers(context: OfferContext): Offer[] {
   ];
 }
 
-/** For a healthy world without slots: the next of replica, sentinels and cluster. */
+/** Offers the next step for a healthy world outside a cluster: a replica, then sentinels, then a cluster. */
 export function nextGrowth(context: OfferContext): Offer[] {
   const master = actingMaster(context);
   if (!master || context.deployment === 'cluster' || growthIn(context)?.noCluster !== null) return [];
@@ -51,7 +55,7 @@ export function nextGrowth(context: OfferContext): Offer[] {
   return replicas.every(({ linkUp }) => linkUp) ? deploymentOffers(context).slice(0, 1) : [];
 }
 
-/** One for each master, the newest first. */
+/** Offers to remove a master with its replicas, one offer for each master, newest first. */
 export function scaleInOffers(context: OfferContext): Offer[] {
   const masters = context.servers.filter((node) => isMaster(node) && hasSlots(node));
   if (

@@ -1,4 +1,5 @@
-// Whether an offer's actions would leave the other of two compared worlds as it is: refused there, or already done. Pure.
+// Checks whether an offer would change nothing in the other of two compared worlds, because it is refused or
+// already done there. Pure.
 import type { Action } from '../../engine/record';
 import { isMaster, isReplica, obeys } from './offer';
 import type { Offer, OfferContext } from './offer';
@@ -23,5 +24,6 @@ function isIdleAction(action: Action, own: OfferContext, other: OfferContext): b
   return action.type === 'command' ? isIdleCommand(node, action.argv, other) : isUp(node);
 }
 
+/** Whether all actions of an offer made in the world `own` would do nothing in the world `other`. */
 export const isIdleIn = ({ actions }: Offer, own: OfferContext, other: OfferContext): boolean =>
   actions.every((action) => isIdleAction(action, own, other));

@@ -1,5 +1,5 @@
-// What the page suggests while a key is followed: to set it if it does not exist, to read it from a late replica, to move its slot
-// to an empty master, and to kill its master. Pure.
+// The suggestions while a key is followed: set it if it does not exist, read it from a lagging replica, move
+// its slot to an empty master, and kill its master. Pure.
 import { isFault } from '../../engine/actions/notes';
 import type { Action } from '../../engine/record';
 import type { KeyView } from '../../worker/key/keyView';
@@ -17,7 +17,10 @@ import { readCommand } from '../key/typed';
 /** The value that the page offers for a key that does not exist. */
 export const FIRST_VALUE = 'hello';
 
-/** The person has just read a key that no running server has. A real program's key is left to that program. */
+/**
+ * Whether to suggest a SET: the user has just read a key that no running server has. A real program's key is
+ * left to that program.
+ */
 export function maySet(view: KeyView, context: OfferContext, notes: readonly Note[]): boolean {
   const command = latestCommand(notes, view.key);
   if (!command || command.argv[0]?.toUpperCase() !== 'GET' || !endOf(command, notes) || !isAllServed(context))
@@ -29,14 +32,17 @@ export function maySet(view: KeyView, context: OfferContext, notes: readonly Not
 
 export interface ReplicaRead {
   readonly node: string;
-  /** A cut keeps clients from it, so only the redis-cli on its machine gets an answer. */
+  /**
+   * Whether a cut keeps clients from the replica, so that only a redis-cli on its own machine gets an answer.
+   */
   readonly isLocal: boolean;
   readonly commands: readonly (readonly string[])[];
 }
 
 /**
- * A read from a running replica of the key's master that has another value. A cluster's replica redirects it without READONLY,
- * and is not asked while it takes the cluster for down, as it does right after its start, or gives the slot to another master.
+ * Suggests a read from a running replica of the key's master that has another value, or returns null.
+ * In a cluster the read needs READONLY first. A replica is skipped while it considers the cluster down, as
+ * right after its start, or would redirect the read to another master.
  */
 export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
   const answers = (name: string): boolean =>
@@ -67,7 +73,10 @@ export interface KeyMove {
   readonly action: Action;
 }
 
-/** The move of the key's slot to a master that waits for slots. Such a master has no boundary that could be dragged. */
+/**
+ * Suggests moving the key's slot to a master that waits for slots, or returns null. Such a master has no
+ * boundary that could be dragged.
+ */
 export function keyMove({ slot, master: from }: KeyView, context: OfferContext): KeyMove | null {
   if (slot === null || from === null) return null;
   const to = nextSteps(context).find(({ kind }) => kind === 'fill')?.who;
@@ -76,7 +85,10 @@ export function keyMove({ slot, master: from }: KeyView, context: OfferContext):
   return takesAll(move, context) ? null : { slot, to, action: reshardOf(move, context) };
 }
 
-/** The kill of the key's master, if that has the key and all is served. A program's key may come and go, as a lock does. */
+/**
+ * Returns the offer to kill the key's master, if that has the key and all requests succeed. A real program's
+ * key need not exist, since it may come and go, as a lock does.
+ */
 export function keyKill(view: KeyView | null, context: OfferContext): Offer | null {
   const isThere = view && (actingCopy(view)?.value || (context.hasPrograms && actingCopy(view)));
   const master = isThere && context.servers.find(({ name }) => name === view.master);
@@ -84,13 +96,19 @@ export function keyKill(view: KeyView | null, context: OfferContext): Offer | nu
   return lifeOffers(master).find(({ kind }) => kind === 'kill') ?? null;
 }
 
-/** The red button: until the person causes a fault, and again after each command on the key. */
+/**
+ * Returns the kill for the red button. It is shown until the user causes a fault, and again after each
+ * command on the key.
+ */
 export function keyPrompt(view: KeyView | null, context: OfferContext, notes: readonly Note[]): Offer | null {
   const isDue = view && (latestCommand(notes, view.key) !== null || !notes.some(isFault));
   return isDue ? keyKill(view, context) : null;
 }
 
-/** A suggested kill hits the key's master. It is left to the red button while that is shown. */
+/**
+ * Adjusts the suggested offers so that a kill hits the key's master. The kill is dropped while the red button
+ * shows it.
+ */
 export function withKeyKill(
   next: readonly Offer[],
   view: KeyView | null,

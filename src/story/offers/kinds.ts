@@ -1,12 +1,15 @@
-// One row for each kind of offer: where the page lists it, and how dangerous it is. Pure.
-// Boundary: offers.ts says when an offer is made, and safety.ts whether it is safe at that moment.
+// The traits of each kind of offer: where the page lists it, and how dangerous it is. Pure.
+// Boundary: offers.ts decides when an offer is made, and safety.ts whether it is safe at that moment.
 import type { OfferGroup, OfferKind } from '../../i18n/offers';
 
 interface OfferRow {
   readonly group: OfferGroup;
-  /** A node's menu shows `first` (repairs) and `often`. Lists put these and `seldom` in the order of the rows, and the others last. */
+  /**
+   * The offer's priority. A node's menu shows `first` (repairs) and `often`. Lists put all kinds with a
+   * priority in the order of the rows, and the others last.
+   */
   readonly wanted?: 'first' | 'often' | 'seldom';
-  /** Data in memory, or all data, is gone afterwards. The button is red. */
+  /** The offer destroys the data in memory, or all data. Its button is red. */
   readonly isGrave?: true;
   /** The offer does harm on purpose, and its name says so. It needs no warning. */
   readonly isFault?: true;
@@ -104,5 +107,6 @@ export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
 
 const order = Object.keys(offerKinds);
 
+/** Returns the position at which a kind of offer sorts in lists, lowest first. */
 export const rankOf = (kind: OfferKind): number =>
   offerKinds[kind].wanted ? order.indexOf(kind) : order.length;

@@ -1,4 +1,5 @@
-// The remedies for a server that is overloaded or full, and more traffic or data for a calm world with a pool. Pure.
+// The offers about load: remedies for a server that is overloaded or full, and more traffic or data for a
+// calm world with a connection pool. Pure.
 import { MAKE_CLUSTER } from '../../runs/timeline/growth';
 import { hasSlots, isRetired } from '../state/servers';
 import { bytesIn, bytesText } from '../state/memorySize';
@@ -7,10 +8,9 @@ import type { ServerView } from '../state/run';
 import { isMaster, isStranger, micros, offer, operate, placeOf, replicasOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-/** After two doublings there is no larger machine. */
+/** The most that a machine's speed or memory can be multiplied by: two doublings. */
 const LARGEST = 4;
 const MOST_TRAFFIC = 600;
-/** In bytes. */
 const MOST_DATA = 100_000_000;
 const MOST_REMEDIES = 4;
 
@@ -19,7 +19,10 @@ const isOverloaded = (node: ServerView): boolean =>
 const isFull = (node: ServerView): boolean =>
   node.condition === 'outOfMemory' || Boolean(strainOn(node, 'eviction'));
 
-/** A server that a person has slowed down gets its usual speed back in one step. */
+/**
+ * Offers to double the speed of these servers. One that the user has slowed down gets its usual speed back in
+ * one step.
+ */
 export function fasterOffers(
   nodes: readonly ServerView[],
   { config, servers }: OfferContext,
@@ -44,7 +47,10 @@ export function fasterOffers(
   return able[0] ? [offer('faster', { who: able[0], amount: able.length }, ...actions)] : [];
 }
 
-/** A replica grows with its master, whose keys it has to hold. */
+/**
+ * Offers to double `maxmemory` on the masters among these servers, and on their replicas, which must hold the
+ * same keys.
+ */
 export function largerOffers(nodes: readonly ServerView[], context: OfferContext): readonly Offer[] {
   const usual = bytesIn(context.config?.parameters['maxmemory'] ?? '') || Infinity;
   const mayGrow = ({ maxmemory, memory, relations }: ServerView): boolean =>
@@ -60,7 +66,10 @@ export function largerOffers(nodes: readonly ServerView[], context: OfferContext
   return able[0] ? [offer('larger', { who: able[0], amount: able.length }, ...actions)] : [];
 }
 
-/** A server that was started, and has no part yet; or else the one that `add` starts. */
+/**
+ * Returns the name of a server for a new role, and the actions that start it. An idle server is reused;
+ * otherwise `add` starts one.
+ */
 export function recruit({ servers, deployment }: OfferContext): { name: string; start: Offer['actions'] } {
   const idle = servers.findLast(
     (node) =>
@@ -107,14 +116,17 @@ function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd
   return [offer('scaleOut', { who, whom: name }, ...start, operate('scale-out', name))];
 }
 
-/** For a world that has no other trouble, the best first. With a pool, those that cannot help are among them, for people to try. */
+/**
+ * Returns the remedies for overload or full memory, best first, for a world with no other trouble. With a
+ * connection pool, it includes those that cannot help, for the user to try.
+ */
 export function remedies(context: OfferContext): readonly Offer[] {
   const { servers, config, rate = 0 } = context;
   const busy = servers.filter(isOverloaded);
   const full = servers.filter(isFull);
   const nodes = busy.length > 0 ? busy : full;
   if (nodes.length === 0 || config?.lab) return [];
-  // A server cannot join while the others answer too late, or while redis-cli is at work.
+  // A server cannot join while the others answer too late, or while redis-cli is running.
   const mayAdd =
     servers
       .filter((node) => !isRetired(node, context))
@@ -142,6 +154,7 @@ export function remedies(context: OfferContext): readonly Offer[] {
   return [...order, ...(hasPool(config) ? vain : [])].flat().slice(0, MOST_REMEDIES);
 }
 
+/** Offers more data or more traffic while no server is overloaded or full. */
 export function growthOffers({ servers, config, rate = 0, keys = 0 }: OfferContext): readonly Offer[] {
   if (!config || rate === 0 || servers.some((node) => isOverloaded(node) || isFull(node))) return [];
   if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MOST_DATA)

@@ -1,4 +1,5 @@
-// The result of an atomic slot migration that was begun by a command to a server, and not by the operator. Pure.
+// Reads from the notes the result of an atomic slot migration that was started by a command to a server, not
+// by the operator. Pure.
 import { migrationOrder } from '../../engine/versions';
 import type { NoteOf } from '../../i18n/catalogue';
 import { OPERATOR } from '../../i18n/wire';
@@ -20,13 +21,13 @@ interface Move {
 }
 
 export interface Migrated {
-  /** The number of the note with which it began. */
+  /** The number of the note with which the migration began. */
   readonly n: number;
   readonly endedAt: number;
   readonly state: 'done' | 'failed';
-  /** The slots that have a new owner. */
+  /** The number of slots that have a new owner. */
   readonly slots: number;
-  /** The keys of the snapshots, as the operator's box counts them. */
+  /** The number of keys in the snapshots, counted as for a move by the operator. */
   readonly keys: number;
   readonly moves: readonly Move[];
 }
@@ -41,7 +42,10 @@ export function rangeOf(word: string): Move['ranges'][number] {
   return [first, last];
 }
 
-/** Null until the target has the slots, or has given up. After a failure it may try again, also with another source. */
+/**
+ * Returns how one migration ended, or null until the target has the slots or has given up. After a failure it
+ * may try again, even with another source.
+ */
 function moveOf(start: Start, notes: readonly Note[]): Move | null {
   const { n, slots, to } = start;
   const own = notes.filter(isStep).filter((note) => note.n > n && note.slots === slots && note.to === to);
@@ -58,7 +62,10 @@ function moveOf(start: Start, notes: readonly Note[]): Move | null {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
-/** Null until all migrations of the latest command have ended. On Valkey, one command can begin several. */
+/**
+ * Returns the combined result of the latest migration command, or null until all its migrations have ended.
+ * On Valkey, one command can start several.
+ */
 export function migratedIn(notes: readonly Note[]): Migrated | null {
   const last = notes.findLast(isStart);
   const command = last?.causes[0];
@@ -79,7 +86,7 @@ export function migratedIn(notes: readonly Note[]): Migrated | null {
   };
 }
 
-/** A line for a shell for each migration. */
+/** Returns the shell command that starts each migration. */
 export const migrationLines = (
   { moves }: { readonly moves: readonly Pick<Move, 'from' | 'to' | 'ranges'>[] },
   context: OfferContext,

@@ -1,9 +1,9 @@
-// Offers to cut, heal and restore the links of one node. Pure.
+// The offers to cut, heal and restore the links of one node. Pure.
 import type { NodeView } from '../state/run';
 import { offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-/** The processes at the other end of its cut links. */
+/** Returns the processes at the other end of a node's cut links. */
 const cutFrom = (name: string, { cuts }: OfferContext): readonly string[] => [
   ...new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []))),
 ];
@@ -14,7 +14,10 @@ export const healLink = (who: string, whom: string): Offer =>
 export const reconnection = (who: string): Offer =>
   offer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
 
-/** A node that has only lost its links to an isolated side leaves the offer to that side. */
+/**
+ * Offers to heal a node's cut links. If they only lead to an isolated side, the offer is left to that side's
+ * nodes.
+ */
 export function healOffers({ name }: NodeView, context: OfferContext): readonly Offer[] {
   const { isolated, nodes } = context;
   const [first, ...more] = cutFrom(name, context).filter(

@@ -1,4 +1,4 @@
-// Which cuts the page suggests healing, and which one first. Pure.
+// Decides which cuts the page suggests healing, and which one first. Pure.
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
@@ -7,15 +7,15 @@ import { healLink, reconnection } from './networkOffers';
 import { offer } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-/** A cut that only parts dead processes from the others hinders nothing. */
+/** Returns the cuts with a living process on both sides. The others hinder nothing. */
 function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
   const dead = new Set(nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
   return cuts.filter(({ from, to }) => [from, to].every((side) => side.some((name) => !dead.has(name))));
 }
 
 /**
- * A running master that may be replaced, with a replica that other cuts keep from being elected.
- * If all cuts heal at once, the stale replica wins.
+ * Finds a running master that must be reconnected first: it may be replaced, and only other cuts keep its
+ * replica from being elected. If all cuts healed at once, the stale replica would win.
  */
 function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): ServerView | undefined {
   const isDisputed = disputesIn(() => false, context);
@@ -24,7 +24,8 @@ function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): Server
       isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
     ),
   );
-  // A replica that still hears its failed master lacks only the votes. Behind one and the same cut it is not stale.
+  // A replica that still hears its failed master lacks only the votes. If both are behind the same single
+  // cut, it is not stale.
   const awaitsVotes = ({ name, failed }: ServerView): boolean =>
     context.deployment === 'cluster' &&
     failed &&

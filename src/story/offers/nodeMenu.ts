@@ -1,4 +1,5 @@
-// A node's menu in the playground: the story's repairs that concern it, then its usual entries, then its way out. Pure.
+// The entries of a node's context menu in the playground: the suggested repairs that concern it, its usual
+// offers, then the offers to remove it. Pure.
 import type { NodeView } from '../state/run';
 import { scaleInOffers } from './growth';
 import { nextOffers } from './next';

@@ -1,4 +1,5 @@
-// What an offer is, and the questions about nodes that decide whether it is made. Pure.
+// The type of an offer, builders for its actions, and the predicates on nodes that decide whether one is
+// made. Pure.
 import type { Action, Duration } from '../../engine/record';
 import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
@@ -11,37 +12,41 @@ import { offerKinds } from './kinds';
 
 /** One action that makes sense now, or several in order. */
 export interface Offer extends Offered {
-  /** Chooses its text. */
+  /** The kind of offer, which chooses its text. */
   readonly kind: OfferKind;
   readonly actions: readonly Action[];
 }
 
-/** Everything from which offers are made. */
+/** The state of the world from which offers are made. */
 export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, Traffic {
   readonly deployment: Deployment;
   readonly nodes: readonly NodeView[];
-  /** The nodes that are no sentinels. */
+  /** The nodes that are not sentinels. */
   readonly servers: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
-  /** Null until a run is open. */
+  /** The run's configuration. Null until a run is open. */
   readonly config: RunInfo['config'] | null;
-  /** Real programs have connected. */
+  /** Whether real programs have connected. */
   readonly hasPrograms?: boolean;
   /** Why writes fail; empty while all succeed. */
   readonly blockers: readonly Blocker[];
-  /** The nodes without a way to the largest side of the network. */
+  /** The nodes that have no path to the largest side of the network. */
   readonly isolated: ReadonlySet<string>;
-  /** The link between the two is cut, in one direction or both. */
+  /** Whether the link between two processes is cut, in one direction or both. */
   readonly isApart: (a: string, b: string) => boolean;
-  /** While two worlds are compared, an action applies to both: their letters, and the other one's context. */
+  /** Set while two worlds are compared, when an action applies to both. */
   readonly compared?: ComparedWorld;
 }
 
+/**
+ * The other world of a comparison. `own` and `other` are the letters of the two worlds, and `context` is the
+ * other's.
+ */
 export interface ComparedWorld {
   readonly own: string;
   readonly other: string;
   readonly context: OfferContext;
-  /** Of two clusters: the version that the other one has, or is upgraded to. */
+  /** The version that the other world has, or is upgraded to. Set only when two clusters are compared. */
   readonly version?: Version;
 }
 
@@ -49,6 +54,9 @@ export const isGrave = ({ kind }: Offer): boolean => offerKinds[kind].isGrave ==
 export const isAboutLoad = ({ kind }: Offer): boolean => offerKinds[kind].isAboutLoad === true;
 export const isIn = (group: OfferGroup, { kind }: Offer): boolean => offerKinds[kind].group === group;
 
+/**
+ * What an offer's text names: the node or zone that it acts on (`who`), a second one (`whom`), and a number.
+ */
 export interface Details {
   readonly who?: NodeView | string;
   readonly whom?: NodeView | string | null;
@@ -66,17 +74,22 @@ export const offer = (
 
 // ── Commands ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A command for one server or sentinel. */
+/** Builds the action that sends a command to one server or sentinel. */
 export const say = ({ name: id }: NodeView, ...argv: readonly string[]): Action => ({
   type: 'command',
   id,
   argv,
 });
-/** `redis-cli --cluster` with these arguments, which may name nodes (n1). Its questions are answered with yes. */
+/**
+ * Builds the action that runs `redis-cli --cluster` with these arguments, which may name nodes (n1). Its
+ * prompts are answered with yes.
+ */
 export const operate = (...argv: readonly string[]): Action => ({ type: 'operate', argv, answers: ['yes'] });
 export const micros = (us: number): Duration => us as Duration;
 
-/** Host and port as two arguments: an IPv6 address has colons of its own. */
+/**
+ * Splits a node's address into host and port, at the last colon, since an IPv6 address has colons of its own.
+ */
 export function placeOf({ address }: NodeView): readonly [host: string, port: string] {
   const colon = address.lastIndexOf(':');
   return [address.slice(0, colon), address.slice(colon + 1)];
@@ -86,41 +99,50 @@ export function placeOf({ address }: NodeView): readonly [host: string, port: st
 
 export const isMaster = ({ role }: NodeView): boolean => role === 'master';
 export const isReplica = ({ role }: NodeView): boolean => role === 'replica';
-/** A cluster node that knows no other one. */
+/** Whether a cluster node knows no other node. */
 export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
-/** The node runs and can be reached. */
+/** Whether the node runs and is not isolated by a cut. */
 export const isReached = (node: NodeView, { isolated }: OfferContext): boolean =>
   isUp(node) && !isolated.has(node.name);
-/** The node would run a person's command now. */
+/** Whether the node would run a user's command now. */
 export const obeys = (node: NodeView): boolean =>
   isUp(node) && node.relations.takesCommands && !isStalled(node);
 const isLate = ({ relations }: NodeView, { name }: NodeView): boolean =>
   relations.slowTo.includes(name) || relations.resendsTo.includes(name);
-/** What one sends, the other answers in time. */
+/** Whether two nodes answer each other in time. */
 export const canTalk = (a: NodeView, b: NodeView, { isApart }: OfferContext): boolean =>
   isPrompt(a) && isPrompt(b) && !isApart(a.name, b.name) && !isLate(a, b) && !isLate(b, a);
-/** A MEET would last. While redis-cli --cluster runs, it introduces nodes itself, or is about to reset one. */
+/**
+ * Whether a CLUSTER MEET between two nodes would have a lasting effect. Not while redis-cli --cluster runs,
+ * since it introduces nodes itself, or is about to reset one.
+ */
 export const canMeet = (a: NodeView, b: NodeView, context: OfferContext): boolean =>
   a !== b && !a.relations.operated && canTalk(a, b, context);
-/** Without a cluster: the master that clients use, or should use. */
+/** Returns the master that clients use, or should use, outside a cluster. */
 export const actingMaster = ({ servers }: OfferContext): ServerView | undefined =>
   servers.find(({ slots }) => slots.length > 0);
-/** Clients write to this replica with success (replica-read-only no). It passes their writes on to no other server. */
+/**
+ * Finds a replica to which clients successfully write (replica-read-only no). It passes their writes on to no
+ * other server.
+ */
 export const writtenReplica = ({ servers, blockers }: OfferContext): ServerView | undefined =>
   blockers.length === 0 ? servers.find((node) => node.isEndpoint && isReplica(node)) : undefined;
 export const serverNamed = ({ servers }: OfferContext, name: string | null): ServerView | undefined =>
   servers.find((server) => server.name === name);
-/** The node follows a master that can be reached. */
+/** Whether the node is a replica whose master runs and is not isolated. */
 export function hasMaster(node: NodeView, context: OfferContext): boolean {
   const master = node.role === 'replica' ? serverNamed(context, node.master) : undefined;
   return master !== undefined && isReached(master, context);
 }
 export const replicasOf = ({ name }: NodeView, { servers }: OfferContext): readonly ServerView[] =>
   servers.filter(({ master }) => master === name);
-/** `other` has acknowledged writes, in memory or on its disk, that `node` lacks. */
+/** Whether `other` has acknowledged writes, in memory or on disk, that `node` lacks. */
 export const lacksWritesOf = (node: ServerView, other: ServerView): boolean =>
   node.relations.lacksWritesOf.includes(other.name);
 
-/** A program may use only one shard. Then the loss of another would show nothing. */
+/**
+ * Returns the servers, those with keys first if real programs are connected. A program may use only one
+ * shard, and a fault in another would show nothing.
+ */
 export const usedFirst = ({ servers, hasPrograms }: OfferContext): readonly ServerView[] =>
   hasPrograms ? servers.toSorted((a, b) => Number(b.keys > 0) - Number(a.keys > 0)) : servers;

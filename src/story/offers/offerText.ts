@@ -1,5 +1,6 @@
-// The text of an offer's button, the same wherever it stands. It warns of lost data unless the offer is a fault or known to be safe,
-// in both worlds if two are compared. Pure.
+// The text of an offer's button, which is the same wherever it is shown. It warns of data loss unless the
+// offer is a deliberate fault or is known to be safe. If two worlds are compared, that must hold in both.
+// Pure.
 import type { OfferTexts } from '../../i18n/offers';
 import { counterpartOf } from './counterpart';
 import { isIdleIn } from './idle';
@@ -9,17 +10,23 @@ import type { ComparedWorld, Offer, OfferContext } from './offer';
 import { precautions } from './rescues';
 import { isSafe } from './safety';
 
-/** The offer does harm on purpose, and its name says so. That includes a slower processor and less memory. */
+/**
+ * Whether the offer does harm on purpose, so that its name is warning enough. That includes a slower
+ * processor and less memory.
+ */
 function isFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
   const node = serverNamed(context, who);
   if (node && kind === 'processor') return amount > node.commandTime;
   if (node && kind === 'memory') return amount > 0 && amount < (node.maxmemory || Infinity);
-  // A freeze that is meant to save writes must say if it may not.
+  // A freeze that is meant to save writes needs a warning if it may fail to.
   if (kind === 'freeze') return !precautions(context).some((one) => one.kind === kind && one.who === who);
   return offerKinds[kind].isFault === true;
 }
 
-/** In the other world the same actions may be harmful, or no offer at all. A fault's name speaks only for a fault. */
+/**
+ * Whether the offer needs a warning for the other compared world. There the same actions may be harmful, or
+ * not be offered at all. A fault's name is warning enough only if it is a fault there, too.
+ */
 function warnsInOther(
   offer: Offer,
   isOwnFault: boolean,

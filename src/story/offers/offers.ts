@@ -1,5 +1,6 @@
-// All actions that make sense now, as one list. The menu beside a node, the tools and the prompts are views of it.
-// Boundary: pure; judges by what the page knows of the nodes. i18n/offers.ts has the words.
+// Lists all actions that make sense now. A node's menu, the tools and the prompts all choose from this list.
+// Pure.
+// Boundary: it uses only what the page knows of the nodes. i18n/offers.ts has the words.
 import { isUp } from '../state/run';
 import type { NodeView, ServerView } from '../state/run';
 import { isServer } from '../state/servers';
@@ -21,7 +22,10 @@ import { scalingOffers, stepsOf } from './scaling';
 import { promiseOffers } from './promiseOffers';
 import { versionOffers } from './versionOffers';
 
-/** If its master is gone, what a replica can do about that comes first. */
+/**
+ * Returns the sort key for a node's offers. For a replica whose master is gone, the offers that deal with
+ * that come first.
+ */
 function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number {
   const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, context);
   return ({ kind }) =>
@@ -30,7 +34,7 @@ function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number
       : rankOf(kind);
 }
 
-/** Offers to end and start a process. They are made without looking at any other node. */
+/** Returns the offers to stop, freeze, thaw or restart a process. They do not depend on any other node. */
 export function lifeOffers(node: NodeView): readonly Offer[] {
   const { name: id, process } = node;
   const who = { who: node };
@@ -81,7 +85,7 @@ const serverOffers = (server: ServerView, context: OfferContext): readonly Offer
   ...machineOffers(server),
 ];
 
-/** The offers for one node, the most wanted first. */
+/** Returns all offers for one node, the most important first. */
 export function offersFor(node: NodeView, context: OfferContext): readonly Offer[] {
   const rank = rankIn(context, node);
   return [
@@ -94,7 +98,10 @@ export function offersFor(node: NodeView, context: OfferContext): readonly Offer
   ].toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** The offers for a node's menu, one of each kind: repairs, its steps into or out of the deployment, then the other common ones. */
+/**
+ * Returns up to `count` offers for a node's menu, one of each kind: repairs, its steps into or out of the
+ * deployment, then the other common ones.
+ */
 export function mostWanted(node: NodeView, context: OfferContext, count: number): readonly Offer[] {
   const isRepair = ({ kind }: Offer): boolean => offerKinds[kind].wanted === 'first';
   const common = offersFor(node, context).filter(
@@ -105,7 +112,7 @@ export function mostWanted(node: NodeView, context: OfferContext, count: number)
   return all.filter(({ kind }, at) => all.findIndex((other) => other.kind === kind) === at).slice(0, count);
 }
 
-/** The offers for the whole world. */
+/** Returns the offers that concern the whole world rather than one node. */
 export function offersForAll(context: OfferContext): readonly Offer[] {
   return [
     ...(context.cuts.length > 0 ? [offer('healAll', {}, { type: 'heal' })] : []),
@@ -115,7 +122,7 @@ export function offersForAll(context: OfferContext): readonly Offer[] {
   ];
 }
 
-/** Only offers that change something in the zone. */
+/** Returns the offers to restart, kill, cut off or heal each zone, where that would change something. */
 export function zoneOffers({ nodes, isApart }: OfferContext): readonly Offer[] {
   const zones = [...new Set(nodes.flatMap(({ zone }) => zone ?? []))].sort();
   return zones.flatMap((zone) => {

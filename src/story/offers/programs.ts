@@ -1,5 +1,6 @@
-// What an offer risks while real programs are connected. Pure.
-// Boundary: nobody knows where a program writes next. It may keep its connection to a replaced master, or open one again.
+// Checks what an offer risks while real programs are connected. Pure.
+// Boundary: where a program writes next is unknown. It may keep its connection to a replaced master, or open
+// a new one.
 import { CLIENTS } from '../../engine/names';
 import { hasSlots } from '../state/servers';
 import type { ServerView } from '../state/run';
@@ -8,17 +9,21 @@ import { isMaster } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 
-/** The server takes writes as a master when it runs, although another server is in charge of its keys. */
+/**
+ * Whether the server, once it runs, would take writes as a master although another server is in charge of its
+ * keys.
+ */
 function takesStrayWrites(node: ServerView, context: OfferContext): boolean {
   const isDead = node.process === 'dead';
   if (context.deployment !== 'cluster')
     return !hasSlots(node) && !node.spare && (isDead ? !node.relations.startsAsReplicaOf : isMaster(node));
-  // After a start, and after a time in the minority, a node refuses writes for long enough to hear of its heir.
+  // After a start, and after a time in the minority, a node refuses writes for long enough to hear of its
+  // successor.
   const hearsFirst = isDead ? !node.cutOff : node.process === 'up' && node.clusterState === 'fail';
   return isMaster(node) && !hearsFirst && node.claims !== null && sharesSlots(node, context);
 }
 
-/** The offer lets a program reach a master that has been replaced. */
+/** Whether the offer lets a real program reach a master that has been replaced. */
 export function exposesReplacedMaster(offer: Offer, context: OfferContext): boolean {
   if (!context.hasPrograms) return false;
   const { touches, runs } = reachOf(offer, context);

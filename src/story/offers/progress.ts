@@ -1,4 +1,5 @@
-// The lines that tell how far a gesture has come, and what it has left behind. Pure.
+// The status lines of a drag and drop: how far a slot move or a replica's switch has come, and what it has
+// left behind. Pure.
 import type { AnswerTo } from '../../engine';
 import { versionName } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
@@ -13,7 +14,7 @@ import { unreadableMoves } from './versionOffers';
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
-/** So many slots have to move before the time for the rest is told. */
+/** How many slots must have moved before the remaining time is estimated. */
 const SAMPLE = 20;
 
 export function reshardText(
@@ -27,17 +28,22 @@ export function reshardText(
   return texts.running(slots, total, keys) + (seconds > 10 ? ` · ${texts.timeLeft(seconds)}` : '');
 }
 
-/** Below the line of a reshard that waits for Play to begin. A later pause adds no line, which would take room from the ring. */
+/**
+ * Returns the hint for a reshard that waits for Play to begin, or null. A later pause adds no line, which
+ * would take room from the ring.
+ */
 export const pausedText = ({ total, slots, echoed }: Reshard, texts: GestureTexts): string | null =>
   total === null && slots === 0 && !echoed ? texts.paused : null;
 
-/** A move that takes longer than this gets a hint, µs. */
+/** A move whose estimated total time exceeds this gets a hint. */
 const SLOW = 300_000_000;
 
 const isSlow = ({ slots, total, timeLeft = 0 }: Reshard): boolean =>
   total !== null && slots >= SAMPLE && timeLeft * total > SLOW * (total - slots);
 
-/** Below the line of a reshard. */
+/**
+ * Returns the extra lines below a reshard's status: that it is slow, or why it ended and what it left open.
+ */
 export function reshardNotes(seen: Reshard, context: OfferContext, texts: GestureTexts): readonly string[] {
   const { state, argv, error, down } = seen;
   if (state === 'running') return isSlow(seen) ? [texts.slow] : [];
@@ -53,7 +59,10 @@ export function reshardNotes(seen: Reshard, context: OfferContext, texts: Gestur
   ].flatMap((note) => (note ? [note] : []));
 }
 
-/** The real commands behind the operator's line. A scale-out shows those that it has sent so far. */
+/**
+ * Returns the real commands that the operator's move stands for. For a scale-out, these are the ones sent so
+ * far.
+ */
 export function reshardCommands(seen: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
   const { argv, sent, migrated } = seen;
   if (argv[0] === MAKE_CLUSTER || argv[0] === SCALE_IN) return { slot: null, lines: seen.echoed ?? [] };
@@ -73,7 +82,10 @@ export function reshardCommands(seen: Reshard, context: OfferContext, texts: Ges
   return { slot: null, lines: [...new Set([...meetings, ...moves])] };
 }
 
-/** Once the command is answered, the line names the master that the node has now: a sentinel may have changed it again. */
+/**
+ * Returns the status line of a replica that was dragged to the master `wanted`. Once the command is answered,
+ * it names the node's actual master, since a sentinel may have changed it again.
+ */
 export function replicaText(
   node: ServerView,
   wanted: string,

@@ -1,4 +1,5 @@
-// Offers about the safety of writes: replicas that must have them, a disk that keeps them, memory for them. Pure.
+// The offers about the durability of writes: WAIT, min-replicas-to-write, persistence and the memory limit.
+// Pure.
 import { keySlot } from '../../engine';
 import type { Action } from '../../engine/record';
 import type { ServerView } from '../state/run';
@@ -6,7 +7,7 @@ import { hasSlots } from '../state/servers';
 import { isMaster, obeys, offer, replicasOf, say } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-/** A key in a slot of the node; any key in a world without slots. */
+/** Returns a key that hashes to one of the node's slots. Outside a cluster, any key will do. */
 function keyFor(node: ServerView): string {
   for (let n = 0; hasSlots(node) && n < 1_000_000; n++) {
     const key = n === 0 ? 'waited' : `waited:${n}`;
@@ -16,7 +17,7 @@ function keyFor(node: ServerView): string {
   return 'waited';
 }
 
-/** A write with WAIT after it. The answer may come later than a client's timeout. */
+/** Returns the actions for a write followed by WAIT. The answer may come later than a client's timeout. */
 export const waitFor = (node: ServerView, replicas: string, timeoutMs: string): readonly Action[] => [
   say(node, 'SET', keyFor(node), '1'),
   { type: 'command', id: node.name, argv: ['WAIT', replicas, timeoutMs], wait: false },
@@ -25,7 +26,10 @@ export const waitFor = (node: ServerView, replicas: string, timeoutMs: string): 
 const configSet = (node: ServerView, ...pairs: readonly string[]): Action =>
   say(node, 'CONFIG', 'SET', ...pairs);
 
-/** Also written into redis.conf, so that it holds after a restart. */
+/**
+ * Builds an offer that changes the persistence settings. It also rewrites redis.conf, so that they hold after
+ * a restart.
+ */
 const kept = (
   kind: 'keepNothing' | 'keepRdb' | 'keepAof',
   node: ServerView,
@@ -45,7 +49,10 @@ const persistenceOffers = (node: ServerView): readonly Offer[] => [
   kept('keepAof', node, '', 'yes'),
 ];
 
-/** From the memory of an empty server to more than a workload's keys need; 0 is no limit. */
+/**
+ * The `maxmemory` values on offer, from the memory of an empty server to more than a workload's keys need. 0
+ * is no limit.
+ */
 const sizes = [900 << 10, 950 << 10, 1 << 20, 4 << 20, 0];
 const guards = [0, 1, 2];
 

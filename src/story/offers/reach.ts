@@ -1,16 +1,17 @@
-// Which processes an offer starts, reconnects or otherwise changes. Pure.
+// Works out which processes an offer starts, reconnects or otherwise affects. Pure.
 import { isUp } from '../state/run';
 import type { NodeView } from '../state/run';
 import type { Offer, OfferContext } from './offer';
 
+/** Predicates that say how an offer affects each node. */
 export interface Reach {
-  /** The offer is about it, or about a link of it. */
+  /** Whether the offer is about the node, or about one of its links. */
   readonly touches: (node: NodeView) => boolean;
-  /** The node is dead or frozen, and the offer lets it run. */
+  /** Whether the node is dead or frozen, and the offer makes it run. */
   readonly wakes: (node: NodeView) => boolean;
-  /** The node runs afterwards. */
+  /** Whether the node runs afterwards. */
   readonly runs: (node: NodeView) => boolean;
-  /** The node runs afterwards, and on the largest side of the network. */
+  /** Whether the node runs afterwards, on the largest side of the network. */
   readonly joins: (node: NodeView) => boolean;
 }
 

@@ -1,5 +1,6 @@
-// What brings service back, by the cause of the outage; and what else is broken. The gentlest comes first. Pure.
-// Boundary: with a thousand nodes, only a few may be compared with all others.
+// The offers that end an outage, by its cause, and that repair whatever else is broken. The gentlest comes
+// first. Pure.
+// Boundary: a world may have a thousand nodes, so only a few candidates are compared with all the others.
 import { chainedTo, hasSlots, isRetired, slowestPrompt } from '../state/servers';
 import { isUp } from '../state/run';
 import type { NodeView, OutageCause, ServerView } from '../state/run';
@@ -60,7 +61,10 @@ const deadZones = (context: OfferContext): readonly Offer[] =>
     return kind === 'restart' && members.length > 1 && members.every(({ process }) => process === 'dead');
   });
 
-/** No node of a cluster runs, and one by itself would serve nothing. */
+/**
+ * Offers to restart all members of a cluster in which every node is dead, since one alone would serve
+ * nothing.
+ */
 export function restartAllOffers({ servers, deployment }: OfferContext): readonly Offer[] {
   if (deployment !== 'cluster' || servers.some(({ process }) => process !== 'dead')) return [];
   const members = servers.filter(({ scaling }) => !scaling?.hasLeft);
@@ -68,18 +72,27 @@ export function restartAllOffers({ servers, deployment }: OfferContext): readonl
   return members.length > 1 ? [offer('restart', { who: '*' }, ...actions)] : [];
 }
 
-/** Two masters cannot be merged. A rival stays only if it has more to lose than the master that clients use. */
+/**
+ * Whether a rival master should stay instead of the one that clients use. Two masters cannot be merged, so it
+ * stays only if it has more to lose.
+ */
 const outranks = ({ relations: rival }: ServerView, { relations: master }: ServerView): boolean =>
   rival.hasLastCopy && (!master.hasLastCopy || rival.outweighsEndpoint);
 
-/** A replica with writes that the master lacks replaces it, unless the master has writes of its own. */
+/**
+ * Offers to attach a server to the master. A replica with writes that the master lacks is detached to replace
+ * it instead, unless the master has writes of its own.
+ */
 function attachment(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
   if (isReplica(node) && node.relations.hasLastCopy && isUp(master) && !master.relations.hasLastCopy)
     return detachOffers(node, context);
   return followOffers(node, context).filter(({ whom }) => whom === master.name);
 }
 
-/** In plain replication nothing but a person attaches a stray server to the master, or chooses between two masters. */
+/**
+ * Offers to attach stray servers to the master, or to choose between two masters. In plain replication, only
+ * the user can do that.
+ */
 function attachments(context: OfferContext): readonly Offer[] {
   const written = writtenReplica(context);
   // The replica's next full copy would drop the writes that it has taken.
@@ -109,13 +122,19 @@ function attachments(context: OfferContext): readonly Offer[] {
 const isHalfMoved = ({ relations: { importing, migrating, hasLeftKeys } }: ServerView): boolean =>
   importing.length > 0 || (migrating.length > 0 && !hasLeftKeys);
 
-/** `redis-cli --cluster fix` finishes a migration that was interrupted. It does not look for keys on replicas. */
+/**
+ * Offers `redis-cli --cluster fix` to finish an interrupted migration. Not for one that left keys on
+ * replicas, where it does not look.
+ */
 const slotFixes = (context: OfferContext): readonly Offer[] =>
   context.servers.some((node) => isUp(node) && isHalfMoved(node))
     ? cluster(context).filter(({ kind }) => kind === 'repair')
     : [];
 
-/** A migration cannot be finished if one of its ends is back without its disk. The other end has to cancel it. */
+/**
+ * Offers to cancel a migration at one end if the other end has come back without its disk. It cannot be
+ * finished then.
+ */
 function deadEnds(context: OfferContext): readonly Offer[] {
   const isEmptied = (node: ServerView): boolean => isUp(node) && isStranger(node);
   return context.servers.flatMap((source) => {
@@ -126,7 +145,9 @@ function deadEnds(context: OfferContext): readonly Offer[] {
   });
 }
 
-/** What is broken, whether clients notice it or not. Masters come first. */
+/**
+ * Returns the repairs for everything that is broken, whether clients notice it or not. Masters come first.
+ */
 export const allRepairs = (context: OfferContext): readonly Offer[] => [
   ...networkRepairs(context),
   ...attachments(context),
@@ -147,7 +168,7 @@ export const allRepairs = (context: OfferContext): readonly Offer[] => [
   ...context.servers.filter(({ linkUp }) => linkUp && context.blockers.length === 0).flatMap(upgradeOffers),
 ];
 
-/** The gentlest promotion of the replica that has most of a lost master's keys. */
+/** Offers the gentlest promotion of the orphaned replica that has the most keys of its lost master. */
 const rescues = (context: OfferContext): readonly Offer[] =>
   context.servers
     .filter((node) => isOrphan(node, context))
@@ -176,7 +197,7 @@ function inCluster(context: OfferContext): readonly Offer[] {
     ...creating,
     ...meetAllOffers(context),
     ...rescues(context),
-    // A node takes no owner from gossip for a slot that it imports.
+    // A node ignores what gossip says about the owner of a slot that it imports.
     ...servers.filter(({ relations }) => relations.freeSlots.length > 0).flatMap(closeSlotsOffers),
     ...masters
       .slice(0, few)
@@ -185,14 +206,20 @@ function inCluster(context: OfferContext): readonly Offer[] {
   ];
 }
 
-/** The writes that a writable replica took itself are in no offset. */
+/**
+ * Whether `one` is a writable replica with writes of its own, and also has all that `other` has. Its offset
+ * does not count its own writes.
+ */
 const hasAllAndMore = (one: ServerView, other: ServerView): boolean =>
   one.unmeasured === 'ownWrites' &&
   other.unmeasured !== 'ownWrites' &&
   other.relations.lacksWritesOf.includes(one.name) &&
   (one.offset >= other.offset || !one.relations.lacksWritesOf.includes(other.name));
 
-/** In plain replication, a master that is cut off from its clients and from all its replicas is as good as gone. */
+/**
+ * Whether a master in plain replication is cut off from its clients and from all its replicas. It is then as
+ * good as gone.
+ */
 function isMarooned(master: ServerView, context: OfferContext): boolean {
   return (
     context.deployment === 'replication' &&
@@ -201,7 +228,10 @@ function isMarooned(master: ServerView, context: OfferContext): boolean {
   );
 }
 
-/** A master for the clients, and a way to tell them of it. */
+/**
+ * Returns the offers that give the clients a master outside a cluster: promote a replica, and point clients
+ * or sentinels at the master.
+ */
 function newMasters(context: OfferContext): readonly Offer[] {
   const { servers, sentinels, deployment } = context;
   const master = actingMaster(context);
@@ -229,7 +259,7 @@ const slowServers = (context: OfferContext): readonly Offer[] =>
     .slice(0, few)
     .flatMap((node) => faster(node, context));
 
-/** For an outage whose cause may lie at any node or link. */
+/** Returns the repairs for an outage whose cause may lie at any node or link. */
 const anywhere = (context: OfferContext): readonly Offer[] => [
   ...allRepairs(context),
   ...context.nodes.flatMap((node) => restoreLinkOffers(node, context)),
@@ -237,6 +267,7 @@ const anywhere = (context: OfferContext): readonly Offer[] => [
   ...(context.deployment === 'cluster' ? inCluster(context) : newMasters(context)),
 ];
 
+/** Returns the offers that end an outage with one cause. `node` is where the requests fail. */
 type Cure = (node: NodeView | undefined, context: OfferContext) => readonly Offer[];
 
 const atServer =
@@ -249,13 +280,19 @@ const setting = (node: ServerView, context: OfferContext, wanted: Offer['kind'],
 
 const faster = (node: ServerView, context: OfferContext) => fasterOffers([node], context);
 
-/** The limit goes only if twice as much is too little, or more than a machine has. */
+/**
+ * Offers to double the memory limit. It offers to remove the limit only if double is too little, or more than
+ * a machine has.
+ */
 function moreMemory(node: ServerView, context: OfferContext): readonly Offer[] {
   const larger = obeys(node) ? largerOffers([node], context) : [];
   return larger.length > 0 ? larger : setting(node, context, 'memory', 0);
 }
 
-/** A master that returns empty takes its replicas' data with it, so what lets a replica take over comes first. */
+/**
+ * Returns the repairs for a dead or frozen server. Offers that let a replica take over come first, since a
+ * master that returns empty wipes its replicas.
+ */
 const gone: Cure = (node, context) => {
   const { deployment, sentinels } = context;
   const replicas = node ? replicasOf(node, context) : [];
@@ -287,7 +324,10 @@ const gone: Cure = (node, context) => {
   ];
 };
 
-/** Clients find a cluster by its nodes, and a master by its sentinels. If all of these have moved, one must return. */
+/**
+ * Returns the repairs for clients that cannot find their server. They find a cluster by its nodes, and a
+ * master by its sentinels, so if all of those have moved, one must move back.
+ */
 const lost: Cure = (_, context) => {
   const guides = context.deployment === 'cluster' ? context.servers : context.sentinels;
   const cheapest = guides.toSorted((a, b) => Number(hasSlots(a)) - Number(hasSlots(b)));
@@ -301,20 +341,26 @@ const lost: Cure = (_, context) => {
   ];
 };
 
-/** A replica is about to catch up, so the rule that protects writes can stay. */
+/** Whether a replica is about to catch up, so that min-replicas-to-write can stay. */
 const expectsReplica = (node: ServerView, context: OfferContext): boolean =>
   node.relations.movedFrom === null &&
   replicasOf(node, context).some(
     (replica) => !replica.linkUp && !replica.copyLoop && canTalk(node, replica, context),
   );
 
-/** min-replicas-to-write counts only direct replicas, so those in a chain can make up the number. */
+/**
+ * Offers to attach chained replicas directly to the master, since min-replicas-to-write counts only direct
+ * ones.
+ */
 const unchainOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   (context.deployment === 'replication' ? chainedTo(node, context.servers) : [])
     .slice(0, few)
     .flatMap((replica) => followOffers(replica, context).filter(({ whom }) => whom === node.name));
 
-/** A node has missed the failover of a slot that it imports. The old master's return would not tell it either. */
+/**
+ * Offers to finish or close the import on each node that has missed the failover of a slot which it imports.
+ * The old master's return would not inform it either.
+ */
 export const staleImports = (context: OfferContext): readonly Offer[] =>
   context.servers
     .filter(({ downBecause }) => downBecause === 'openImport')
@@ -368,7 +414,10 @@ const cures: Readonly<Record<OutageCause, Cure>> = {
   retransmission: endsByItself,
 };
 
-/** One blocker of each cause. CLUSTERDOWN comes last, since it follows from another cause. */
+/**
+ * Returns the offers that end the current outage, for one blocker of each cause. CLUSTERDOWN comes last,
+ * since it follows from another cause.
+ */
 export function curesIn(context: OfferContext): readonly Offer[] {
   const blockers = new Map(context.blockers.toReversed().map(({ cause, node }) => [cause, node]));
   return [...blockers]

@@ -1,5 +1,6 @@
-// Offers that save the last copy of acknowledged writes. Pure.
-// A replica that reaches a master with fewer writes copies it, so the replica must take over before they meet again.
+// The offers that save the last copy of acknowledged writes. Pure.
+// A replica that reaches a master with fewer writes copies it, so the replica must take over before they meet
+// again.
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
@@ -15,19 +16,25 @@ import { detachOffers, preferOffers, promotions, replaceOffers, switchOverOffers
 
 const few = 8;
 
-/** A replica with writes that no master has, and the master that would overwrite them. */
+/** A replica with writes that no master has (`keeper`), and the master that would overwrite them. */
 interface Danger {
   readonly keeper: ServerView;
   readonly master: ServerView;
 }
 
-/** The replica's master has lost power and is back with fewer writes. It has not noticed yet that the link is gone. */
+/**
+ * Whether the replica's master has lost power and is back with fewer writes, while the replica has not yet
+ * noticed that the link is gone.
+ */
 function hasStaleLink(node: ServerView, context: OfferContext): boolean {
   const master = node.linkUp && node.relations.outlivedMaster && serverNamed(context, node.master);
   return !!master && isUp(master) && lacksWritesOf(master, node);
 }
 
-/** Another replica has taken over with all its writes, although it has not heard of that yet. */
+/**
+ * Whether another replica has taken over with all of the keeper's writes, although the keeper has not heard
+ * of that yet.
+ */
 const isKeptByHeir = (keeper: ServerView, { servers }: OfferContext): boolean =>
   servers.some(
     (one) =>
@@ -39,7 +46,10 @@ const isKeptByHeir = (keeper: ServerView, { servers }: OfferContext): boolean =>
       !lacksWritesOf(one, keeper),
   );
 
-/** In each shard, the replica with the most data comes first. Once a master is replaced, a replica cannot take over from it. */
+/**
+ * Finds the replicas whose last copy of writes may be overwritten, in each shard the one with the most data
+ * first. A replica of a replaced master is left out, since it cannot take over from it.
+ */
 const dangersIn = (context: OfferContext): readonly Danger[] =>
   context.servers
     .filter((node) => isReplica(node) && (node.relations.hasLastCopy || hasStaleLink(node, context)))
@@ -52,7 +62,10 @@ const dangersIn = (context: OfferContext): readonly Danger[] =>
         : [];
     });
 
-/** A stopped replica cannot be promoted, and would copy its master as soon as it runs. So the master stops first. */
+/**
+ * Offers the next step in waking a stopped replica safely. It cannot be promoted while stopped, and would
+ * copy its master as soon as it runs, so the master is frozen first.
+ */
 function wakeKeeperOffers({ keeper, master }: Danger, context: OfferContext): readonly Offer[] {
   if (!isUp(master)) return reviveOffers(keeper);
   // Another replica would take over, and overwrite the keeper in its turn.
@@ -62,7 +75,7 @@ function wakeKeeperOffers({ keeper, master }: Danger, context: OfferContext): re
   return hasRival ? [] : lifeOffers(master).filter(({ kind }) => kind === 'freeze');
 }
 
-/** The next step towards making the replica a master, the gentlest first. */
+/** Returns the next step towards making the endangered replica a master, the gentlest first. */
 function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
   if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
@@ -74,7 +87,7 @@ function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   // Sentinels undo the promotion of a replica that they know.
   if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0))
     return detachOffers(keeper, context);
-  // Sentinels cannot promote a replica that turns them away.
+  // Sentinels cannot promote a replica that refuses their connections.
   if (keeper.relations.locked) return unlockOffers(keeper, context).filter(({ kind }) => kind === 'unlock');
   const preferred = preferOffers(keeper, context);
   if (preferred.length > 0) return preferred;
@@ -83,7 +96,10 @@ function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
     .flatMap((sentinel) => replaceOffers(sentinel, context));
 }
 
-/** The master is back with fewer writes, and its replica has yet to copy it. A replica that was given another master is left alone. */
+/**
+ * Finds the replicas that are about to copy a master which is back with fewer writes. A replica that was
+ * given another master is left alone.
+ */
 const urgentDangers = (context: OfferContext): readonly Danger[] =>
   dangersIn(context).filter(
     ({ keeper, master }) =>
@@ -95,24 +111,33 @@ const urgentDangers = (context: OfferContext): readonly Danger[] =>
       !context.isApart(keeper.name, master.name),
   );
 
-/** Until the clients leave the emptied master, it takes more writes that cannot be kept together with the replica's. */
+/**
+ * Offers to promote the replica and move the clients to it in one step. Until they leave the emptied master,
+ * it takes more writes that cannot be kept together with the replica's.
+ */
 const withClients = ({ keeper, master }: Danger, context: OfferContext): readonly Offer[] =>
   context.deployment === 'replication' && master.isEndpoint ? switchOverOffers(keeper, context) : [];
 
-/** What saves a replica that is about to be overwritten. */
+/** Returns the offer that saves a replica which is about to be overwritten, if there is one. */
 export const urgentRescues = (context: OfferContext): readonly Offer[] =>
   urgentDangers(context)
     .slice(0, 1)
     .flatMap((danger) => [...withClients(danger, context), ...rescues(danger, context)].slice(0, 1));
 
-/** The replica comes from another shard. If it took over, it would overwrite the keys of its new master. */
+/**
+ * Whether the replica has come from another shard. If it took over, it would overwrite the keys of its new
+ * master.
+ */
 const isNewcomer = ({ keeper, master }: Danger, { deployment }: OfferContext): boolean =>
   deployment === 'cluster' &&
   !keeper.relations.outlivedMaster &&
   isUp(master) &&
   lacksWritesOf(keeper, master);
 
-/** Only a cut keeps it from copying the empty server at the address of its lost master. */
+/**
+ * Offers to promote an orphaned replica that only a cut keeps from copying the empty server at its lost
+ * master's address.
+ */
 const orphanRescues = (context: OfferContext): readonly Offer[] =>
   context.servers
     .filter((node) => node.cutOff && node.relations.hasLastCopy && isOrphan(node, context))
@@ -122,8 +147,9 @@ const orphanRescues = (context: OfferContext): readonly Offer[] =>
     .slice(0, 1);
 
 /**
- * A healing could let a stale replica be elected in place of its running master. A frozen one cannot stand until the master is
- * trusted again. One whose data are too old cannot stand as it is.
+ * Offers to freeze a stale replica that could be elected in place of its running master once a cut heals.
+ * Frozen, it cannot stand until the master is trusted again. A replica whose data is too old cannot stand
+ * anyway.
  */
 function restraints(context: OfferContext): readonly Offer[] {
   if (context.deployment !== 'cluster') return [];
@@ -139,7 +165,10 @@ function restraints(context: OfferContext): readonly Offer[] {
     .map((node) => offer('freeze', { who: node, whom: node.master }, { type: 'freeze', id: node.name }));
 }
 
-/** What saves the writes that a repair would let another server overwrite. */
+/**
+ * Returns the offers to take before a repair, to save writes that the repair would let another server
+ * overwrite.
+ */
 export const precautions = (context: OfferContext): readonly Offer[] => [
   ...dangersIn(context)
     .filter((danger) => !isNewcomer(danger, context))

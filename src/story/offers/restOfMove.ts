@@ -1,4 +1,4 @@
-// What is left of a move of slots that a fault or a person has interrupted. Pure.
+// Works out how to resume a slot move that a fault or the user has interrupted. Pure.
 // Boundary: repairs.ts offers to close a slot that was left open. Until then, no move can begin.
 import type { Action, AnswerTo } from '../../engine';
 import { SLOTS } from '../../engine/server/keyspace/slot';
@@ -14,13 +14,16 @@ import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './typed';
 
 type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
-/** A server that cannot read the keys would fail again. An atomic migration goes on without its operator. */
+/**
+ * Whether a move has ended early in a way that can be resumed. Not if the target cannot read the keys, which
+ * would fail again, and not for an atomic migration, which goes on without its operator.
+ */
 export const isInterrupted = ({ state, down, slots, error, argv }: Reshard): boolean =>
   state === 'stopped'
     ? !isAtomicMove(argv)
     : state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
 
-/** The master that a command named, or the one that has replaced it. */
+/** Returns the running master that a command named by name or id, or the one that has replaced it. */
 function masterFor(word: string, { servers }: OfferContext): ServerView | undefined {
   const named = servers.find(({ name, id }) => word === name || word === id);
   const masters = servers.filter((node) => node.shard === named?.shard && isUp(node) && isMaster(node));
@@ -35,7 +38,10 @@ function rangesOf(slots: readonly number[]): Range[] {
   return slots.filter((slot, i) => slots[i - 1] !== slot - 1).map((first, i) => [first, lasts[i] ?? first]);
 }
 
-/** Null if nothing is left, or if the cluster is not ready for it. */
+/**
+ * Returns the slots that an interrupted move has yet to move. Null if none are left, or if the cluster is not
+ * ready.
+ */
 export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | null {
   if (!isInterrupted(seen)) return null;
   const { argv } = seen;
@@ -54,7 +60,10 @@ export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | nul
     : null;
 }
 
-/** A rebalance and a scale-out plan from the slots as they are, so the same command finishes them. */
+/**
+ * Returns the action that resumes an interrupted rebalance, scale-out or scale-in, or null. These plan from
+ * the current slots, so the same command finishes them.
+ */
 export function restOfRebalance(seen: Reshard, context: OfferContext): Action | null {
   if (seen.argv[0] === SCALE_OUT) return restOfScaleOut(seen, context);
   if (seen.argv[0] === SCALE_IN)
@@ -67,7 +76,10 @@ export function restOfRebalance(seen: Reshard, context: OfferContext): Action | 
   return entry ? operate(subcommand, entry.name, ...options) : null;
 }
 
-/** A migration that had begun may have brought the last share. */
+/**
+ * Returns the action that resumes a scale-out, or null if the new master has its share already. A migration
+ * that was under way may have brought the rest.
+ */
 function restOfScaleOut(seen: Reshard, context: OfferContext): Action | null {
   const target = serverNamed(context, seen.argv[1] ?? null);
   if (!target || !isMaster(target) || !isInterrupted(seen) || whyNoMove([target.name], context)) return null;

@@ -1,5 +1,7 @@
-// Whether an offer is known to keep all acknowledged writes and initial keys. offerText.ts warns of one that is not. Pure.
-// The rule: each server whose data may prevail after the offer has all writes of each server that would give way to it.
+// Decides whether an offer is known to keep all acknowledged writes and initial keys. offerText.ts warns of
+// one that is not. Pure.
+// The rule: each server whose data may prevail after the offer has all writes of each server that would give
+// way to it.
 // Boundary: engine/survey/replication/holdings.ts says where the writes are.
 import type { OfferKind } from '../../i18n/offers';
 import { hasSlots } from '../state/servers';
@@ -42,7 +44,10 @@ const about =
     return node ? proof(node, context, offer) : isSafeToReconnect(offer, context);
   };
 
-/** All sentinels sit out a failed attempt to replace this dead master. They would hear it again long before the next one. */
+/**
+ * Whether this dead master would be back before the sentinels try again. All of them are waiting after a
+ * failed attempt to replace it, and would hear from it long before the next.
+ */
 function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext): boolean {
   const { delay, certain } = node.sentinelOutlook ?? {};
   return (
@@ -57,8 +62,8 @@ function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext)
 }
 
 /**
- * Clients may write to this master although it will lose: sentinels are in the middle of a failover, or it was replaced
- * while it was frozen and still has their connections.
+ * Whether clients may write to this master although its writes will be discarded: sentinels are in the middle
+ * of a failover, or it was replaced while it was frozen and still has the clients' connections.
  */
 function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   if (!isMaster(node) || !failsOver(context)) return false;
@@ -80,7 +85,10 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
   );
 }
 
-/** Sentinels that miss the master may hear each other before they hear it again, and replace it while it takes writes. */
+/**
+ * Whether sentinels that suspect the master may hear each other before they hear it again, and replace it
+ * while it takes writes.
+ */
 function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
   const master = actingMaster(context);
   if (!master || !runs(master) || !isMaster(master)) return false;
@@ -93,14 +101,20 @@ function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
   );
 }
 
-/** The node returns as a master of a cluster, and the node that has replaced it stays away. No other node may be able to tell it. */
+/**
+ * Whether the node returns as a cluster master while the node that replaced it stays away. Then perhaps no
+ * node can tell it that it was replaced.
+ */
 const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   isMaster(node) &&
   (hasSlots(node) || !context.servers.some((one) => isUp(one) && hasSlots(one))) &&
   shardOf(node, context).some((one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch);
 
-/** The node returns as a failed master of a cluster. Its first copy lets an empty or stale replica stand for election while it takes writes. */
+/**
+ * Whether the node returns as a failed cluster master, and its first resync would let an empty or stale
+ * replica stand for election while it takes writes.
+ */
 const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   hasSlots(node) &&
@@ -111,7 +125,10 @@ const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
       isUp(one) && (one.relations.standsOnceCopied || (one.keys === 0 && !one.relations.outlivedMaster)),
   );
 
-/** The node returns as a master beside one that sentinels have replaced, and that has gone on taking writes. Only one can stay. */
+/**
+ * Whether the node returns as a master beside one that sentinels have replaced, but that has kept taking
+ * writes. Only one of them can stay.
+ */
 const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferContext): boolean =>
   deployment === 'sentinel' &&
   isMaster(node) &&
@@ -120,7 +137,10 @@ const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferCo
   !node.spare &&
   servers.some((one) => isUp(one) && isMaster(one) && one.relations.replaced && lacksWritesOf(node, one));
 
-/** Sentinels name a replica as the master, or a master that lacks the writes of another. Roles are about to change. */
+/**
+ * Whether roles are about to change, because a sentinel names a replica as the master, or the master lacks
+ * the writes of another.
+ */
 function areSentinelsAstray(context: OfferContext): boolean {
   const master = actingMaster(context);
   if (context.deployment !== 'sentinel' || !master || !isUp(master) || !isMaster(master)) return false;
@@ -132,11 +152,17 @@ function areSentinelsAstray(context: OfferContext): boolean {
   );
 }
 
-/** The replica has the last copy, and will copy any server that it finds at the address of its lost master. */
+/**
+ * Whether the replica has the last copy of some writes, and will copy any server that it finds at its lost
+ * master's address.
+ */
 const isLastOrphan = ({ relations }: ServerView): boolean =>
   relations.orphanedSlots.length > 0 && relations.hasLastCopy;
 
-/** The offer may supply the vote, the link or the replica with which a master is replaced while it takes writes. */
+/**
+ * Whether the offer may supply the vote, the link or the replica with which a master is replaced while it
+ * takes writes. The shard `butShard` is ignored.
+ */
 function mayDepose(reach: Reach, context: OfferContext, butShard?: number): boolean {
   const { touches, wakes, runs, joins } = reach;
   if (!failsOver(context)) return false;
@@ -158,14 +184,20 @@ function mayDepose(reach: Reach, context: OfferContext, butShard?: number): bool
   });
 }
 
-/** Clients would use this master again, and nothing would bring it the writes that others have. */
+/**
+ * Whether clients would use this master again, while nothing would bring it the writes that other servers
+ * have.
+ */
 const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
   !failsOver(context) &&
   node.isEndpoint === true &&
   isMaster(node) &&
   node.relations.lacksWritesOf.length > 0;
 
-/** A sentinel, or a master that votes, can set off a failover in any shard that waits for one. */
+/**
+ * Whether restarting or reconnecting the offer's nodes keeps all writes. Other shards count, too: a sentinel,
+ * or a master that votes, can set off a failover in any shard that waits for one.
+ */
 const isSafeToReconnect: Proof = (offer, context) => {
   if (exposesReplacedMaster(offer, context)) return false;
   const reach = reachOf(offer, context);
@@ -210,7 +242,7 @@ const isSafeToReconnect: Proof = (offer, context) => {
   );
 };
 
-/** A replica that leaves its master drops what is still on its way from there. */
+/** Whether a replica can leave its master without dropping writes that are still on their way from there. */
 const mayLeave = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
 
 const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
@@ -218,11 +250,14 @@ const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
   !node.relations.refusedCopy &&
   keepsAll({ winners: [node], losers: shardOf(node, context) });
 
-/** A master that hands over waits until its replica has everything. */
+/** Whether the offer is a graceful failover, in which the master waits until its replica has everything. */
 const isHandover = ({ actions: [first] }: Offer): boolean =>
   first?.type === 'command' && (first.argv[0] === 'FAILOVER' || first.argv.at(-1) === 'FAILOVER');
 
-/** In a cluster, another replica may be elected too, or the master may not hear of it, and both would take writes. */
+/**
+ * Whether promoting this cluster replica may leave two masters that take writes: another replica may be
+ * elected too, or the old master may not hear of it.
+ */
 const hasRival = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   shardOf(node, context).some(
@@ -234,7 +269,10 @@ const hasRival = (node: ServerView, context: OfferContext): boolean =>
         (isReplica(one) && isHinderedByCut(one, context))),
   );
 
-/** As a master it has the vote that its own master could not give, so a stale replica of another shard may be elected. */
+/**
+ * Whether promoting this node may get a stale replica of another shard elected. As a master, it has the vote
+ * that its own master could not give.
+ */
 function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
   const isMissed = (one: ServerView): boolean =>
     !isReached(one, context) ||
@@ -248,7 +286,7 @@ function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
     .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !hasAllWrites(heir, context)));
 }
 
-/** Sentinels keep only one of two running masters. */
+/** Whether the offer makes a second running master beside the sentinels' own. They keep only one. */
 const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): boolean =>
   context.deployment === 'sentinel' &&
   offer.kind === 'promote' &&
@@ -264,7 +302,7 @@ const isSafeToPromote = about(
     hasAllWrites((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
-/** The offer lets a server take writes, so a master must be the one that stays. */
+/** Whether it is safe to let a server take writes again. If it is a master, it must be the one that stays. */
 const isSafeToAllowWrites = about(
   (node, context, offer) =>
     (isReplica(node) ||
@@ -272,7 +310,7 @@ const isSafeToAllowWrites = about(
     isSafeToReconnect(offer, context),
 );
 
-/** The offer drops a server's memory, so the disk or a master must have the same. */
+/** Whether it is safe to drop a server's memory: its AOF or a master must have the same writes. */
 const isSafeToReboot = about(
   (node, context, offer) =>
     (node.prospects?.keeps?.startsWith('aof') === true ||
@@ -280,7 +318,10 @@ const isSafeToReboot = about(
     isSafeToReconnect(offer, context),
 );
 
-/** Clients write to a master that lacks its writes, and is not its own master after a restart. Only one of the two can stay. */
+/**
+ * Whether clients write to a master that lacks this node's writes, other than its own master after a restart.
+ * Only one of the two can stay.
+ */
 const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
   servers.some(
     (one) =>
@@ -291,25 +332,31 @@ const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
       lacksWritesOf(one, node),
   );
 
-/** The cluster can do without the node's data. */
+/** Whether the deployment can do without the node's data. */
 const isSpared = about((node) => !node.relations.hasLastCopy);
 
-/** Any other MEET links members, and may bring a vote or news of a failover. */
+/**
+ * Whether the offer is a MEET with an empty server outside the cluster. Any other MEET links members, and may
+ * bring a vote or news of a failover.
+ */
 const addsEmptyServer: Proof = ({ kind, who, whom }, { servers }) =>
   kind === 'meet' &&
   servers.some((node) => [who, whom].includes(node.name) && isOutside(node) && !node.relations.stillListed);
 
-/** `--cluster fix` does not look for keys on replicas either. */
+/**
+ * Whether `--cluster fix` would keep all keys. It may delete some in an open slot, and does not look for keys
+ * on replicas.
+ */
 const fixKeepsKeys: Proof = (_, { servers }) =>
   !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);
 
 const always: Proof = () => true;
 const safe = (...kinds: readonly OfferKind[]) => Object.fromEntries(kinds.map((kind) => [kind, always]));
 
-/** An offer of any other kind is never known to be safe. */
+/** The safety check for each kind of offer. A kind that is not listed is never known to be safe. */
 const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   kill: always,
-  // The writes that only it has are out of reach afterwards.
+  // The writes that only this node has are out of reach afterwards.
   freeze: about((node, context) => !shardOf(node, context).some((one) => lacksWritesOf(one, node))),
   detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
   repair: fixKeepsKeys,
@@ -387,10 +434,14 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   ),
 };
 
-/** The offer keeps all writes, unless some other trouble sets off a failover. */
+/**
+ * Whether the offer itself keeps all writes. Other trouble may still set off a failover, which `isSafe` also
+ * rules out.
+ */
 export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
   proofs[offer.kind]?.(offer, context) ?? false;
 
+/** Whether the offer is known to keep all writes, and leaves no trouble that could set off a failover. */
 export const isSafe = (offer: Offer, context: OfferContext): boolean =>
   isHarmless(offer, context) &&
   (offerKinds[offer.kind].isInert ||

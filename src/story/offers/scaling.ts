@@ -1,5 +1,6 @@
-// The steps by which a deployment grows and shrinks, as offers: join, take slots or become a replica, drain, leave, shut down.
-// Boundary: pure. Most steps are chosen among the offers of clusterOffers.ts and slotlessOffers.ts.
+// The offers by which a deployment scales out and in: join, take slots or become a replica, drain, leave,
+// shut down. Pure.
+// Boundary: most steps are chosen from the offers of clusterOffers.ts and slotlessOffers.ts.
 import { hasSlots, isDispensable, isRetired } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
@@ -20,9 +21,9 @@ import {
 import type { Offer, OfferContext } from './offer';
 import { followOffers, groupIn } from './slotlessOffers';
 
-/** redis-cli creates no smaller cluster, so the page suggests none. */
+/** The size of the smallest cluster that redis-cli creates. The page suggests no smaller one. */
 const fewestMasters = 3;
-/** With a thousand nodes, only so many are examined. */
+/** The most servers whose next steps are computed, since a world may have a thousand. */
 const few = 4;
 
 const shutdowns = (node: ServerView, context: OfferContext): readonly Offer[] =>
@@ -30,7 +31,10 @@ const shutdowns = (node: ServerView, context: OfferContext): readonly Offer[] =>
     ? [offer('shutDown', { who: node }, say(node, 'SHUTDOWN'))]
     : [];
 
-/** A sentinel never forgets a replica by itself. They are reset one at a time, since each must find the others again. */
+/**
+ * Offers SENTINEL RESET on one sentinel that still lists a retired replica, which it would never forget by
+ * itself. They are reset one at a time, since each must find the others again.
+ */
 function sentinelResets(node: ServerView, context: OfferContext): readonly Offer[] {
   const { sentinels } = context;
   const master = actingMaster(context);
@@ -60,7 +64,7 @@ const fillOffers = (node: ServerView, context: OfferContext): readonly Offer[] =
         .map(({ actions }) => offer('fill', { who: node }, ...actions))
     : [];
 
-/** An added master that serves slots, and has no replica. */
+/** Whether the node is an added master that serves slots and has no replica. */
 const isBare = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   node.scaling?.isAdded === true &&
@@ -68,7 +72,10 @@ const isBare = (node: ServerView, context: OfferContext): boolean =>
   hasSlots(node) &&
   replicasOf(node, context).every((replica) => isRetired(replica, context));
 
-/** Not while a server waits to join, or redis-cli is at work. */
+/**
+ * Offers to start a server as the future replica of an added master. Not while a server waits to join, or
+ * redis-cli is running.
+ */
 const replicaStarts = (node: ServerView, context: OfferContext): readonly Offer[] =>
   isBare(node, context) &&
   !node.relations.operated &&
@@ -76,7 +83,7 @@ const replicaStarts = (node: ServerView, context: OfferContext): readonly Offer[
     ? [offer('addReplica', { who: node }, { type: 'add' })]
     : [];
 
-/** The offers that only a server on its way in or out has. */
+/** Returns the offers that only a joining or leaving server has. */
 export const scalingOffers = (node: ServerView, context: OfferContext): readonly Offer[] => [
   ...fillOffers(node, context),
   ...replicaStarts(node, context),
@@ -84,7 +91,7 @@ export const scalingOffers = (node: ServerView, context: OfferContext): readonly
   ...sentinelResets(node, context),
 ];
 
-/** Of offers to become a replica, the one for the master with the fewest. */
+/** Picks, from offers to become a replica, the one for the master with the fewest running replicas. */
 function neediest(offers: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
   const counts = new Map<string | null, number>();
   for (const { master } of servers.filter(isUp)) counts.set(master, (counts.get(master) ?? 0) + 1);
@@ -119,30 +126,36 @@ function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[]
   return followOffers(node, context).filter(({ whom }) => whom === master.name);
 }
 
-/** The next steps of one server, the usual one first. */
+/** Returns the next steps of a joining or leaving server, the usual one first. */
 export const stepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
   (context.deployment === 'cluster' ? inCluster : withoutSlots)(node, context);
 
-/** The server is half way in or out. Its next step may have to wait for redis-cli or for gossip. */
+/**
+ * Whether the server is halfway through joining or leaving. Its next step may have to wait for redis-cli or
+ * for gossip.
+ */
 const isUnderWay = (node: ServerView, context: OfferContext): boolean =>
   isUp(node) &&
   (context.deployment === 'cluster'
     ? isEmptyMaster(node, context) || isOutside(node) || (node.scaling?.gaveSlots === true && !hasSlots(node))
     : node.spare);
 
-/** The offer would begin to take away a server that has found its place. */
+/** Whether the offer would begin to remove a server that is fully in place. */
 export function isUndoing({ kind, who }: Offer, context: OfferContext): boolean {
   const node = ['empty', 'remove', 'shutDown'].includes(kind) ? serverNamed(context, who) : undefined;
   return node !== undefined && !isUnderWay(node, context);
 }
 
-/** Slots or members are changing. It is no time to suggest a fault. */
+/** Whether slots or members are changing. The page suggests no fault then. */
 export const isScaling = (context: OfferContext): boolean =>
   context.servers.some(
     (node) => node.relations.operated || (node.scaling && !isStranger(node) && isUnderWay(node, context)),
   );
 
-/** The steps of one server: of one that is under way, else of the one that was added last. */
+/**
+ * Returns the next scaling steps for one server: one that is joining or leaving, or else the one that was
+ * added last.
+ */
 export function nextSteps(context: OfferContext): readonly Offer[] {
   const latest = context.servers.toReversed();
   const underWay = latest.filter((node) => isUnderWay(node, context)).slice(0, few);

@@ -1,10 +1,13 @@
-// Repairs of what sentinels will not do by themselves. Pure.
+// The offers that repair what sentinels will not repair by themselves. Pure.
 import { isUp } from '../state/run';
 import { actingMaster, isMaster, isReached, lacksWritesOf, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followOffers, priorityOffers, rewatchOffers } from './slotlessOffers';
 
-/** Sentinels make a former master a replica only if they know its address. It may have moved, or they were told to forget it. */
+/**
+ * Offers to make a former master a replica when the sentinels will not. They do so only if they know its
+ * address, and it may have moved, or they were told to forget it.
+ */
 export function forgottenMasters(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (context.deployment !== 'sentinel' || !master || !isMaster(master) || master.failed) return [];
@@ -20,7 +23,10 @@ export function forgottenMasters(context: OfferContext): readonly Offer[] {
     .flatMap((node) => followOffers(node, context).filter(({ whom }) => whom === master.name));
 }
 
-/** If only their priority keeps the replicas from being chosen, the one with the most writes gets one. */
+/**
+ * Offers to raise the priority of the replica with the most writes, if only priority 0 keeps the sentinels
+ * from choosing one.
+ */
 export function candidacies(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   const obstacle = master?.sentinelOutlook?.obstacle;
@@ -36,7 +42,7 @@ export function candidacies(context: OfferContext): readonly Offer[] {
     .slice(0, 1);
 }
 
-/** The sentinels will choose no replica, so a person promotes one that has the most writes. */
+/** Offers to promote the replica with the most writes by hand, if the sentinels will choose none. */
 export function handPromotions(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (context.deployment !== 'sentinel' || !master) return [];

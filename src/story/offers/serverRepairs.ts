@@ -1,5 +1,5 @@
-// Offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a password, maxclients,
-// a new address, an old version. Pure.
+// The offers that undo what keeps clients or replicas from a running process: a pause, a stuck FAILOVER, a
+// password, maxclients, a new address, an old version. Pure.
 import { isUp } from '../state/run';
 import type { NodeView, ServerView } from '../state/run';
 import { canTalk, isReplica, obeys, offer, say, serverNamed } from './offer';
@@ -15,11 +15,14 @@ export function unpauseOffers(node: ServerView, { deployment }: OfferContext): r
   return [offer('unpause', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
 }
 
-/** FAILOVER has made it a replica, and its target has not confirmed that it took over. */
+/** Whether FAILOVER has made the server a replica, and its target has not yet confirmed that it took over. */
 export const awaitsHeir = (node: ServerView): boolean =>
   isUp(node) && isReplica(node) && node.relations.handsOver;
 
-/** FAILOVER ABORT makes the server a master again. A target that is well takes over before the command arrives. */
+/**
+ * Offers FAILOVER ABORT, which makes the server a master again. Not if the target is healthy, since it takes
+ * over before the command arrives.
+ */
 export function abortFailoverOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!awaitsHeir(node) || !obeys(node)) return [];
   const heir = serverNamed(context, node.master);
@@ -27,7 +30,10 @@ export function abortFailoverOffers(node: ServerView, context: OfferContext): re
   return isWell ? [] : [offer('abortFailover', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
 }
 
-/** A server that has locked its operator out too can only be restarted. */
+/**
+ * Offers to clear `requirepass` and reset `maxclients`. A server that has locked out its operator too can
+ * only be restarted.
+ */
 export function unlockOffers(node: ServerView, { config }: OfferContext): readonly Offer[] {
   const { name: id, relations } = node;
   if (!isUp(node) || !relations.locked) return [];
@@ -50,7 +56,7 @@ export function masterauthOffers(node: ServerView): readonly Offer[] {
   return [offer('masterauth', { who: node, whom: node.master }, setting)];
 }
 
-/** A replica that cannot read its master's full copy needs its master's version. */
+/** Offers to restart a replica as its master's version, if it cannot read the master's full copy. */
 export function upgradeOffers(node: ServerView): readonly Offer[] {
   const {
     name: id,
@@ -62,6 +68,7 @@ export function upgradeOffers(node: ServerView): readonly Offer[] {
   ];
 }
 
+/** Offers to restart a node at its former address, if that is free. */
 export function moveBackOffers(node: NodeView, { nodes }: OfferContext): readonly Offer[] {
   const {
     name: id,

@@ -1,4 +1,4 @@
-// Offers to change the master in a world without slots: by commands to the servers, or to a sentinel. Pure.
+// The offers that change the master outside a cluster, by commands to the servers or to a sentinel. Pure.
 import { isUp } from '../state/run';
 import type { SentinelView, ServerView } from '../state/run';
 import {
@@ -20,13 +20,19 @@ const mayTake = '5000'; // ms until FAILOVER gives up
 const usualPriority = '100'; // Redis's default of replica-priority
 export const groupIn = ({ config }: OfferContext): string => config?.masterName ?? 'mymaster';
 
-/** During a FAILOVER, Redis refuses REPLICAOF. A sentinel that leads a failover gives its own orders. */
+/**
+ * Whether the node's role can be changed now. Redis refuses REPLICAOF during a FAILOVER, and a sentinel that
+ * leads a failover sends its own commands.
+ */
 const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
   obeys(node) &&
   !node.relations.handsOver &&
   !sentinels.some((each) => isUp(each) && each.failover && each.failover.state !== 'wait_start');
 
-/** The old master becomes a replica of the new one, and no write is lost. */
+/**
+ * Offers a graceful FAILOVER from a master to its replica. The old master becomes a replica of the new one,
+ * and no write is lost.
+ */
 function handedOver(to: ServerView, from: ServerView, context: OfferContext): readonly Offer[] {
   const isReady =
     to.linkUp &&
@@ -41,7 +47,10 @@ function handedOver(to: ServerView, from: ServerView, context: OfferContext): re
   return [offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...known, 'TIMEOUT', mayTake))];
 }
 
-/** The node and all replicas behind it. It must not follow one of them, or they would copy each other in a circle. */
+/**
+ * Returns the names of the node and of all direct and indirect replicas of it. It must not follow one of
+ * them, or replication would form a cycle.
+ */
 function behind(
   node: ServerView,
   context: OfferContext,
@@ -61,7 +70,10 @@ export const detachOffers = (node: ServerView, context: OfferContext): readonly 
     ? [offer('detach', { who: node, whom: node.master }, replicaOfNoOne(node))]
     : [];
 
-/** Sentinels do not send clients to a replica that a person promotes, unless they take it for the master already. */
+/**
+ * Offers to promote a replica by hand. With sentinels, only if they already take it for the master, since
+ * they would not send clients to it otherwise.
+ */
 export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (!master || !isReplica(node) || !mayChange(node, context)) return [];
@@ -80,7 +92,7 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
   return !isUp(master) || !isMaster(master) || isOnlyWay ? freed : handedOver(node, master, context);
 }
 
-/** One sentinel is enough: a failover that a person orders needs no agreement. */
+/** Offers SENTINEL FAILOVER on this sentinel. One is enough, since a manual failover needs no agreement. */
 export function replaceOffers(teller: SentinelView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, teller.follows);
   const heir = serverNamed(context, teller.relations.wouldPromote);
@@ -117,13 +129,16 @@ export function replaceOffers(teller: SentinelView, context: OfferContext): read
     : [];
 }
 
-/** Sentinels never choose a replica whose priority is 0. */
+/** Offers to restore the default priority of a replica whose priority is 0, which sentinels never choose. */
 export const priorityOffers = (node: ServerView, { deployment }: OfferContext): readonly Offer[] =>
   deployment === 'sentinel' && isReplica(node) && node.relations.priority === 0 && obeys(node)
     ? [offer('priority', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', usualPriority))]
     : [];
 
-/** A writable replica has writes of its own, which its offset does not show. The sentinels choose it only by its priority. */
+/**
+ * Offers the best priority to a writable replica that the sentinels would pass over. Its offset does not show
+ * its own writes, so only its priority can get it chosen.
+ */
 export function preferOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, node.master);
   if (!master || isUp(master) || !obeys(node) || node.relations.priority <= 1) return [];
@@ -136,7 +151,7 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
     : [];
 }
 
-/** The commands that make a sentinel watch this master, and forget the one before. */
+/** Returns the commands that make a sentinel forget its master and watch this one. */
 function monitorCommands(sentinel: SentinelView, master: ServerView, context: OfferContext) {
   const { config } = context;
   if (!config) return [];
@@ -146,14 +161,14 @@ function monitorCommands(sentinel: SentinelView, master: ServerView, context: Of
     `${config[name]}`,
   ]);
   return [
-    // A dead one will read its old master from its file.
+    // A dead sentinel will read its old master from its file.
     ...(sentinel.follows === null && isUp(sentinel) ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
     say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(master), `${config.quorum}`),
     say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
   ];
 }
 
-/** For a sentinel that watches nothing, or an address at which no server is. */
+/** Offers SENTINEL MONITOR for a sentinel that watches nothing, or watches an address without a server. */
 export function monitorOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
   const whom = actingMaster(context);
   if (!context.config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
@@ -161,7 +176,10 @@ export function monitorOffers(sentinel: SentinelView, context: OfferContext): re
   return [offer('monitor', { who: sentinel, whom }, ...monitorCommands(sentinel, whom, context))];
 }
 
-/** Q8. No sentinel will choose a replica of the dead master, however many of them come back. */
+/**
+ * Q8. Whether the replicas of the dead master are so stale that no sentinel will choose one, however many
+ * sentinels come back.
+ */
 export function areReplicasStale(context: OfferContext): boolean {
   const master = actingMaster(context);
   const obstacle = master?.process === 'dead' ? master.sentinelOutlook?.obstacle : null;
@@ -170,8 +188,10 @@ export function areReplicasStale(context: OfferContext): boolean {
 }
 
 /**
- * Q8. The master is dead, and its replicas lost it too long before the sentinels did. Not even SENTINEL FAILOVER chooses one then,
- * so a person does all the steps. A sentinel that missed them would go on naming the old master, so the dead ones are started first.
+ * Q8. Offers a whole failover by hand: promote this replica, attach the others, and point all sentinels at
+ * it.
+ * That is needed if the replicas lost their dead master too long before the sentinels did; not even SENTINEL
+ * FAILOVER chooses one then. Dead sentinels are started first, or they would go on naming the old master.
  */
 export function rewatchOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { config, sentinels } = context;
@@ -203,13 +223,13 @@ export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): re
   ...monitorOffers(sentinel, context),
 ];
 
-/** Without sentinels, only a person can tell the clients of another master. */
+/** Offers to point the clients at this master. Without sentinels, only the user can do that. */
 export const repointOffers = (node: ServerView): readonly Offer[] =>
   isUp(node) && isMaster(node) && node.isEndpoint === false
     ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
     : [];
 
-/** A replica leaves its master, and takes the clients along. */
+/** Offers to detach a replica from its master, and point the clients at it. */
 export const switchOverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   node.isEndpoint === false && !node.cutOff && !node.relations.locked
     ? detachOffers(node, context).map(({ actions }) =>
@@ -226,6 +246,7 @@ export function followOffers(node: ServerView, context: OfferContext): readonly 
     .map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom))));
 }
 
+/** Returns the offers that change one server's role outside a cluster. */
 export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
   const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) => [
     ...promotions(each, context),

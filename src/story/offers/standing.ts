@@ -1,10 +1,13 @@
-// Settings that were sent to all servers or sentinels are repeated for those that return or join. Pure.
+// Repeats the settings that were sent to all servers or sentinels for those that restart or join later. Pure.
 import { ALL_SERVERS, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
 import type { Action } from '../../engine/record';
 
 export const toAll = (...argv: readonly string[]): Action => ({ type: 'command', id: ALL_SERVERS, argv });
 
-/** The last value of each setting that these actions have sent to all. */
+/**
+ * Returns the last value of each setting that these actions sent to all servers, or with `ofSentinels` to all
+ * sentinels.
+ */
 export function standingSettings(past: readonly Action[], ofSentinels: boolean): Map<string, string> {
   const settings = new Map<string, string>();
   for (const action of past) {
@@ -17,7 +20,10 @@ export function standingSettings(past: readonly Action[], ofSentinels: boolean):
   return settings;
 }
 
-/** Whether the process may have missed a setting: it is new, has lost its files, or was not seen to run at the last one. */
+/**
+ * Whether the process that the action starts may have missed a setting: it is new, has lost its files, or is
+ * not known to have run when the last one was sent.
+ */
 export function hasMissed(action: Action, past: readonly Action[]): boolean {
   if (action.type !== 'restart') return action.type === 'add' && !action.sentinels;
   const ended = past.findLastIndex(
@@ -29,7 +35,10 @@ export function hasMissed(action: Action, past: readonly Action[]): boolean {
   );
 }
 
-/** The action, and what has to follow it. `group` is the name by which sentinels know the master. */
+/**
+ * Returns the action, followed by the commands that repeat the settings which its process may have missed.
+ * `group` is the name by which sentinels know the master.
+ */
 export function withStandingSettings(action: Action, past: readonly Action[], group: string): Action[] {
   if (!hasMissed(action, past)) return [action];
   const id = action.type === 'restart' ? action.id : '';

@@ -1,5 +1,6 @@
-// Whether the processes that run after an offer can all hear each other in time, with no change of roles under way. Pure.
-// Otherwise timing decides who is elected next, and no rule about the present data can promise anything.
+// Checks whether a world is stable after an offer: all running processes hear each other in time, and no
+// change of roles is under way. Pure.
+// Otherwise timing decides who is elected next, and no rule about the current data can promise anything.
 import { traitsOf } from '../../engine/versions';
 import { isUp } from '../state/run';
 import type { NodeView } from '../state/run';
@@ -8,7 +9,7 @@ import { isMaster, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { reachOf } from './reach';
 
-/** A cut still parts two running processes. */
+/** Whether a cut still separates two running processes after the offer. */
 function leavesCut(
   { kind, who, whom }: Offer,
   running: ReadonlySet<string>,
@@ -24,7 +25,10 @@ function leavesCut(
   });
 }
 
-/** The owner of some slots is away, and lacks writes that another master has. Its return decides their fate. */
+/**
+ * Whether the owner of some slots is stopped, and lacks writes that another master has. Its return decides
+ * whether they survive.
+ */
 function hasLesserOwner({ servers }: OfferContext): boolean {
   const masters = new Set(servers.filter(isMaster).map(({ name }) => name));
   return servers.some(
@@ -32,7 +36,10 @@ function hasLesserOwner({ servers }: OfferContext): boolean {
   );
 }
 
-/** A thawed master stays marked as failed for a while. It refreshes a replica that was too stale to stand, and the others can elect that one. */
+/**
+ * Whether thawing a master may get its replica elected. It stays marked as failed for a while, and refreshes
+ * a replica that was too stale to stand.
+ */
 function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean {
   const master = kind === 'thaw' && context.deployment === 'cluster' && serverNamed(context, who);
   if (!master || !master.failed || !hasSlots(master)) return false;
@@ -43,9 +50,13 @@ function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean
   return 2 * (voters.filter(isUp).length + Number(isForced)) > voters.length && heirs.length > 0;
 }
 
-/** A forced failover does not pause the master, which takes writes until it hears of the result. */
+/**
+ * Whether the offer forces a failover while the master runs. That does not pause the master, which takes
+ * writes until it hears of the result.
+ */
 function overtakesMaster({ kind, who, actions: [first] }: Offer, context: OfferContext): boolean {
-  // Even if no client writes to it yet: sentinels send clients there until they have switched.
+  // This holds even if no client writes to it yet, since sentinels send clients there until they have
+  // switched.
   if (kind === 'replace')
     return context.servers.some((one) => one.name === who && isUp(one) && isMaster(one));
   if (first?.type !== 'command' || !['FORCE', 'TAKEOVER'].includes(first.argv.at(-1) ?? '')) return false;
@@ -53,12 +64,16 @@ function overtakesMaster({ kind, who, actions: [first] }: Offer, context: OfferC
   return master !== undefined && isUp(master) && hasSlots(master) && master.downBecause === null;
 }
 
-/** A master that shuts down may be gone before its replicas have caught up. A pause of writes also holds back a sentinel's PINGs. */
+/**
+ * Whether a server's pause may lead to a failover. A master that shuts down may be gone before its replicas
+ * have caught up, and a write pause also holds back a sentinel's PINGs.
+ */
 function isPausedIntoFailover(node: NodeView, { deployment }: OfferContext): boolean {
   if (node.role === 'sentinel' || node.pausedBy === null) return false;
   return node.pausedBy === 'shutdown' || deployment === 'sentinel';
 }
 
+/** Whether nothing that could set off a failover remains after the offer. */
 export function leavesSteady(offer: Offer, context: OfferContext): boolean {
   if (thawsIntoElection(offer, context) || overtakesMaster(offer, context)) return false;
   const { kind, who, whom } = offer;

@@ -1,4 +1,5 @@
-// An action for the other of two compared worlds, whose version may need other words for it. Pure.
+// Translates an action for the other of two compared clusters, whose version may need other commands for it.
+// Pure.
 import type { Action } from '../../engine/record';
 import { canShareCluster, cancelOrder, migratesAtomically, migrationOrder } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
@@ -18,7 +19,10 @@ type Command = Extract<Action, { type: 'command' }>;
 const migrationsAt = (name: string, { notes }: Cluster) =>
   notes.flatMap((note) => (note.type === 'slotMigrationStarted' && note.process === name ? [note] : []));
 
-/** The names of source and target, and the ranges of slots. No ranges: the command cancels. */
+/**
+ * Parses a command that starts or cancels an atomic migration into its source, target and slot ranges. A
+ * cancel has no ranges. Returns null for any other command.
+ */
 function migrationOf({ id, argv }: Command, own: Cluster, at: number) {
   const line = argv.join(' ');
   const [, pulled] = /^CLUSTER MIGRATION IMPORT((?: \d+ \d+)+)$/i.exec(line) ?? [];
@@ -60,15 +64,16 @@ function translatedCommand(command: Command, own: Cluster, other: Cluster, at: n
   return operate(MOVE_SLOTS, from.name, slots, '--cluster-from', from.name, '--cluster-to', to.name);
 }
 
-/** A server starts as the version that its own cluster can have. */
+/** Replaces the version in a restart or add action with `version`, if the two cannot share a cluster. */
 export function withVersionFor(action: Action, version: Version): Action {
   if ((action.type !== 'restart' && action.type !== 'add') || !action.version) return action;
   return canShareCluster([action.version, version]) ? action : { ...action, version };
 }
 
 /**
- * An atomic migration begins and is cancelled with that version's
- * command, or else moves key by key. `at` is the instant of an action that `own` has already had.
+ * Returns the equivalent in the cluster `other` of an action in `own`. An atomic migration is started or
+ * cancelled with the other version's command, or else moves key by key. `at` is the action's instant if it
+ * has already happened in `own`.
  */
 export function translated(action: Action, own: Cluster, other: Cluster, at = Infinity): Action {
   if (action.type === 'command') return translatedCommand(action, own, other, at);

@@ -1,4 +1,4 @@
-// The commands of a gesture as lines for a shell, with real addresses and node IDs. Pure.
+// Formats the commands of a drag and drop as shell lines, with real addresses and node IDs. Pure.
 import type { Action } from '../../engine/record';
 import { DEFAULT_VERSION, traitsOf } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
@@ -8,16 +8,19 @@ import type { ServerView } from '../state/run';
 import { placeOf, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 
-/** The operator's word for a move by hand (SPEC O10). It is no subcommand of redis-cli. */
+/** The operator's command for moving slots by hand (SPEC O10). It is not a subcommand of redis-cli. */
 export const MOVE_SLOTS = 'move-slots';
 
-/** The same for one more master with its share of the slots (SPEC O16). */
+/**
+ * The operator's command for adding a master with its share of the slots (SPEC O16). It is not one of
+ * redis-cli either.
+ */
 export const SCALE_OUT = 'scale-out';
 
 export const isAtomicMove = (argv: readonly string[]): boolean =>
   argv.includes('--cluster-use-atomic-slot-migration');
 
-/** The operator's program. */
+/** Returns the name of the operator's program: redis-cli or valkey-cli. */
 export const cliIn = (config: OfferContext['config']): string =>
   `${traitsOf(config ?? { version: DEFAULT_VERSION }).programPrefix}-cli`;
 
@@ -26,6 +29,10 @@ function lineAt(node: ServerView, command: string): string {
   return `${traitsOf(node).programPrefix}-cli ${host === '127.0.0.1' ? '' : `-h ${host} `}-p ${port} ${command}`;
 }
 
+/**
+ * Returns the shell line for a command to a server or for redis-cli --cluster. Any other action gives an
+ * empty string.
+ */
 export function typedLine(action: Action, context: OfferContext): string {
   const node = action.type === 'command' ? serverNamed(context, action.id) : undefined;
   if (action.type === 'command' && node) return lineAt(node, action.argv.join(' '));
@@ -38,26 +45,26 @@ export function typedLine(action: Action, context: OfferContext): string {
 }
 
 export interface TypedMove {
-  /** Set for a move by hand: the lines move this slot, and are sent again for each other one. */
+  /** The slot that the lines move, for a move by hand. They are repeated for each other slot. */
   readonly slot: number | null;
   readonly lines: readonly string[];
 }
 
 interface SeenMove {
-  /** The words in the note of the operator's command. */
+  /** The arguments of the operator's command, as its note has them. */
   readonly argv: readonly string[];
   readonly migrated: { readonly slot: number; readonly keys: readonly string[] } | null;
 }
 
-/** With more masters, only so many are shown being told. */
+/** The most masters whose SETSLOT NODE line is shown. */
 const mostTold = 4;
 
-/** Of the keys of a MIGRATE, only so many are shown, and a comment counts the rest. */
+/** The most keys that a MIGRATE line shows. A comment counts the rest. */
 const mostKeys = 3;
 
 const inHex = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
-/** A key, given as bytes, as one word for bash. */
+/** Quotes a key, given as a byte string, as one word for bash. */
 function shellKey(bytes: string): string {
   if (/^[\w:./@%+=-]+$/.test(bytes)) return bytes;
   const text = toText(bytes);
@@ -71,7 +78,9 @@ function keysText(keys: readonly string[], texts: GestureTexts): string {
   return keys.slice(0, mostKeys).map(shellKey).join(' ') + more;
 }
 
-/** O14. The source is told once, and then asked how far it has come. */
+/**
+ * O14. Returns the lines of an atomic migration: one starts it on the source, and one asks for its progress.
+ */
 function atomicLines(from: ServerView, to: ServerView, slots: string): readonly string[] {
   const ranges = slots
     .split(',')
@@ -82,7 +91,10 @@ function atomicLines(from: ServerView, to: ServerView, slots: string): readonly 
   ];
 }
 
-/** A move by hand is shown by its first slot with keys. Slots without keys need no MIGRATE. */
+/**
+ * Returns the shell lines of a slot move. A move by hand is shown by its first slot with keys, since slots
+ * without keys need no MIGRATE.
+ */
 export function typedMove(
   { argv, migrated }: SeenMove,
   context: OfferContext,

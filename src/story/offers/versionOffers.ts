@@ -1,4 +1,5 @@
-// Offers to bring a dead process back as another version, whether its data survives that, and moves that versions prevent. Pure.
+// The offers to restart a dead process as another version, whether its data survives that, and the slot moves
+// that versions prevent. Pure.
 import {
   canCopy,
   canShareCluster,
@@ -11,7 +12,10 @@ import type { NodeView, ServerView } from '../state/run';
 import { offer, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-/** U2, U3. A dead process comes back as another version, on the same files. One that it needs is offered as its restart. */
+/**
+ * U2, U3. Offers to restart a dead process as each other compatible version, on the same files. A version
+ * that it needs is offered as its plain restart instead.
+ */
 export function versionOffers(
   node: NodeView,
   { deployment, servers, config }: OfferContext,
@@ -36,7 +40,10 @@ export function versionOffers(
     );
 }
 
-/** R27, R28. The new version starts on the old one's files, and full copies still work to it and from it. */
+/**
+ * R27, R28. Whether the offer's new version can start on the old one's files, and full resyncs still work to
+ * it and from it.
+ */
 export function staysReadable({ who, actions: [action] }: Offer, context: OfferContext): boolean {
   const node = serverNamed(context, who);
   const version = action?.type === 'restart' ? action.version : undefined;
@@ -49,7 +56,10 @@ export function staysReadable({ who, actions: [action] }: Offer, context: OfferC
   return mayCopy && canStartOn({ reader: version, writer: node.version });
 }
 
-/** R27. The open slots whose target cannot read what MIGRATE sends. `--cluster fix` would send the same again. */
+/**
+ * R27. Returns the source and target of each open slot whose target cannot read what MIGRATE sends.
+ * `--cluster fix` would send the same again.
+ */
 export const unreadableMoves = ({
   servers,
 }: OfferContext): readonly Readonly<Record<'source' | 'target', ServerView>>[] =>
