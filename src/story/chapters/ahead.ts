@@ -41,8 +41,8 @@ function afterKill(now: Now): readonly (Ahead | false)[] {
   const { deployment, quorum, sentinels, parameters, servers: listed } = now.run.config;
   const servers = serversOf(now.nodes);
   const masters = servers.filter(({ slots }) => slots.length > 0);
-  const copied = new Set(servers.flatMap(({ master, linkUp }) => (linkUp ? master : [])));
-  const hasReplicas = masters.every(({ name }) => copied.has(name));
+  const replicatedMasters = new Set(servers.flatMap(({ master, linkUp }) => (linkUp ? master : [])));
+  const hasReplicas = masters.every(({ name }) => replicatedMasters.has(name));
   if (deployment === 'sentinel') {
     const readiness = masters[0]?.prospects?.readiness;
     const succeeds = readiness?.certain === true && readiness.obstacle === null;
@@ -134,8 +134,8 @@ function isCommandPending({ notes, nodes }: Now): boolean {
 }
 
 /** Predicts the next steps of the story from the chapters so far and the run's current state. */
-export function comingOf(chapters: readonly Chapter[], whole: Now): Coming {
-  const now = sinceConversion(whole);
+export function comingOf(chapters: readonly Chapter[], wholeRun: Now): Coming {
+  const now = sinceConversion(wholeRun);
   const { deployment, lab, formed } = now.run.config;
   if ((lab && !formed) || serversOf(now.nodes).some(({ growth }) => growth?.step)) return nothing;
   const isUntouched =

@@ -41,10 +41,10 @@ function neverOf({ state, master: node, have, need, due }: Outlook): Never[] {
  */
 function firstNever(outlook: readonly Outlook[]): Never | null {
   const hasCandidate = outlook.some(({ state, replica }) => state === 'noQuorum' && replica !== null);
-  const telling = outlook.filter(
+  const relevant = outlook.filter(
     ({ state, replica }) => !hasCandidate || state !== 'noQuorum' || replica !== null,
   );
-  return telling.flatMap(neverOf)[0] ?? null;
+  return relevant.flatMap(neverOf)[0] ?? null;
 }
 
 /** The fewest keys per master at which the workload is assumed to have keys in every shard. */
@@ -81,9 +81,9 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
   const running = serversOf(nodes).filter(({ name, process }) => process === 'up' && name !== master);
   const replicas = new Set(running.flatMap((node) => (node.master === master ? node.name : [])));
   const voters = new Set(running.flatMap(({ name, slots }) => (slots.length > 0 ? name : [])));
-  const parts = (a: readonly string[], b: readonly string[]): boolean =>
+  const separates = (a: readonly string[], b: readonly string[]): boolean =>
     a.some((name) => replicas.has(name)) && b.some((name) => voters.has(name));
-  return replicas.size > 1 && cuts.some(({ from, to }) => parts(from, to) || parts(to, from));
+  return replicas.size > 1 && cuts.some(({ from, to }) => separates(from, to) || separates(to, from));
 }
 
 /**
@@ -108,16 +108,16 @@ function stepsOf(
   now: Now,
 ): Coming {
   const view = serversOf(now.nodes).find(({ name }) => name === master);
-  const isOpen = view?.failed === false;
+  const isNotFailedYet = view?.failed === false;
   // A master ignores a node that it has forgotten, and so may never hear of the FAIL.
-  const knowAlike = serversOf(now.nodes).every(
+  const doAllMastersKnowIt = serversOf(now.nodes).every(
     ({ slots, process, knows }) => slots.length === 0 || process !== 'up' || knows >= (view?.knows ?? 0),
   );
   const agrees = willFail && !mayStall;
   // An election can be under way although too few masters still suspect the old master.
   const succeeds =
-    agrees && knowAlike && hopeful.includes(state) && !mayRunOut && !maySplitVotes(master, now);
-  const isElectionTold =
+    agrees && doAllMastersKnowIt && hopeful.includes(state) && !mayRunOut && !maySplitVotes(master, now);
+  const isElectionShown =
     state === 'waitingVotes' ||
     chapters.some(
       ({ summary, notes }) =>
@@ -126,9 +126,9 @@ function stepsOf(
   const mayWinBack = view?.process === 'up' && mayRaiseEpochs(now);
   const steps = stepsFor(
     master,
-    willSuspect && isOpen && view.suspectedBy.length === 0 && 'suspect',
-    agrees && isOpen && 'agree',
-    succeeds && (isOpen || state === 'retry' || !isElectionTold) && 'elect',
+    willSuspect && isNotFailedYet && view.suspectedBy.length === 0 && 'suspect',
+    agrees && isNotFailedYet && 'agree',
+    succeeds && (isNotFailedYet || state === 'retry' || !isElectionShown) && 'elect',
     succeeds && 'takeOver',
     succeeds && !mayWinBack && willClientsFollow(now, master) && 'clientsFollow',
   );

@@ -45,17 +45,17 @@ function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
     if (note.type === 'command')
       pending.set(note.n, { command: note, retriedAfter: null, overtakenBy: null });
     if (note.type !== 'clientError' && note.type !== 'reply' && note.type !== 'gaveUp') continue;
-    const own = pending.get(note.causes.find((cause) => pending.has(cause)) ?? -1);
-    if (!own) continue;
-    if (note.type === 'clientError') own.retriedAfter ??= note.error.split(' ', 1)[0] ?? null;
-    else pending.delete(own.command.n);
+    const entry = pending.get(note.causes.find((cause) => pending.has(cause)) ?? -1);
+    if (!entry) continue;
+    if (note.type === 'clientError') entry.retriedAfter ??= note.error.split(' ', 1)[0] ?? null;
+    else pending.delete(entry.command.n);
     if (note.type !== 'reply') continue;
-    const answer = lateAnswer(own, note);
-    if (answer) late.set(own.command.n, answer);
+    const answer = lateAnswer(entry, note);
+    if (answer) late.set(entry.command.n, answer);
     if (note.reply.type === 'error') continue;
     for (const other of pending.values())
-      if (other.command.n < own.command.n && isSameKey(other.command, own.command))
-        other.overtakenBy = commandText(own.command.argv);
+      if (other.command.n < entry.command.n && isSameKey(other.command, entry.command))
+        other.overtakenBy = commandText(entry.command.argv);
   }
   return late;
 }
@@ -76,15 +76,15 @@ export function withCourses(chapters: readonly Chapter[], notes: readonly Note[]
   return chapters.map((chapter) => {
     const { summary } = chapter;
     if (summary.type !== 'asked') return chapter;
-    const isOther = isClientName(summary.who) && client !== null && client !== summary.who;
+    const isOtherClient = isClientName(summary.who) && client !== null && client !== summary.who;
     if (isClientName(summary.who)) client = summary.who;
     const late = answers.get(chapter.notes[0]?.n ?? -1);
     const answeredBy = keylessAnswerer(chapter);
     const course: Course = {
-      ...(isOther && { otherClient: summary.who }),
+      ...(isOtherClient && { otherClient: summary.who }),
       ...(answeredBy && { answeredBy }),
       ...(late && { late }),
     };
-    return isOther || answeredBy || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
+    return isOtherClient || answeredBy || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
   });
 }

@@ -18,10 +18,10 @@ export function droppedIn(
   chapters: readonly Chapter[],
   dropped: readonly Dropped[],
 ): ReadonlyMap<string, readonly Dropped[]> {
-  const told = new Map<string, readonly Dropped[]>();
+  const byChapter = new Map<string, readonly Dropped[]>();
   for (const each of dropped) {
     const key = chapterOf(each, chapters)?.key;
-    if (key !== undefined) told.set(key, [...(told.get(key) ?? []), each]);
+    if (key !== undefined) byChapter.set(key, [...(byChapter.get(key) ?? []), each]);
   }
-  return told;
+  return byChapter;
 }

@@ -79,19 +79,21 @@ const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): Weight =>
  */
 function withSet(entries: readonly Entry[], asked: Chapter, set: SetChapter): readonly Entry[] {
   const n = asked.notes[0]?.n;
-  const way = entries.filter(
+  const commandEntries = entries.filter(
     ({ of }) =>
       of === asked ||
       ('summary' in of &&
         (of.summary.type === 'redirected' || of.summary.type === 'answered') &&
         of.notes[0]?.causes.some((cause) => cause === n)),
   );
-  const end = way.find(({ of }) => 'summary' in of && of.summary.type === 'answered');
-  if (!end) return entries.map((entry) => (entry.of === asked ? { ...entry, set } : entry));
+  const answer = commandEntries.find(({ of }) => 'summary' in of && of.summary.type === 'answered');
+  if (!answer) return entries.map((entry) => (entry.of === asked ? { ...entry, set } : entry));
   const { otherClient: _, ...rest } = set; // the command's own chapter names the client and the slot
   return entries.map((entry): Entry => {
-    if (entry === end) return { ...entry, set: { ...rest, slot: null } };
-    return way.includes(entry) ? { ...entry, weight: entry.of === asked ? 'action' : 'step' } : entry;
+    if (entry === answer) return { ...entry, set: { ...rest, slot: null } };
+    return commandEntries.includes(entry)
+      ? { ...entry, weight: entry.of === asked ? 'action' : 'step' }
+      : entry;
   });
 }
 

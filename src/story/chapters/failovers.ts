@@ -12,12 +12,12 @@ const wait: Summarize<'election'> = (chapter) => {
   const moves = all(chapter, 'electionPostponed', 'electionAdvanced');
   const [first] = all(chapter, 'electionScheduled')
     .map((note) => {
-      const own = moves.filter(({ causes }) => causes.includes(note.n));
-      const moved = own.reduce(
+      const ownMoves = moves.filter(({ causes }) => causes.includes(note.n));
+      const moved = ownMoves.reduce(
         (sum, { type, delay }) => (type === 'electionAdvanced' ? sum - delay : sum + delay),
         0,
       );
-      return { ...note, delay: note.delay + moved, shardRank: (own.at(-1) ?? note).shardRank ?? 0 };
+      return { ...note, delay: note.delay + moved, shardRank: (ownMoves.at(-1) ?? note).shardRank ?? 0 };
     })
     .toSorted((a, b) => a.at + a.delay - b.at - b.delay);
   if (!first || !chapter.isOpen) return null;
@@ -58,8 +58,8 @@ const election: Summarize<'election'> = (chapter, scripted) => {
   const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
   const unanswered = step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
   const { strangers } = started.context ?? {};
-  const rare = { ...(strangers && { strangers }), ...shortcuts(chapter, started.process) };
-  return { node: started.process, step, delay: 0, yes, need, unanswered, ...rare };
+  const extras = { ...(strangers && { strangers }), ...shortcuts(chapter, started.process) };
+  return { node: started.process, step, delay: 0, yes, need, unanswered, ...extras };
 };
 
 function clusterDown(chapter: Gathered) {

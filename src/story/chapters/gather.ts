@@ -176,17 +176,17 @@ function keepOpen({ open }: Known, chapter: Gathered): void {
  * Adds a note to the chapter at `place`, beginning a new one if needed. Returns false if the place requires
  * an open chapter and there is none.
  */
-function add(chapters: Gathered[], note: Note, place: ChapterPlace, known: Known): boolean {
+function add(chapters: Gathered[], note: Note, place: ChapterPlace, state: Known): boolean {
   const { type, about, how, renames } = place;
-  const chapter = how === 'begins' ? undefined : known.open.get(keyOf(place));
-  const fitting = chapter && mayJoin(chapters, chapter, note, known) ? chapter : undefined;
-  const home = fitting && (toldIn(fitting, note) ?? (isLate(fitting, note) ? undefined : fitting));
-  if (chapter && home) {
-    home.notes.push(note);
+  const chapter = how === 'begins' ? undefined : state.open.get(keyOf(place));
+  const fitting = chapter && mayJoin(chapters, chapter, note, state) ? chapter : undefined;
+  const target = fitting && (toldIn(fitting, note) ?? (isLate(fitting, note) ? undefined : fitting));
+  if (chapter && target) {
+    target.notes.push(note);
     if (renames === undefined) return true;
-    known.open.delete(keyOf(chapter));
+    state.open.delete(keyOf(chapter));
     chapter.about = renames;
-    keepOpen(known, chapter);
+    keepOpen(state, chapter);
     return true;
   }
   if (how === 'joins') return false;
@@ -198,7 +198,7 @@ function add(chapters: Gathered[], note: Note, place: ChapterPlace, known: Known
     ...(fitting && { continues: fitting }),
   };
   chapters.push(begun);
-  keepOpen(known, begun);
+  keepOpen(state, begun);
   return true;
 }
 
@@ -229,23 +229,23 @@ export const isIdleHeal = (note: Note): boolean => note.type === 'healed' && not
 
 /** Groups the notes into chapters, in order. `scripted` has the instants (µs) of the preset's own actions. */
 export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
-  let known = beginning(scripted);
+  let state = beginning(scripted);
   const chapters: Gathered[] = [];
-  for (const given of notes) {
-    if (isIdleHeal(given)) continue;
-    if (isConversion(given)) known = { ...beginning(scripted), asked: known.asked, open: known.open };
-    const note = withoutBystander(given, known);
-    if (isSetUp(known, note)) known.setUp.add(note.n);
-    else placesOf(note, known).some((place) => add(chapters, note, place, known));
+  for (const original of notes) {
+    if (isIdleHeal(original)) continue;
+    if (isConversion(original)) state = { ...beginning(scripted), asked: state.asked, open: state.open };
+    const note = withoutBystander(original, state);
+    if (isSetUp(state, note)) state.setUp.add(note.n);
+    else placesOf(note, state).some((place) => add(chapters, note, place, state));
     if (note.type === 'operatorDone') addOutcome(chapters, note);
-    learn(known, note);
-    const ends = endedByOperator(note) ?? endedBy(note);
-    if (!ends) continue;
-    for (const [key, chapter] of known.open) {
-      if (!ends(chapter)) continue;
-      if (stopsOperator(note) && isOperatorsWork(chapter, known)) chapter.isStopped = true;
+    learn(state, note);
+    const isClosed = endedByOperator(note) ?? endedBy(note);
+    if (!isClosed) continue;
+    for (const [key, chapter] of state.open) {
+      if (!isClosed(chapter)) continue;
+      if (stopsOperator(note) && isOperatorsWork(chapter, state)) chapter.isStopped = true;
       chapter.isOpen = false;
-      known.open.delete(key);
+      state.open.delete(key);
     }
   }
   return chapters;

@@ -15,22 +15,22 @@ export const isConversion = (note: Note): boolean =>
   note.type === 'clientsReconfigured' && note.sentinels === 0;
 
 /** Drops the notes from before the world became a cluster, since they explain nothing about it. */
-export function sinceConversion<Seen extends Pick<Known, 'notes'>>(seen: Seen): Seen {
-  const at = seen.notes.findIndex(isConversion);
-  return at > 0 ? { ...seen, notes: seen.notes.slice(at) } : seen;
+export function sinceConversion<Seen extends Pick<Known, 'notes'>>(run: Seen): Seen {
+  const at = run.notes.findIndex(isConversion);
+  return at > 0 ? { ...run, notes: run.notes.slice(at) } : run;
 }
 
 function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
   const { step, node, slots = 0, isAtomic = false, context } = note;
-  const of = { type: 'growth', node } as const;
-  if (step === 'moving') return { ...of, step, slots, isAtomic };
-  if (step === 'joining' && earlier.at(-1)?.step !== 'stopping') return { ...of, step: 'resumed' };
-  if (step === 'joining') return { ...of, step, hadSentinels: Boolean(earlier.at(-1)?.context?.sentinels) };
-  if (step !== 'done') return { ...of, step };
+  const base = { type: 'growth', node } as const;
+  if (step === 'moving') return { ...base, step, slots, isAtomic };
+  if (step === 'joining' && earlier.at(-1)?.step !== 'stopping') return { ...base, step: 'resumed' };
+  if (step === 'joining') return { ...base, step, hadSentinels: Boolean(earlier.at(-1)?.context?.sentinels) };
+  if (step !== 'done') return { ...base, step };
   const first = earlier.findLast((each) => each.step === 'stopping')?.context;
   const since = (what: 'unserved' | 'lost'): number =>
     (context?.cost?.[what] ?? 0) - (first?.cost?.[what] ?? 0);
-  return { ...of, step, unserved: since('unserved'), hasLost: since('lost') > 0 };
+  return { ...base, step, unserved: since('unserved'), hasLost: since('lost') > 0 };
 }
 
 export function growthEvents(notes: readonly Note[]): GrowthEvent[] {

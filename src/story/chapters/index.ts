@@ -28,19 +28,19 @@ export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly C
   const scripted = scriptedIn(run);
   const chapters = gather(notes, scripted).flatMap((gathered) => {
     const summary = summarize(gathered, scripted);
-    const { type, notes: own } = gathered;
+    const { type, notes: chapterNotes } = gathered;
     return summary
-      ? [{ key: `${type} ${own[0].n}`, at: timeOf(gathered, summary), notes: own, summary }]
+      ? [{ key: `${type} ${chapterNotes[0].n}`, at: timeOf(gathered, summary), notes: chapterNotes, summary }]
       : [];
   });
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
   const growth = growthChapters(notes);
-  const told = [...typed, ...withCourses(chapters, notes), ...growth]
+  const merged = [...typed, ...withCourses(chapters, notes), ...growth]
     .filter((chapter) => !isToldBy(growth, chapter) && !isStepOfScaleIn(chapter, notes))
     .filter((chapter) => !isUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
     .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
     .toSorted(byTime);
-  return withRemedies(told, { notes, config: run.config, scripted });
+  return withRemedies(merged, { notes, config: run.config, scripted });
 }
 
 /** Returns a chapter for each step of a change of deployment. The wait for replicas gets only a headline. */
@@ -53,16 +53,17 @@ const growthChapters = (notes: readonly Note[]): Chapter[] =>
  * Whether a chapter is a routine step of a scale-in. The command and the final shutdown describe those well
  * enough.
  */
-function isStepOfScaleIn({ summary, notes: [own] }: Chapter, notes: readonly Note[]): boolean {
+function isStepOfScaleIn({ summary, notes: [firstNote] }: Chapter, notes: readonly Note[]): boolean {
   const isRoutine =
     summary.type === 'migration' ? summary.step !== 'stopped' : ['forgotten', 'reset'].includes(summary.type);
-  const last = isRoutine && notes.findLast(({ n, process }) => process === 'op' && n < (own?.n ?? 0));
+  const last = isRoutine && notes.findLast(({ n, process }) => process === 'op' && n < (firstNote?.n ?? 0));
   return !!last && last.type === 'command' && last.argv[0] === SCALE_IN;
 }
 
 /** Whether a chapter adds a sentinel that a growth chapter already reports, together with the others. */
-const isToldBy = (growth: readonly Chapter[], { summary, notes: [own] }: Chapter): boolean =>
-  summary.type === 'added' && growth.some(({ notes: [note] }) => own && note?.causes.includes(own.n));
+const isToldBy = (growth: readonly Chapter[], { summary, notes: [firstNote] }: Chapter): boolean =>
+  summary.type === 'added' &&
+  growth.some(({ notes: [note] }) => firstNote && note?.causes.includes(firstNote.n));
 
 /**
  * Whether a chapter is the page's own CONFIG REWRITE, or its repetition of a setting for a server that
@@ -192,10 +193,10 @@ export function withConditions(
   const [from, until] = ['stopping', 'joining'].map(
     (step) => chapters.findLast(({ summary }) => summary.type === 'growth' && summary.step === step)?.at,
   );
-  const isOfRestart = ({ at }: Chapter): boolean =>
+  const isDuringConversion = ({ at }: Chapter): boolean =>
     from !== undefined && at >= from && at <= (until ?? from + 1_000_000);
   const more = [
-    ...conditions.filter((chapter) => !isOfRestart(chapter)),
+    ...conditions.filter((chapter) => !isDuringConversion(chapter)),
     ...strainChapters(nodes.filter((node) => node.role !== 'sentinel')),
   ];
   return more.length === 0 ? chapters : [...chapters, ...more].toSorted(byTime);

@@ -23,7 +23,9 @@ export function afterJoin({ nodes, notes, cuts, ring, outlook }: Now): Coming | 
   if (!newcomer || cuts.length + outlook.length > 0 || !isAllWritable({ ring })) return null;
   const { name, isKnown } = newcomer;
   const met = notes.findLast(({ type, process }) => type === 'met' && process === name);
-  const mayBeBarred = notes.some(({ type, at }) => type === 'forgotten' && at > (met?.at ?? 0) - BLACKLISTED);
-  if (!met || mayBeBarred || !members.every((node) => isWell(node) && node.knows > 1)) return null;
+  const mayBeBlacklisted = notes.some(
+    ({ type, at }) => type === 'forgotten' && at > (met?.at ?? 0) - BLACKLISTED,
+  );
+  if (!met || mayBeBlacklisted || !members.every((node) => isWell(node) && node.knows > 1)) return null;
   return stepsFor(name, isKnown ? 'newcomerReady' : 'gossip');
 }

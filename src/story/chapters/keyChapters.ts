@@ -21,10 +21,10 @@ export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boo
  * Returns the details of the user's SET of the followed key, or null unless the chapter is such a SET and was
  * answered with OK.
  */
-export function setChapterOf(chapter: Chapter, view: KeyView, all: readonly Note[]): SetChapter | null {
-  const notes = withTerminalCommands(all);
-  const { summary, notes: own } = chapter;
-  const [command] = withTerminalCommands(own);
+export function setChapterOf(chapter: Chapter, view: KeyView, allNotes: readonly Note[]): SetChapter | null {
+  const notes = withTerminalCommands(allNotes);
+  const { summary, notes: chapterNotes } = chapter;
+  const [command] = withTerminalCommands(chapterNotes);
   if (summary.type !== 'asked' || summary.by !== 'you' || !command) return null;
   if (!isAbout(command, view.key) || !isSet(command)) return null;
   const selects = (note: Note): boolean =>
@@ -54,14 +54,15 @@ export const isOfScript = (event: KeyEvent): event is ScriptEvent =>
 export function fateText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
   const { chapters } = words.key;
   const key = keyText(name);
-  const show = showIn(words);
+  const format = showIn(words);
   if (isOfScript(event)) return chapters[event.type]({ key, node: event.node });
   if (event.type === 'moved') return chapters.moved({ ...event, key });
-  if (event.type === 'expired') return chapters.expired({ key, value: show(event.value) });
-  if (event.type === 'evicted') return chapters.evicted({ key, node: event.node, value: show(event.value) });
+  if (event.type === 'expired') return chapters.expired({ key, value: format(event.value) });
+  if (event.type === 'evicted')
+    return chapters.evicted({ key, node: event.node, value: format(event.value) });
   const { type, node, value, isOk, ttl } = event;
-  const of = { key, node, isOk, ttl };
-  return value ? chapters[type]({ ...of, value: show(value) }) : chapters.lostDeletion(of);
+  const fields = { key, node, isOk, ttl };
+  return value ? chapters[type]({ ...fields, value: format(value) }) : chapters.lostDeletion(fields);
 }
 
 /**

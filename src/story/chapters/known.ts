@@ -92,9 +92,9 @@ export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
 export const isCalm = ({ stopped, isolated }: Known): boolean => stopped.size === 0 && isolated.size === 0;
 
 function shutOff({ from, to, context }: Note & { readonly type: 'cut' }): readonly string[] {
-  const isMost = (side: readonly string[]): boolean =>
+  const isMajority = (side: readonly string[]): boolean =>
     2 * side.filter(hasSeat).length > (context?.nodes ?? Infinity);
-  return (isMost(to) ? from : isMost(from) ? to : []).filter(hasSeat);
+  return (isMajority(to) ? from : isMajority(from) ? to : []).filter(hasSeat);
 }
 
 function learnMajority(outnumbered: Set<string>, note: Note): void {
@@ -102,10 +102,10 @@ function learnMajority(outnumbered: Set<string>, note: Note): void {
   else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
 }
 
-function learnRefusal(known: Known, note: Note): void {
-  if (note.type === 'clusterDown' && latest(known, 'uncovered')?.notes.at(-1) === note)
-    known.refusing.add(note.process);
-  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) known.refusing.delete(note.process);
+function learnRefusal(state: Known, note: Note): void {
+  if (note.type === 'clusterDown' && latest(state, 'uncovered')?.notes.at(-1) === note)
+    state.refusing.add(note.process);
+  else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) state.refusing.delete(note.process);
 }
 
 function learnLeader(announced: Map<string, string>, { type, process, context }: Note): void {
@@ -138,14 +138,14 @@ function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): 
 }
 
 /** Updates the state with the next note. */
-export function learn(known: Known, note: Note): void {
-  const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = known;
-  forgetSuccessors(known, note);
+export function learn(state: Known, note: Note): void {
+  const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = state;
+  forgetSuccessors(state, note);
   learnMajority(outnumbered, note);
-  learnRefusal(known, note);
-  learnAgreement(known.agreed, note);
-  learnPast(known, note);
-  learnLeader(known.announced, note);
+  learnRefusal(state, note);
+  learnAgreement(state.agreed, note);
+  learnPast(state, note);
+  learnLeader(state.announced, note);
   switch (note.type) {
     case 'killed':
     case 'unplugged':

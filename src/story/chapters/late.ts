@@ -60,9 +60,9 @@ const aboutOf = (note: Note): unknown => ('about' in note ? note.about : null);
  */
 export function toldIn(chapter: Gathered, note: Note): Gathered | undefined {
   if (chapter.type === 'lost' || !isDeed(chapter, note)) return undefined;
-  const told = chapter.notes.filter((each) => isDeed(chapter, each));
-  const isTold =
-    told.some(({ process }) => process === note.process) &&
-    (chapter.type !== 'unreached' || told.some((each) => aboutOf(each) === aboutOf(note)));
-  return isTold ? chapter : chapter.continues && toldIn(chapter.continues, note);
+  const mainNotes = chapter.notes.filter((each) => isDeed(chapter, each));
+  const isNamed =
+    mainNotes.some(({ process }) => process === note.process) &&
+    (chapter.type !== 'unreached' || mainNotes.some((each) => aboutOf(each) === aboutOf(note)));
+  return isNamed ? chapter : chapter.continues && toldIn(chapter.continues, note);
 }

@@ -31,21 +31,21 @@ function trafficIn(
   const { rate, keys, reads, distribution, readFrom } = note;
   if ([rate, keys, reads, distribution, readFrom].filter((value) => value !== undefined).length > 1)
     return null;
-  const told = { type: 'traffic', by: byWhom(note, scripted) } as const;
+  const base = { type: 'traffic', by: byWhom(note, scripted) } as const;
   if (rate === undefined) {
-    if (distribution === 'hot') return { ...chapter, summary: { ...told, change: 'hot' } };
+    if (distribution === 'hot') return { ...chapter, summary: { ...base, change: 'hot' } };
     if (!note.context?.shortage) return null;
-    return keys === undefined ? null : { ...chapter, summary: { ...told, change: 'keys', amount: keys } };
+    return keys === undefined ? null : { ...chapter, summary: { ...base, change: 'keys', amount: keys } };
   }
   const previous =
-    last?.summary.type === 'traffic' && last.summary.by === told.by ? last.notes.at(-1) : undefined;
+    last?.summary.type === 'traffic' && last.summary.by === base.by ? last.notes.at(-1) : undefined;
   const drag = last && previous && 'rate' in previous && note.at - previous.at <= SOON ? last : null;
   const first = drag?.notes[0] ?? note;
   const earlier = notes.findLast(
     (each) => each.n < first.n && each.type === note.type && each.rate !== undefined,
   );
   const before = (earlier?.type === 'workloadChanged' ? earlier.rate : config?.rate) ?? 0;
-  const summary = { ...told, change: rate < before ? 'less' : 'more', amount: rate } as const;
+  const summary = { ...base, change: rate < before ? 'less' : 'more', amount: rate } as const;
   return drag ? { ...drag, notes: [...drag.notes, note], summary } : { ...chapter, summary };
 }
 
@@ -76,21 +76,21 @@ function isStepOf({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter):
  * Returns the chapter rewritten as a remedy, or null if it is none. It absorbs the other chapters of the same
  * button press, and removes them from `result`.
  */
-function remedyOf(chapter: Chapter, told: Chapter[], { notes, config }: Told): Chapter | null {
+function remedyOf(chapter: Chapter, result: Chapter[], { notes, config }: Told): Chapter | null {
   const [note] = chapter.notes;
   const tried = note && !hasFailed(chapter) ? remedyIn(note, notes, config) : null;
   if (!note || !tried) return null;
-  const isNew = tried.remedy === 'master' || tried.remedy === 'replicas';
-  const addedAt = told.findLastIndex(({ at, summary }) => at === chapter.at && summary.type === 'added');
-  const last = told.at(-1);
+  const addsServer = tried.remedy === 'master' || tried.remedy === 'replicas';
+  const addedAt = result.findLastIndex(({ at, summary }) => at === chapter.at && summary.type === 'added');
+  const last = result.at(-1);
   const isSame =
     last?.at === chapter.at && last.summary.type === 'remedy' && last.summary.remedy === tried.remedy;
-  const others = told.splice(isNew && addedAt >= 0 ? addedAt : isSame ? -1 : told.length);
+  const others = result.splice(addsServer && addedAt >= 0 ? addedAt : isSame ? -1 : result.length);
   const before = others.flatMap(({ summary }) => (summary.type === 'remedy' ? summary : []));
   const nodes = [
     ...before.flatMap((summary) => summary.nodes),
     ...others.flatMap(({ summary }) => (summary.type === 'added' ? summary.node : [])),
-    ...(isNew ? [] : [note.process]),
+    ...(addsServer ? [] : [note.process]),
   ];
   const isDone = notes.some(
     (each) => each.type === 'operatorDone' && each.ok && each.causes.includes(note.n),
@@ -108,24 +108,24 @@ function remedyOf(chapter: Chapter, told: Chapter[], { notes, config }: Told): C
  * them.
  */
 export function withRemedies(chapters: readonly Chapter[], run: Told): readonly Chapter[] {
-  const told: Chapter[] = [];
+  const result: Chapter[] = [];
   for (const chapter of chapters) {
-    const last = told.at(-1);
+    const last = result.at(-1);
     const traffic = trafficIn(chapter, last, run);
-    if (traffic && traffic.key === last?.key) told.pop();
-    const own = traffic ?? remedyOf(chapter, told, run);
-    const at = own
+    if (traffic && traffic.key === last?.key) result.pop();
+    const rewritten = traffic ?? remedyOf(chapter, result, run);
+    const at = rewritten
       ? -1
-      : told.findLastIndex(({ summary }) => summary.type === 'remedy' && isStepOf(summary, chapter));
-    const remedy = told[at];
+      : result.findLastIndex(({ summary }) => summary.type === 'remedy' && isStepOf(summary, chapter));
+    const remedy = result[at];
     const end =
       remedy && run.notes.find(({ type, at: when }) => type === 'operatorDone' && when >= remedy.at);
     const isOperated = remedy?.notes.some(({ process }) => process === 'op');
     if (remedy && chapter.at <= (isOperated ? (end?.at ?? Infinity) : remedy.at) + SOON)
-      told[at] = { ...remedy, notes: [...remedy.notes, ...chapter.notes] };
-    else told.push(own ?? chapter);
+      result[at] = { ...remedy, notes: [...remedy.notes, ...chapter.notes] };
+    else result.push(rewritten ?? chapter);
   }
-  return told;
+  return result;
 }
 
 /**

@@ -18,8 +18,8 @@ interface Place {
  * Returns the chapter for a migration note. It joins the last chapter about its slots if it continues that
  * step. Otherwise it begins a new one, or none for a pause or a trim.
  */
-export function migrationPlace(note: NoteOf<MigrationNote>, known: Known): Place | null {
-  const last = latest(known, 'migration', ({ about }) => about === note.slots);
+export function migrationPlace(note: NoteOf<MigrationNote>, state: Known): Place | null {
+  const last = latest(state, 'migration', ({ about }) => about === note.slots);
   const place = { type: 'migration', about: note.slots } as const;
   if (last && goesOn(note, last.notes[0])) return { ...place, how: 'joins' };
   return note.type === 'slotMigrationPaused' || note.type === 'slotsTrimmed'

@@ -42,11 +42,11 @@ type Run = Now & Pick<RunView['strip'], 'actions'>;
 function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: Run): PresetName | null {
   const preset = presetNamed(run.preset ?? '');
   if (!preset) return null;
-  const own = ['enable-debug-command', ...Object.keys(preset.config.parameters ?? {})];
+  const presetParameters = ['enable-debug-command', ...Object.keys(preset.config.parameters ?? {})];
   const scripted = scriptOf(run.preset);
   const isChanged =
     [...scripted].some((due) => !actions.some(({ at }) => at === due)) ||
-    Object.keys(run.config.parameters).some((name) => !own.includes(name)) ||
+    Object.keys(run.config.parameters).some((name) => !presetParameters.includes(name)) ||
     (preset.config.version !== undefined && preset.config.version !== run.config.version) ||
     cuts.length > 0 ||
     chapters.some(({ summary, at }) => summary.type === 'did' && !scripted.has(at)) ||

@@ -41,14 +41,14 @@ const commandOf = ({ causes }: Note, { asked }: Known): string =>
  * Places a redirect. All redirects of a user's command get a chapter, but those of a workload only if they
  * matter to the story.
  */
-function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, known: Known): Choice {
+function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, state: Known): Choice {
   const place = note.type === 'redirected' ? opens : joins;
-  const command = commandOf(note, known);
+  const command = commandOf(note, state);
   if (command !== '') return place('redirected', command);
-  if (note.how === 'MOVED' && known.successors.has(note.to)) return place('followed', note.to);
-  if (!isCalm(known) || note.context?.isRetry) return null;
+  if (note.how === 'MOVED' && state.successors.has(note.to)) return place('followed', note.to);
+  if (!isCalm(state) || note.context?.isRetry) return null;
   // A client that only fills its empty slot table has nothing to do with what the user did.
-  const isUnrelated = known.past.has('acted') && !known.past.has('resharded');
+  const isUnrelated = state.past.has('acted') && !state.past.has('resharded');
   return (isUnrelated ? joins : place)('redirected');
 }
 
@@ -63,11 +63,11 @@ const ifOvertaken = (command: string, { asked }: Known): ChapterPlace | null =>
  * Places a reply with its command. It gets its own chapter if a redirect, and no other command, came between
  * them.
  */
-function replyPlace(note: Note, known: Known): Choice {
-  const command = commandOf(note, known);
+function replyPlace(note: Note, state: Known): Choice {
+  const command = commandOf(note, state);
   return [
-    known.open.has(keyOf(joins('redirected', command)))
-      ? ifOvertaken(command, known)
+    state.open.has(keyOf(joins('redirected', command)))
+      ? ifOvertaken(command, state)
       : joins('asked', command),
     begins('answered'),
   ];
@@ -77,10 +77,10 @@ function replyPlace(note: Note, known: Known): Choice {
  * Places the note that a client gave up, in the same way as a reply. For a workload's request it is in no
  * chapter.
  */
-function gaveUpPlace(note: Note, known: Known): Choice {
-  const command = commandOf(note, known);
-  const isRedirected = command !== '' && known.open.has(keyOf(joins('redirected', command)));
-  return isRedirected ? [ifOvertaken(command, known), begins('abandoned')] : joins('asked', command);
+function gaveUpPlace(note: Note, state: Known): Choice {
+  const command = commandOf(note, state);
+  const isRedirected = command !== '' && state.open.has(keyOf(joins('redirected', command)));
+  return isRedirected ? [ifOvertaken(command, state), begins('abandoned')] : joins('asked', command);
 }
 
 /**
@@ -119,12 +119,12 @@ function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced, doub
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   // Only the master matters to a sentinel, so everything else that a cut hides from it shares one chapter. A
   // replaced master is marked down again as a replica, which gets no new chapter.
-  const isTold = replaced.has(about) && open.has(keyOf(joins('missed', about)));
-  if (context?.isCutOff && context.quorum === undefined) return (isTold ? joins : opens)('unreached');
-  const told = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
+  const isReported = replaced.has(about) && open.has(keyOf(joins('missed', about)));
+  if (context?.isCutOff && context.quorum === undefined) return (isReported ? joins : opens)('unreached');
+  const reportedSymptom = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
   if (replaced.has(about) && doubted.has(about) && context?.quorum === undefined)
-    return told === context?.symptom ? joins('missed', about) : null;
-  return (told === context?.symptom ? opens : begins)('missed', about);
+    return reportedSymptom === context?.symptom ? joins('missed', about) : null;
+  return (reportedSymptom === context?.symptom ? opens : begins)('missed', about);
 }
 
 const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doubted }: Known): Choice => [
@@ -137,20 +137,20 @@ const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doub
  * Places a clusterDown note. It joins the chapter of a reset if the node knows no master, and that of a FAIL
  * if the FAIL caused it.
  */
-function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, known: Known): Choice {
+function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, state: Known): Choice {
   if (context?.masters === 0) return joins('reset', process);
-  return [why === 'uncovered' && causes.length > 0 ? into(latest(known, 'failed')) : null, opens(why)];
+  return [why === 'uncovered' && causes.length > 0 ? into(latest(state, 'failed')) : null, opens(why)];
 }
 
 /**
  * Places a clusterUp note. It gets its own chapter if the node's refusal had one, or if a master still
  * refused after "Clients follow", which reads as the end of an outage.
  */
-function upPlace({ process, context }: NoteOf<'clusterUp'>, known: Known): Choice {
-  if (known.refusing.has(process)) return opens('resumed', 'uncovered');
-  if (context?.isMaster && known.outnumbered.has(process) && latest(known, 'followed'))
+function upPlace({ process, context }: NoteOf<'clusterUp'>, state: Known): Choice {
+  if (state.refusing.has(process)) return opens('resumed', 'uncovered');
+  if (context?.isMaster && state.outnumbered.has(process) && latest(state, 'followed'))
     return opens('resumed');
-  return [joins('minority'), into(latest(known, 'promoted'))];
+  return [joins('minority'), into(latest(state, 'promoted'))];
 }
 
 /**
@@ -163,8 +163,8 @@ const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
  * Places a note in the latest open chapter of this type that contains one of its causes, such as a sentinel's
  * command.
  */
-const orderedIn = (type: NotedType, { causes }: Note, known: Known): ChapterPlace | null =>
-  into(latest(known, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
+const orderedIn = (type: NotedType, { causes }: Note, state: Known): ChapterPlace | null =>
+  into(latest(state, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
 
 /** The time within which a sentinel's command reaches a replica. After that, it is not named as the cause. */
 const ORDER_ARRIVES = 1_000_000;
@@ -172,10 +172,10 @@ const ORDER_ARRIVES = 1_000_000;
 /**
  * Places a note in the chapter of a sentinel's +fix-slave-config for this node that has yet to take effect.
  */
-const correction = (node: string, { at }: Note, known: Known): ChapterPlace | null =>
+const correction = (node: string, { at }: Note, state: Known): ChapterPlace | null =>
   into(
     latest(
-      known,
+      state,
       'follows',
       ({ about, notes }) =>
         about === node &&
@@ -184,19 +184,19 @@ const correction = (node: string, { at }: Note, known: Known): ChapterPlace | nu
     ),
   );
 
-function replicaPlace(note: Note, known: Known): Choice {
-  const isConverted = note.context?.isMaster && commandOf(note, known) === '';
+function replicaPlace(note: Note, state: Known): Choice {
+  const isConverted = note.context?.isMaster && commandOf(note, state) === '';
   const converted = isConverted ? [joins('replaced', note.process), joins('converted', note.process)] : [];
-  const corrected = commandOf(note, known) === '' ? correction(note.process, note, known) : null;
-  return [...converted, orderedIn('chosen', note, known), corrected, begins('follows', note.process)];
+  const corrected = commandOf(note, state) === '' ? correction(note.process, note, state) : null;
+  return [...converted, orderedIn('chosen', note, state), corrected, begins('follows', note.process)];
 }
 
-const claimPlace = (note: Note, known: Known): ChapterPlace | null =>
-  into(latest(known, 'claimed', (chapter) => decides(note, chapter)));
+const claimPlace = (note: Note, state: Known): ChapterPlace | null =>
+  into(latest(state, 'claimed', (chapter) => decides(note, chapter)));
 
-function assignedPlace(note: NoteOf<'slotsAssigned'>, known: Known): Choice {
+function assignedPlace(note: NoteOf<'slotsAssigned'>, state: Known): Choice {
   const { owner, process, context } = note;
-  if (owner !== process || context?.previousOwner === owner) return [claimPlace(note, known), joins('moved')];
+  if (owner !== process || context?.previousOwner === owner) return [claimPlace(note, state), joins('moved')];
   if (context?.rival && !context.isOperating) return begins('claimed', `${process} ${note.slots}`);
   return opens('moved', context?.previousOwner ? '' : 'unowned');
 }
@@ -221,26 +221,26 @@ function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, ope
 }
 
 /** Places a lost write. All writes that are lost in one instant share a chapter, whatever their reasons. */
-const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, known: Known): Choice => [
-  into(latest(known, 'lost', ({ notes }) => notes[0].at === at)),
+const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, state: Known): Choice => [
+  into(latest(state, 'lost', ({ notes }) => notes[0].at === at)),
   opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),
 ];
 
 /** Matches the errors that, while nodes are missing, only repeat what the story has already said. */
 const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 
-const errorPlace = (error: string, known: Known): Choice =>
-  isCalm(known) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null;
+const errorPlace = (error: string, state: Known): Choice =>
+  isCalm(state) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null;
 
 const did = (): ChapterPlace => begins('did');
 const choosing = ({ process }: Note): ChapterPlace => joins('chosen', process);
 
 type Placed = Exclude<NoteType, ActionNote['type']> | 'repointed';
-type Places = { readonly [K in Placed]: ((note: NoteOf<K>, known: Known) => Choice) | null };
+type Places = { readonly [K in Placed]: ((note: NoteOf<K>, state: Known) => Choice) | null };
 
 const places: Places = {
   ...unplaced,
-  killed: (note, known) => (note.process === OPERATOR ? did() : action(note, known)),
+  killed: (note, state) => (note.process === OPERATOR ? did() : action(note, state)),
   unplugged: action,
   frozen: action,
   thawed: action,
@@ -261,11 +261,11 @@ const places: Places = {
   operatorDone: operatorEndPlace,
   loaded: (note) => begins('loaded', note.process),
   exited: (note) => begins('ended', note.process),
-  pfail: (note, known) => (isOldNews(note, known) ? null : pfailPlace(note, known)),
+  pfail: (note, state) => (isOldNews(note, state) ? null : pfailPlace(note, state)),
   failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
   pfailCleared: clearedPlace,
-  fail: (note, known) =>
-    (note.by !== 'message' && !isOldNews(note, known) && !known.agreed.has(note.about) ? opens : joins)(
+  fail: (note, state) =>
+    (note.by !== 'message' && !isOldNews(note, state) && !state.agreed.has(note.about) ? opens : joins)(
       'failed',
       note.about,
     ),
@@ -275,8 +275,8 @@ const places: Places = {
     { ...joins('election', waitOf(note)), renames: note.process },
     begins('election', note.process),
   ],
-  electionPostponed: (note, known) => orderedIn('election', note, known),
-  electionAdvanced: (note, known) => orderedIn('election', note, known),
+  electionPostponed: (note, state) => orderedIn('election', note, state),
+  electionAdvanced: (note, state) => orderedIn('election', note, state),
   electionAbandoned: (note) => joins('election', note.process),
   voteCounted: (note) => joins('election', note.process),
   electionExpired: (note) => joins('election', note.process),
@@ -284,10 +284,10 @@ const places: Places = {
   voteRefused: (note) => joins('election', note.for),
   electionRefused: (note) => begins('standsNot', note.process),
   promoted: (note) => begins('promoted', note.process),
-  slotsUpdated: (note, known) =>
-    note.context?.master && orderedIn('promoted', note, known)
+  slotsUpdated: (note, state) =>
+    note.context?.master && orderedIn('promoted', note, state)
       ? opens('stranded', note.context.master)
-      : [claimPlace(note, known), joins('promoted', note.owner)],
+      : [claimPlace(note, state), joins('promoted', note.owner)],
   updateSent: (note) => joins('promoted', note.owner),
   demoted: (note) => begins('replaced', note.process),
   clusterDown: downPlace,
@@ -299,7 +299,7 @@ const places: Places = {
   '+sdown': sdownPlace,
   downReported: (note) => joins('missed', note.about),
   '+odown': (note) => opens('down', note.about),
-  '-sdown': (note, known) => (note.context?.symptom ? null : clearedPlace(note, known)),
+  '-sdown': (note, state) => (note.context?.symptom ? null : clearedPlace(note, state)),
   '+try-failover': (note) => begins(note.context?.isManual ? 'forced' : 'lead', note.process),
   '+vote-for-leader': (note) => joins('lead', note.for),
   leaderVoteReceived: (note) => joins('lead', note.process),
@@ -325,10 +325,10 @@ const places: Places = {
     joins('replaced', about),
     opens(replaced.has(about) ? 'replaced' : 'converted', about),
   ],
-  '+fix-slave-config': (note, known) => [correction(note.about, note, known), begins('follows', note.about)],
+  '+fix-slave-config': (note, state) => [correction(note.about, note, state), begins('follows', note.about)],
   '+tilt': (note) => begins('tilt', note.process),
   '-tilt': (note) => joins('tilt', note.process),
-  becameMaster: (note, known) => [orderedIn('chosen', note, known), begins('master', note.process)],
+  becameMaster: (note, state) => [orderedIn('chosen', note, state), begins('master', note.process)],
   becameReplica: replicaPlace,
   replicaMigrated: (note) => begins('follows', note.process),
   replicates: (note) => [
@@ -336,8 +336,8 @@ const places: Places = {
     begins('follows', note.process),
   ],
   fullResync: ({ process, context }) => ((context?.attempt ?? 1) > 1 ? opens : begins)('copied', process),
-  partialResync: (note, known) =>
-    orderedIn('follows', note, known) ?? (note.context?.isRenamed ? null : begins('continued', note.process)),
+  partialResync: (note, state) =>
+    orderedIn('follows', note, state) ?? (note.context?.isRenamed ? null : begins('continued', note.process)),
   replicaLinkUp: (note) => joins('copied', note.process),
   copyUnreadable: (note) => joins('copied', note.process),
   outputLimitReached: (note) => joins('copied', note.replica),
@@ -374,12 +374,12 @@ const places: Places = {
       : null,
   reply: replyPlace,
   gaveUp: gaveUpPlace,
-  clientError: ({ error }, known) => errorPlace(error, known),
+  clientError: ({ error }, state) => errorPlace(error, state),
   staleRead: ({ from, context }) => (context?.hasEvicted ? null : opens('stale', from)),
   violation: (note) => opens('fault', note.rule),
-  socketReply({ reply }, known) {
+  socketReply({ reply }, state) {
     const error = failureIn(reply);
-    return error === null || isAftermath(error) ? null : errorPlace(error, known);
+    return error === null || isAftermath(error) ? null : errorPlace(error, state);
   },
 };
 
@@ -388,8 +388,8 @@ const places: Places = {
  * action, and begins a general chapter. The cast is needed because the compiler cannot match each type with
  * its function.
  */
-export function placesOf(note: Note, known: Known): readonly ChapterPlace[] {
+export function placesOf(note: Note, state: Known): readonly ChapterPlace[] {
   if (!Object.hasOwn(places, note.type)) return [did()];
-  const choose = places[note.type as keyof Places] as ((note: Note, known: Known) => Choice) | null;
-  return [choose?.(note, known) ?? null].flat().filter((place) => place !== null);
+  const choose = places[note.type as keyof Places] as ((note: Note, state: Known) => Choice) | null;
+  return [choose?.(note, state) ?? null].flat().filter((place) => place !== null);
 }

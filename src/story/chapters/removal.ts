@@ -9,8 +9,8 @@ const isRefusedEnd = ({ type, context }: Note): boolean =>
  * Returns the master whose emptying made redis-cli fail in this chapter, if any. redis-cli keeps sending
  * SETSLOT to a master that it has emptied, and stops when that node, now a replica, refuses.
  */
-function emptiedIn({ notes: own }: Chapter, notes: readonly Note[]): string | undefined {
-  const end = own.find(isRefusedEnd);
+function emptiedIn({ notes: chapterNotes }: Chapter, notes: readonly Note[]): string | undefined {
+  const end = chapterNotes.find(isRefusedEnd);
   if (!end) return undefined;
   const [start = end.n] = end.causes;
   return notes.findLast(

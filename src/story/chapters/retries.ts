@@ -27,11 +27,12 @@ const isRepeat = (one: ChainStep, other?: ChainStep): boolean =>
  * Returns the length of the resync attempt that the chain begins with, and how often it repeats in a row. A
  * step outside such an attempt counts once.
  */
-function firstOf(line: readonly ChainStep[]): { readonly length: number; readonly times: number } {
+function firstOf(chain: readonly ChainStep[]): { readonly length: number; readonly times: number } {
   for (let length = 1; length <= LONGEST_ATTEMPT; length++) {
-    const attempt = line.slice(0, length);
+    const attempt = chain.slice(0, length);
     if (!attempt.some(({ note }) => note.type === 'fullResync')) continue;
-    const comesAt = (start: number): boolean => attempt.every((step, at) => isRepeat(step, line[start + at]));
+    const comesAt = (start: number): boolean =>
+      attempt.every((step, at) => isRepeat(step, chain[start + at]));
     let times = 1;
     while (comesAt(times * length)) times++;
     if (times > 1) return { length, times };
@@ -41,13 +42,13 @@ function firstOf(line: readonly ChainStep[]): { readonly length: number; readonl
 
 /** Returns the chain of main causes from `cause` back to its origin, with repeated resync attempts folded. */
 export function stepsOf(cause: Caused): readonly ChainStep[] {
-  const line: ChainStep[] = [];
+  const chain: ChainStep[] = [];
   for (let next: Caused | undefined = cause; next; next = next.because[0])
-    line.push({ note: next.note, besides: next.because.slice(1), times: 1 });
+    chain.push({ note: next.note, besides: next.because.slice(1), times: 1 });
   const steps: ChainStep[] = [];
-  while (line.length > 0) {
-    const { length, times } = firstOf(line);
-    for (const step of line.splice(0, length * times).slice(0, length)) steps.push({ ...step, times });
+  while (chain.length > 0) {
+    const { length, times } = firstOf(chain);
+    for (const step of chain.splice(0, length * times).slice(0, length)) steps.push({ ...step, times });
   }
   return steps;
 }

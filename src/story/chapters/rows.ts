@@ -91,8 +91,8 @@ function foldKey(note: Note): string | null {
  * Returns the processes that took part in a note: its own, all that it names, and those of its causes.
  * `noteByNumber` looks up a cause.
  */
-export function participantsOf(note: Note, inOrder: (n: number) => Note | null): readonly string[] {
-  const causes = note.causes.map(inOrder).filter((cause) => cause !== null);
+export function participantsOf(note: Note, noteByNumber: (n: number) => Note | null): readonly string[] {
+  const causes = note.causes.map(noteByNumber).filter((cause) => cause !== null);
   return [...new Set([note, ...causes].flatMap(namesIn))];
 }
 

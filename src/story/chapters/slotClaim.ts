@@ -24,9 +24,9 @@ export function decides(note: Note, { notes: [claim, decision] }: Gathered): boo
 
 export const claimed: Summarize<'claimed'> = ({ notes: [claim, decision] }) => {
   if (claim.type !== 'slotsAssigned' || !claim.context?.rival) return null;
-  const told = { node: claim.process, slot: Number.parseInt(claim.slots, 10), rival: claim.context.rival };
-  if (!decision) return { ...told, step: 'claims' };
+  const base = { node: claim.process, slot: Number.parseInt(claim.slots, 10), rival: claim.context.rival };
+  if (!decision) return { ...base, step: 'claims' };
   return decision.type === 'slotsUpdated' && decision.process === claim.process
-    ? { ...told, rival: decision.owner, step: 'rejected' }
-    : { ...told, step: 'accepted' };
+    ? { ...base, rival: decision.owner, step: 'rejected' }
+    : { ...base, step: 'accepted' };
 };

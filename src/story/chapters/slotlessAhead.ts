@@ -112,28 +112,31 @@ export function byHand(now: Now): Coming {
   if (!blocker || !gone.has(blocker.cause)) return nothing;
   const servers = serversOf(now.nodes).filter(({ spare }) => !spare);
   if (isHandingOver(now)) return nothing;
-  const hidden = cutFromClients(now, (name) => isTrafficName(name) || isClientName(name));
+  const unreachable = cutFromClients(now, (name) => isTrafficName(name) || isClientName(name));
   const isUsable = ({ name, process, cutOff }: ServerView): boolean =>
-    process === 'up' && !(blocker.client === null ? cutOff : hidden.includes(name));
+    process === 'up' && !(blocker.client === null ? cutOff : unreachable.includes(name));
   const usable = servers.filter(isUsable).toSorted((a, b) => b.slots.length - a.slots.length);
   const master = usable.find(({ role, isEndpoint }) => role === 'master' && !isEndpoint);
   if (master) return stepsFor(master.name, 'repoint');
   const replica = usable.find(({ role }) => role === 'replica');
   // The missing master may be the only server with all acknowledged writes.
-  const holder = servers.find(({ name }) => name === blocker.node);
+  const missingMaster = servers.find(({ name }) => name === blocker.node);
   // A master that still feeds a replica is healthy: it is the clients' network that needs the repair.
-  const isFed = (one: ServerView): boolean =>
+  const receivesItsWrites = (one: ServerView): boolean =>
     one.process === 'up' && one.master === blocker.node && one.linkUp && one.prospects?.feed !== 'blocked';
-  if (blocker.cause === 'unreachable' && holder?.role === 'master' && servers.some(isFed)) return nothing;
+  if (blocker.cause === 'unreachable' && missingMaster?.role === 'master' && servers.some(receivesItsWrites))
+    return nothing;
   const isBehind = ({ relations }: ServerView): boolean =>
     relations.lacksWritesOf.includes(blocker.node ?? '');
   if (
     replica &&
-    holder?.process === 'dead' &&
-    holder.relations.lacksWritesOf.length === 0 &&
+    missingMaster?.process === 'dead' &&
+    missingMaster.relations.lacksWritesOf.length === 0 &&
     usable.every(isBehind)
   )
-    return blocker.cause === 'dead' && holder.role === 'master' ? stepsFor(holder.name, 'restart') : nothing;
+    return blocker.cause === 'dead' && missingMaster.role === 'master'
+      ? stepsFor(missingMaster.name, 'restart')
+      : nothing;
   // The replica answers REPLICAOF with -LOADING.
   if (replica?.condition === 'loading') return nothing;
   if (replica) return stepsFor(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');

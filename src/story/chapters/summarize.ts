@@ -79,14 +79,14 @@ const moved: Summarize<'moved'> = (chapter) => {
   };
   if (taken.length > 0) {
     const from = distinct(taken.flatMap(({ context }) => context?.previousOwner || []));
-    const told = {
+    const fields = {
       from,
       to: processesOf(taken),
       step: chapter.isOpen && taken.some(({ context }) => context?.isOperating) ? 'moving' : 'done',
       ...outcome,
     } as const;
-    const took = end ? end.at - timeOf(chapter, { type: 'moved', ...told }) : 0;
-    return from.length > 0 && took >= LASTING ? { ...told, took } : told;
+    const took = end ? end.at - timeOf(chapter, { type: 'moved', ...fields }) : 0;
+    return from.length > 0 && took >= LASTING ? { ...fields, took } : fields;
   }
   const ends = (how: string): string[] =>
     distinct(all(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)));
@@ -277,6 +277,6 @@ const summarizers: Summarizers<NotedType> = {
  */
 export function summarize(chapter: Gathered, scripted: ReadonlySet<number>): ChapterSummary | null {
   const { type } = chapter;
-  const told = (summarizers[type] as Summarize<typeof type>)(chapter, scripted);
-  return told && ({ type, ...told } as ChapterSummary);
+  const fields = (summarizers[type] as Summarize<typeof type>)(chapter, scripted);
+  return fields && ({ type, ...fields } as ChapterSummary);
 }

@@ -87,20 +87,20 @@ const timing: Rule = (has, lacks) => {
   if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
   const by = Math.abs(own.at - other.at);
   if (isOutweighed(has, lacks, by)) return null;
-  const told = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
+  const ifSignificant = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
     by >= VISIBLE && part >= NOTICEABLE && 2 * part >= by
       ? { rule, ...names(has, lacks), node: own.node, part }
       : null;
   if (own.at < other.at)
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
-      ? told('electionDelay', other.waited - own.waited)
+      ? ifSignificant('electionDelay', other.waited - own.waited)
       : null;
   // Compare the same number of masters, since more may come to suspect the node while the reports travel.
   const count = Math.min(own.suspicions.length, other.suspicions.length);
   const late = own.suspicions[count - 1];
   const early = other.suspicions[count - 1];
   return late?.context?.retryPause !== undefined && early && !lacks.traits.limitsReconnects
-    ? told('limitsReconnects', late.at - early.at)
+    ? ifSignificant('limitsReconnects', late.at - early.at)
     : null;
 };
 
@@ -114,10 +114,10 @@ function strangersIn(has: Side, lacks: Side): Difference[] {
     const since = ({ notes }: Side) => notes.filter(({ at }) => at >= (end?.at ?? 0));
     const own = since(has);
     const other = since(lacks);
-    const heir = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
+    const election = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
     const isAbout = (note: Note): boolean => note.type === 'fail' && note.about === node;
-    const promoted = own.find(({ type, process }) => type === 'promoted' && process === heir?.process);
-    if (!promoted || heir?.context?.isManual || other.some(isAbout)) return [];
+    const promoted = own.find(({ type, process }) => type === 'promoted' && process === election?.process);
+    if (!promoted || election?.context?.isManual || other.some(isAbout)) return [];
     const next = other.find(
       ({ type, process }) => process === promoted.process && (type === 'fullResync' || type === 'promoted'),
     );
@@ -167,8 +167,8 @@ const retry: Rule = (has, lacks) => {
   // In a version that sends the command to the source, a dead source leaves no migration note: only the
   // command fails.
   const ended = lacks.notes.findLast((note) => note.type === 'operatorDone');
-  const isOrderLost = ended?.type === 'operatorDone' && !ended.ok;
-  const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : isOrderLost;
+  const hasCommandFailed = ended?.type === 'operatorDone' && !ended.ok;
+  const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : hasCommandFailed;
   return starts.length === 1 && lastIn(has) === 'slotsTakenOver' && hasFailed
     ? { rule: 'retriesMigration', ...names(has, lacks) }
     : null;

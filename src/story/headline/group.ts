@@ -18,16 +18,16 @@ export interface MasterGroup extends Known {
 /** The outage causes that a client meets at the old master until it switches to the new one. */
 export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
-export function groupOf(known: Known): MasterGroup | null {
-  const { nodes, ring } = known;
+export function groupOf(facts: Known): MasterGroup | null {
+  const { nodes, ring } = facts;
   const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
   const replicas = nodes.filter((node) => isUp(node) && node.role === 'replica');
   return master
     ? {
-        ...known,
+        ...facts,
         master,
         replicas,
-        served: isAllWritable(known),
+        served: isAllWritable(facts),
         readable: ring.every(({ readBlocker }) => !readBlocker),
       }
     : null;

@@ -17,53 +17,53 @@ const isStrained = ({ nodes }: Known): boolean =>
  * Finds a replica that was just added in a world with a connection pool. There the usual headline is about
  * load, and would not mention it.
  */
-function newReplicaIn(known: Known): GrowthSummary | null {
-  const last = known.run.config.connections > 0 ? known.notes.findLast(isAction) : undefined;
+function newReplicaIn(facts: Known): GrowthSummary | null {
+  const last = facts.run.config.connections > 0 ? facts.notes.findLast(isAction) : undefined;
   if (last?.type !== 'command' || last.argv[0] !== 'REPLICAOF') return null;
   const {
     name: replica = '',
     master,
     linkUp,
     scaling,
-  } = known.nodes.find(({ name }) => name === last.process) ?? {};
-  const isWell =
-    isAllServed(known) &&
-    !isStrained(known) &&
-    known.nodes.every(isUp) &&
-    known.cuts.length + known.atRisk === 0;
-  return master && linkUp && scaling?.isAdded && isWell
+  } = facts.nodes.find(({ name }) => name === last.process) ?? {};
+  const isHealthy =
+    isAllServed(facts) &&
+    !isStrained(facts) &&
+    facts.nodes.every(isUp) &&
+    facts.cuts.length + facts.atRisk === 0;
+  return master && linkUp && scaling?.isAdded && isHealthy
     ? { type: 'growth', step: 'replicated', node: master, replica }
     : null;
 }
 
-function removedMasterIn(known: Known): GrowthSummary | null {
-  const last = known.notes.findLast(isAction);
-  if (last?.type !== 'command' || last.argv[0] !== SCALE_IN || !isAllServed(known) || isStrained(known))
+function removedMasterIn(facts: Known): GrowthSummary | null {
+  const last = facts.notes.findLast(isAction);
+  if (last?.type !== 'command' || last.argv[0] !== SCALE_IN || !isAllServed(facts) || isStrained(facts))
     return null;
-  const isDone = known.notes.some((note) => note.type === 'operatorDone' && note.ok && note.n > last.n);
+  const isDone = facts.notes.some((note) => note.type === 'operatorDone' && note.ok && note.n > last.n);
   return isDone ? { type: 'growth', step: 'left', node: last.argv[1] ?? '' } : null;
 }
 
 /** Returns the current step of a change of the deployment, or null if the usual headline applies. */
-export const growthSituationOf = (known: Known): GrowthSummary | null =>
-  latestStepIn(known) ?? newReplicaIn(known) ?? removedMasterIn(known);
+export const growthSituationOf = (facts: Known): GrowthSummary | null =>
+  latestStepIn(facts) ?? newReplicaIn(facts) ?? removedMasterIn(facts);
 
-function latestStepIn(known: Known): GrowthSummary | null {
-  const { notes, nodes, run, recentFrom } = known;
+function latestStepIn(facts: Known): GrowthSummary | null {
+  const { notes, nodes, run, recentFrom } = facts;
   const growth = nodes.find((node) => node.growth)?.growth;
   const last = growth?.step || run.config.atStart?.deployment ? growthEvents(notes).at(-1) : undefined;
   if (!last) return null;
   const { note, summary } = last;
   const away = nodes.flatMap(({ name, process, cutOff }) => (process !== 'up' || cutOff ? name : []));
   const later = notes.filter((each) => each.n > note.n && isAction(each));
-  const isServed = isAllServed(known);
+  const isServed = isAllServed(facts);
   if (growth?.step === 'stopping') return later.length === 0 ? summary : null;
   if (growth?.isRunning && away.length === 0) return summary;
   if (growth?.step)
     return growth.isRunning || later.every(isRepair)
       ? { type: 'growth', node: summary.node, step: 'stopped', away, isServed }
       : null;
-  const isNews =
-    later.length === 0 && away.length === 0 && (note.n >= recentFrom || (isServed && !isStrained(known)));
-  return isNews && summary.step !== 'stopped' && known.atRisk === 0 ? summary : null;
+  const isCurrent =
+    later.length === 0 && away.length === 0 && (note.n >= recentFrom || (isServed && !isStrained(facts)));
+  return isCurrent && summary.step !== 'stopped' && facts.atRisk === 0 ? summary : null;
 }

@@ -24,38 +24,38 @@ export interface Headline extends Told {
 }
 
 /** Returns the traits of the headline that would be shown now, such as its tone. */
-export const headlineKindOf = (known: Known): HeadlineRow =>
-  growthSituationOf(known)
+export const headlineKindOf = (facts: Known): HeadlineRow =>
+  growthSituationOf(facts)
     ? { tone: 'ink' }
-    : known.run.config.deployment === 'cluster'
-      ? clusterKinds[situationOf(known).type]
-      : slotlessKinds[slotlessSituationOf(known).type];
+    : facts.run.config.deployment === 'cluster'
+      ? clusterKinds[situationOf(facts).type]
+      : slotlessKinds[slotlessSituationOf(facts).type];
 
 /** Returns the headline and the line below it for the current situation, with their tone and subject. */
-export function headlineOf(known: Known, words: Catalogue): Headline {
-  const said = newsOf(withoutIdleHeals(known), words);
-  const stuck = stuckLine(known, words, 'stalled') ?? stuckLine(known, words, 'refused');
-  if (stuck === null) return said;
-  return { ...said, line: `${said.line} ${stuck}`.trim(), essential: `${said.headline}. ${stuck}` };
+export function headlineOf(facts: Known, words: Catalogue): Headline {
+  const wording = newsOf(withoutIdleHeals(facts), words);
+  const stuck = stuckLine(facts, words, 'stalled') ?? stuckLine(facts, words, 'refused');
+  if (stuck === null) return wording;
+  return { ...wording, line: `${wording.line} ${stuck}`.trim(), essential: `${wording.headline}. ${stuck}` };
 }
 
 /**
  * Returns a sentence that counts the stalled or refused connections of real programs, or null if there are
  * none. They get no service even if the servers are healthy.
  */
-function stuckLine(known: Known, words: Catalogue, how: 'stalled' | 'refused'): string | null {
+function stuckLine(facts: Known, words: Catalogue, how: 'stalled' | 'refused'): string | null {
   const field = `${how}Connections` as const;
-  const servers = [...known.nodes, ...known.sentinels].filter(({ relations }) => relations[field] > 0);
+  const servers = [...facts.nodes, ...facts.sentinels].filter(({ relations }) => relations[field] > 0);
   const connections = servers.reduce((sum, { relations }) => sum + relations[field], 0);
   const names = servers.map(({ name }) => name);
   return connections > 0 ? words.served.programs[how](connections, names) : null;
 }
 
-const withoutIdleHeals = (known: Known): Known =>
-  known.notes.some(isIdleHeal) ? { ...known, notes: known.notes.filter((note) => !isIdleHeal(note)) } : known;
+const withoutIdleHeals = (facts: Known): Known =>
+  facts.notes.some(isIdleHeal) ? { ...facts, notes: facts.notes.filter((note) => !isIdleHeal(note)) } : facts;
 
-function newsOf(whole: Known, words: Catalogue): Headline {
-  const growth = growthSituationOf(whole);
+function newsOf(wholeRun: Known, words: Catalogue): Headline {
+  const growth = growthSituationOf(wholeRun);
   if (growth) {
     const nodes =
       growth.step === 'stopped'
@@ -63,26 +63,30 @@ function newsOf(whole: Known, words: Catalogue): Headline {
         : [growth.node, ...('replica' in growth ? [growth.replica] : [])];
     return { ...words.growth.steps(growth), tone: toneOfSummary(growth), subject: { nodes } };
   }
-  const known = sinceConversion(whole);
-  const stage = labSituationOf(known);
-  if (stage) {
-    const tone = stage.type === 'sharedId' && !stage.isStopped ? 'failed' : 'ink';
-    const subject = subjectFrom(labSubjects, stage, known);
-    return { ...(words.lab.situations[stage.type] as (of: LabSituation) => Said)(stage), tone, subject };
+  const facts = sinceConversion(wholeRun);
+  const labSituation = labSituationOf(facts);
+  if (labSituation) {
+    const tone = labSituation.type === 'sharedId' && !labSituation.isStopped ? 'failed' : 'ink';
+    const subject = subjectFrom(labSubjects, labSituation, facts);
+    return {
+      ...(words.lab.situations[labSituation.type] as (shown: LabSituation) => Said)(labSituation),
+      tone,
+      subject,
+    };
   }
-  if (known.run.config.deployment === 'cluster') {
-    const situation = situationOf(known);
+  if (facts.run.config.deployment === 'cluster') {
+    const situation = situationOf(facts);
     return sentence(words.situations[situation.type], situation, clusterKinds[situation.type], {
-      known,
+      known: facts,
       words,
-      subject: subjectFrom(clusterSubjects, situation, known),
+      subject: subjectFrom(clusterSubjects, situation, facts),
     });
   }
-  const situation = slotlessSituationOf(known);
+  const situation = slotlessSituationOf(facts);
   return sentence(words.slotless.situations[situation.type], situation, slotlessKinds[situation.type], {
-    known,
+    known: facts,
     words,
-    subject: subjectFrom(slotlessSubjects, situation, known),
+    subject: subjectFrom(slotlessSubjects, situation, facts),
   });
 }
 
@@ -92,21 +96,25 @@ function newsOf(whole: Known, words: Catalogue): Headline {
  * `text` must belong to the situation's type, which the compiler cannot check.
  */
 function sentence<S extends Situation | SlotlessSituation>(
-  text: (of: never) => Said,
+  text: (shown: never) => Said,
   situation: S,
   { tone, reassures, yieldsToLoss, namesZone }: HeadlineRow,
-  { known, words, subject }: { readonly known: Known; readonly words: Catalogue } & Pick<Told, 'subject'>,
+  {
+    known: facts,
+    words,
+    subject,
+  }: { readonly known: Known; readonly words: Catalogue } & Pick<Told, 'subject'>,
 ): Headline {
-  const say = (of: S): Told =>
-    withLostZone({ ...(text as (of: S) => Said)(of), subject }, namesZone === true, known, words);
-  if (yieldsToLoss && newLoss(known))
+  const describe = (shown: S): Told =>
+    withLostZone({ ...(text as (shown: S) => Said)(shown), subject }, namesZone === true, facts, words);
+  if (yieldsToLoss && newLoss(facts))
     return {
-      ...withLossFirst(known, ({ isInHeadline }) => say({ ...situation, isInHeadline }), words),
+      ...withLossFirst(facts, ({ isInHeadline }) => describe({ ...situation, isInHeadline }), words),
       tone: 'failed',
     };
-  const said = say(situation);
-  const amended = withMissingKeys(said, { situation, reassures }, known, words.initialKeys);
+  const wording = describe(situation);
+  const amended = withMissingKeys(wording, { situation, reassures }, facts, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
-  return { ...said, ...amended, tone: isBad && tone === 'agreed' ? 'failed' : tone };
+  return { ...wording, ...amended, tone: isBad && tone === 'agreed' ? 'failed' : tone };
 }

@@ -20,17 +20,17 @@ export const labSubjects: Subjects<LabSituation> = {
  * Returns the setup step or mistake that a lab is at, or null if the usual headline of its deployment
  * applies.
  */
-export function labSituationOf(known: Known): LabSituation | null {
-  const { run, nodes, sentinels, cuts, atRisk } = known;
+export function labSituationOf(facts: Known): LabSituation | null {
+  const { run, nodes, sentinels, cuts, atRisk } = facts;
   if (!run.config.lab) return null;
-  const mistake = waitingIn(known) ?? sharedIdIn(known);
+  const mistake = waitingIn(facts) ?? sharedIdIn(facts);
   if (mistake) return mistake;
   if (nodes.length === 0) return { type: 'empty' };
   if (!nodes.every(isUp) || cuts.length > 0 || atRisk > 0) return null;
-  if (run.config.deployment === 'cluster') return inCluster(known);
+  if (run.config.deployment === 'cluster') return inCluster(facts);
   const isApart = nodes.length > 1 && sentinels.length === 0 && nodes.every(({ role }) => role === 'master');
-  const isCalm = isAllWritable(known) && nodes.filter(({ spare }) => !spare).length === 1;
-  return isApart && isCalm && known.lost === 0 ? { type: 'apart', nodes: namesOf(nodes) } : null;
+  const isCalm = isAllWritable(facts) && nodes.filter(({ spare }) => !spare).length === 1;
+  return isApart && isCalm && facts.lost === 0 ? { type: 'apart', nodes: namesOf(nodes) } : null;
 }
 
 /**

@@ -33,11 +33,11 @@ export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): Lo
 }
 
 /** Finds a server that has evicted many keys at once, unless a fault or a remedy has followed. */
-function massEviction(known: Known): LoadSituation | null {
-  const situation = strained(known, 'eviction');
+function massEviction(facts: Known): LoadSituation | null {
+  const situation = strained(facts, 'eviction');
   if (situation?.type !== 'strained') return null;
-  const since = known.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
-  for (const node of known.nodes) {
+  const since = facts.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
+  for (const node of facts.nodes) {
     const found = strainOn(node, 'eviction')?.massEviction;
     if (found && found.at >= since)
       return { ...situation, nodes: [node.name], evicted: found.evicted, kept: found.kept };
@@ -45,18 +45,20 @@ function massEviction(known: Known): LoadSituation | null {
   return null;
 }
 
-export const overloaded = (known: Known): LoadSituation | null => strained(known, 'overload');
+export const overloaded = (facts: Known): LoadSituation | null => strained(facts, 'overload');
 
 function balanced({ nodes, notes, run, readFrom = 'master' }: Known): LoadSituation {
   const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
-  const fed = nodes.filter((node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''));
+  const linkedReplicas = nodes.filter(
+    (node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''),
+  );
   const changedAt = notes.findLast((note) => note.type === 'workloadChanged' && !note.readFrom)?.at ?? 0;
   const ended = nodes.flatMap(({ strains = [] }) => strains).toSorted((a, b) => (b.to ?? 0) - (a.to ?? 0))[0];
   return {
     type: 'balanced',
     masters,
     isAboutMemory: isAboutMemory(run.config, nodes),
-    readers: readFrom === 'master' ? 0 : fed.length,
+    readers: readFrom === 'master' ? 0 : linkedReplicas.length,
     cured: ended?.isCured && (ended.to ?? 0) > changedAt ? ended.kind : null,
   };
 }
@@ -92,19 +94,19 @@ const joining: ReadonlySet<Kind> = new Set([
  */
 export function unlessAboutLoad<S extends Situation | SlotlessSituation>(
   situation: S,
-  known: Known,
+  facts: Known,
 ): S | LoadSituation {
   const { type } = situation;
   const isCalm = calm.has(type);
   const isJoining =
     joining.has(type) ||
     (situation.type === 'outage' && situation.cause === 'loading' && situation.fails === 'none');
-  const isPast = (type === 'recovered' || type === 'well') && latest(known.notes, 'writeLost') === undefined;
+  const isPast = (type === 'recovered' || type === 'well') && latest(facts.notes, 'writeLost') === undefined;
   const isGoodNews = isCalm || isPast || type === 'promoted' || type === 'handedOver';
-  const dropped = isGoodNews && known.atRisk + known.keysLost + known.lost === 0 && massEviction(known);
-  if (dropped) return dropped;
-  if (known.atRisk + known.keysLost > 0 || !(isCalm || isPast || (isJoining && known.lost === 0)))
+  const eviction = isGoodNews && facts.atRisk + facts.keysLost + facts.lost === 0 && massEviction(facts);
+  if (eviction) return eviction;
+  if (facts.atRisk + facts.keysLost > 0 || !(isCalm || isPast || (isJoining && facts.lost === 0)))
     return situation;
-  const hasTraffic = hasPool(known.run.config) && (known.rate ?? 0) > 0;
-  return strained(known, 'eviction') ?? (isCalm && hasTraffic ? balanced(known) : situation);
+  const hasTraffic = hasPool(facts.run.config) && (facts.rate ?? 0) > 0;
+  return strained(facts, 'eviction') ?? (isCalm && hasTraffic ? balanced(facts) : situation);
 }

@@ -17,13 +17,17 @@ export function newLoss({ nodes, notes, lost, keysLost }: Known) {
 }
 
 /** Returns the sentence of `describe`, under a headline about the loss if the latest fault has lost data. */
-export function withLossFirst(known: Known, say: (known: Known) => Told, { initialKeys }: Catalogue): Told {
-  const loss = newLoss(known);
-  if (!loss) return say(known);
-  const isInHeadline = known.atRisk === 0 && known.keysLost === loss.keys && known.lost === loss.writes;
+export function withLossFirst(
+  facts: Known,
+  describe: (facts: Known) => Told,
+  { initialKeys }: Catalogue,
+): Told {
+  const loss = newLoss(facts);
+  if (!loss) return describe(facts);
+  const isInHeadline = facts.atRisk === 0 && facts.keysLost === loss.keys && facts.lost === loss.writes;
   const headline = initialKeys.headline(loss);
-  const said = say({ ...known, isInHeadline });
+  const sentence = describe({ ...facts, isInHeadline });
   // Some sentences have this headline already.
-  if (headline === said.headline) return said;
-  return { ...said, headline, line: `${said.headline}. ${said.line}`.trim() };
+  if (headline === sentence.headline) return sentence;
+  return { ...sentence, headline, line: `${sentence.headline}. ${sentence.line}`.trim() };
 }

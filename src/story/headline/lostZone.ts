@@ -10,20 +10,20 @@ import type { Told } from './subjects/shared';
  * the headline begins with it only if `isNamed`.
  */
 export function withLostZone(
-  told: Told,
+  sentence: Told,
   isNamed: boolean,
   { nodes, sentinels }: Known,
   words: Catalogue,
 ): Told {
   const all = [...nodes, ...sentinels];
-  const { subject } = told;
+  const { subject } = sentence;
   const zone = all.find(({ name, process }) => process === 'dead' && subject.nodes.includes(name))?.zone;
   const members = zone ? all.filter((node) => node.zone === zone) : [];
-  if (!zone || members.some(({ process }) => process !== 'dead') || !all.some(isUp)) return told;
-  if (!isNamed) return { ...told, subject: { ...subject, place: zone } };
+  if (!zone || members.some(({ process }) => process !== 'dead') || !all.some(isUp)) return sentence;
+  if (!isNamed) return { ...sentence, subject: { ...subject, place: zone } };
   return {
-    ...told,
-    headline: words.inLostZone(zone.replace(/^zone-/, ''), told.headline),
+    ...sentence,
+    headline: words.inLostZone(zone.replace(/^zone-/, ''), sentence.headline),
     subject: { ...subject, ...about(subject.nodes, namesOf(members)), place: zone },
   };
 }

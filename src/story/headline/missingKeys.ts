@@ -33,14 +33,14 @@ const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolea
  * Returns a sentence saying that a serving master lacks initial keys which another node still has, or null.
  * Acknowledged writes count as at risk instead.
  */
-function lackIn(situation: Any, known: Known, texts: InitialKeysTexts): string | null {
-  const { run, nodes } = known;
+function lackIn(situation: Any, facts: Known, texts: InitialKeysTexts): string | null {
+  const { run, nodes } = facts;
   if (run.config.preload === 0) return null;
   if (situation.type === 'back' && situation.keepers[0])
     return texts.willLose(situation.node, situation.keepers[0]);
   for (const { name, process, slots, relations } of nodes) {
     if (process !== 'up' || slots.length === 0) continue;
-    const holder = relations.lacksWritesOf.find((other) => !isNewcomer(other, name, known));
+    const holder = relations.lacksWritesOf.find((other) => !isNewcomer(other, name, facts));
     if (holder) return texts.lacks(name, holder);
   }
   const last = nodes.find(({ process, relations }) => process === 'up' && relations.rewritesLastCopy);
@@ -54,41 +54,45 @@ const isIncident = (note: Note): boolean =>
  * Returns a sentence saying that a master deleted keys at startup. Null if that is no longer the latest
  * event, or the node is not a master.
  */
-function deletionAtStart(known: Known, texts: InitialKeysTexts): Amendment | null {
-  const note = known.notes.findLast((each) => each.context?.keysLoaded !== undefined || isIncident(each));
+function deletionAtStart(facts: Known, texts: InitialKeysTexts): Amendment | null {
+  const note = facts.notes.findLast((each) => each.context?.keysLoaded !== undefined || isIncident(each));
   const loaded = note?.context?.keysLoaded;
   if (note?.type !== 'keysDeleted' || loaded === undefined) return null;
   const { process: node, keys: deleted } = note;
-  if (!known.nodes.some(({ name, role }) => name === node && role === 'master')) return null;
-  const cost = costOf(known);
+  if (!facts.nodes.some(({ name, role }) => name === node && role === 'master')) return null;
+  const cost = costOf(facts);
   const { headline, line } = texts.deletedAtStart({ node, deleted, loaded });
   return { headline, line: hasLoss(cost) ? `${line} ${texts.lost(cost)}` : line, subject: about(node) };
 }
 
 /** Returns the corrected sentence if it would hide missing keys, or null if it can stay as it is. */
 export function withMissingKeys(
-  said: Said,
+  sentence: Said,
   { situation, reassures }: { readonly situation: Any; readonly reassures: HeadlineRow['reassures'] },
-  known: Known,
+  facts: Known,
   texts: InitialKeysTexts,
 ): Amendment | null {
   if (!reassures && situation.type !== 'astray') return null;
-  const cost = costOf(known);
+  const cost = costOf(facts);
   // While redis-cli runs, it may be about to move the stranded keys.
-  const holder = known.nodes.find(({ relations }) => relations.stranded && !relations.operated);
+  const holder = facts.nodes.find(({ relations }) => relations.stranded && !relations.operated);
   if (holder?.relations.stranded && !cost.ongoing) {
     const line = texts.stranded(holder.name, holder.relations.stranded);
     const loss = cost.lost + cost.keysLost > 0 ? ` ${texts.lost({ ...cost, atRisk: 0 })}` : '';
     return { headline: texts.incomplete, line: line + loss };
   }
   if (situation.type === 'astray') return null;
-  const deletion = (reassures === 'headline' || cost.keysLost > 0) && deletionAtStart(known, texts);
+  const deletion = (reassures === 'headline' || cost.keysLost > 0) && deletionAtStart(facts, texts);
   if (deletion) return deletion;
-  const gap = lackIn(situation, known, texts);
-  if (gap === null && cost.keysLost === 0) return null;
-  const isTold = 'keysLost' in situation && hasLoss(cost);
+  const missingLine = lackIn(situation, facts, texts);
+  if (missingLine === null && cost.keysLost === 0) return null;
+  const alreadyNamesLoss = 'keysLost' in situation && hasLoss(cost);
   return {
-    headline: reassures === 'headline' || 'overlaps' in situation ? texts.incomplete : said.headline,
-    line: isTold ? said.line : hasLoss(cost) || gap === null ? texts.lost(cost) : gap,
+    headline: reassures === 'headline' || 'overlaps' in situation ? texts.incomplete : sentence.headline,
+    line: alreadyNamesLoss
+      ? sentence.line
+      : hasLoss(cost) || missingLine === null
+        ? texts.lost(cost)
+        : missingLine,
   };
 }

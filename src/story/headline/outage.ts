@@ -11,18 +11,18 @@ import type { Known } from '../state/facts';
  * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `fits`,
  * looking at writes before reads.
  */
-export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
-  const { ring } = known;
+export function outageOf(facts: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
+  const { ring } = facts;
   for (const side of ['blocker', 'readBlocker'] as const) {
     const first = ring.flatMap((segment) => segment[side] ?? []).find(fits);
     if (!first) continue;
-    const hit = ring.filter((one) => isSame(one[side], first));
-    const both = hit.filter(({ blocker, readBlocker }) => blocker && readBlocker);
+    const affected = ring.filter((one) => isSame(one[side], first));
+    const both = affected.filter(({ blocker, readBlocker }) => blocker && readBlocker);
     const fails = both.length > 0 ? 'both' : side === 'blocker' ? 'writes' : 'reads';
     const allKeys = ring.every(
       ({ blocker, readBlocker }) => !blocker === (fails === 'reads') && !readBlocker === (fails === 'writes'),
     );
-    const lost = new Set(
+    const otherUnreachable = new Set(
       ring.flatMap(({ blocker: one }) =>
         one?.cause === 'unreachable' && one.client === first.client && one.node !== first.node
           ? [one.node]
@@ -32,15 +32,15 @@ export function outageOf(known: Known, fits: (blocker: Blocker) => boolean = () 
     const others = both.flatMap((one) => one[side === 'blocker' ? 'readBlocker' : 'blocker'] ?? []);
     const [second] = others.some((one) => isSame(one, first)) ? [] : others;
     const found: Outage = {
-      ...detailsOf(first, known),
+      ...detailsOf(first, facts),
       fails,
       allKeys,
-      alsoUnreachable: lost.size,
+      alsoUnreachable: otherUnreachable.size,
       ...(second && {
-        also: { ...detailsOf(second, known), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
+        also: { ...detailsOf(second, facts), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
       }),
     };
-    const onlyAnswers = side === 'blocker' && lost.size === 0 && losesOnlyAnswers(first, known);
+    const onlyAnswers = side === 'blocker' && otherUnreachable.size === 0 && losesOnlyAnswers(first, facts);
     return onlyAnswers ? { ...found, onlyAnswers } : found;
   }
   return null;
@@ -60,14 +60,14 @@ const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): bo
  * Finds a server that is busy, overloaded, loading or has a stalled disk. The result says nothing about
  * requests, so call `outageOf` first. Overload with a connection pool is left to load.ts.
  */
-export function strainOf(known: Known): Outage | null {
-  for (const { name: node, process, condition, diskStalled } of known.nodes) {
+export function strainOf(facts: Known): Outage | null {
+  for (const { name: node, process, condition, diskStalled } of facts.nodes) {
     const isStrain =
       condition === 'busy' ||
-      (condition === 'overloaded' && !hasPool(known.run.config)) ||
+      (condition === 'overloaded' && !hasPool(facts.run.config)) ||
       condition === 'loading';
     const cause = isStrain ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
-    if (cause) return { ...detailsOf({ cause, node }, known), fails: 'none', allKeys: false };
+    if (cause) return { ...detailsOf({ cause, node }, facts), fails: 'none', allKeys: false };
   }
   return null;
 }

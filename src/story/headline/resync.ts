@@ -20,19 +20,22 @@ export function copyingOf(node: string, master: string, { notes }: Known): Resyn
  * Finds a replica that has just caught up after a broken link. Null if the incident has cost anything, or if
  * roles have changed or slots have moved since.
  */
-export function resyncedOf(known: Known): ResyncSituation | null {
-  const { unserved, lost, keysLost, atRisk, earlierLoss } = known;
+export function resyncedOf(facts: Known): ResyncSituation | null {
+  const { unserved, lost, keysLost, atRisk, earlierLoss } = facts;
   if (unserved + lost + keysLost + atRisk > 0 || earlierLoss) return null;
-  const news = newsIn(known);
+  const recentNotes = newsIn(facts);
   // R29. After a change of version, the server may have loaded a full copy that the old version left on its
   // disk.
-  if (latest(news, 'restarted')?.version) return null;
-  const last = latest(news, 'partialResync', 'fullResync');
-  if (!last || latest(news, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun'))
+  if (latest(recentNotes, 'restarted')?.version) return null;
+  const last = latest(recentNotes, 'partialResync', 'fullResync');
+  if (
+    !last ||
+    latest(recentNotes, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun')
+  )
     return null;
   const { type, process: node, master, context } = last;
-  const replica = named(known, node);
+  const replica = named(facts, node);
   const isPastBacklog = context?.isPastBacklog;
-  if (!replica?.linkUp || replica.master !== master || !reachesMaster(known, replica)) return null;
+  if (!replica?.linkUp || replica.master !== master || !reachesMaster(facts, replica)) return null;
   return type === 'partialResync' || isPastBacklog ? { type: 'resynced', node, master, isPastBacklog } : null;
 }

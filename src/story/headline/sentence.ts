@@ -34,33 +34,35 @@ interface Besides {
  * Whether the user's command was just redirected because its key has moved ahead of its slot. That says more
  * than the key's value.
  */
-function isAsk(known: Known): boolean {
-  const redirect = asked(known);
+function isAsk(facts: Known): boolean {
+  const redirect = asked(facts);
   return redirect?.type === 'redirected' && redirect.key !== undefined;
 }
 
 /** Returns the sentence to show above the scene, with its subject. */
-export function sentenceOf(known: Known, words: Catalogue, besides: Besides): Told {
-  const { keyView, ofStep, isScripted, isCompared } = besides;
-  const tellsReply = keyView !== null || ofStep === null;
-  const routing = tellsReply ? routingOf(known, keyView?.key ?? null) : null;
+export function sentenceOf(facts: Known, words: Catalogue, options: Besides): Told {
+  const { keyView, ofStep, isScripted, isCompared } = options;
+  const showsReply = keyView !== null || ofStep === null;
+  const routing = showsReply ? routingOf(facts, keyView?.key ?? null) : null;
   if (routing)
-    return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, known) };
-  const answer = tellsReply ? answerOf(keyView, known) : null;
+    return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, facts) };
+  const answer = showsReply ? answerOf(keyView, facts) : null;
   if (answer) return { ...answerText(answer, words), subject: request(answer.node) };
   const lostKeys =
-    keyView && ofStep === null && !isScripted && !isCompared && lostKeysHeadline(keyView, known, words);
+    keyView && ofStep === null && !isScripted && !isCompared && lostKeysHeadline(keyView, facts, words);
   if (lostKeys) return lostKeys;
-  const say = (of: Known): Told =>
-    ofStep !== null && headlineKindOf(of).isNoNews
-      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, of, wholeWorld) }
-      : headlineOf(of, words);
-  const usual = isCompared ? withLossFirst(known, say, words) : say(known);
-  const found = keyView && keyHeadlineOf(keyView, known, showIn(words));
-  if (!found || isAsk(known)) return usual;
+  const describe = (current: Known): Told =>
+    ofStep !== null && headlineKindOf(current).isNoNews
+      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, current, wholeWorld) }
+      : headlineOf(current, words);
+  const usual = isCompared ? withLossFirst(facts, describe, words) : describe(facts);
+  const found = keyView && keyHeadlineOf(keyView, facts, showIn(words));
+  if (!found || isAsk(facts)) return usual;
   const news =
     isScripted && found.news.type === 'set' ? { ...found.news, type: 'holds' as const } : found.news;
-  const ofKey = subjectFrom(keySubjects, news, known);
-  const subject = found.isAside ? { ...usual.subject, ...about(usual.subject.nodes, ofKey.nodes) } : ofKey;
+  const keySubject = subjectFrom(keySubjects, news, facts);
+  const subject = found.isAside
+    ? { ...usual.subject, ...about(usual.subject.nodes, keySubject.nodes) }
+    : keySubject;
   return { ...withKey(usual, { ...found, news }, words), subject: { ...subject, key: keyView.key } };
 }

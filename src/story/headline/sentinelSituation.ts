@@ -33,25 +33,26 @@ export function failover(group: MasterGroup): SlotlessSituation | null {
     return group.sentinels.some(isUp) ? { type: 'misdirected', node, served, readable } : null;
   const isEarly = step === 'unnoticed' || step === 'sdown';
   if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
-  const shutOut = noPassword(group, outlook);
-  if (shutOut) return shutOut;
+  const missingPassword = noPassword(group, outlook);
+  if (missingPassword) return missingPassword;
   // What keeps a running master from answering its clients says more than the sentinels' suspicion.
   const cause = outageOf(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
   if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
-  const never = obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
-  if (never) return ignored(group) ?? never;
+  const permanentObstacle =
+    obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
+  if (permanentObstacle) return ignored(group) ?? permanentObstacle;
   const waits = step === 'sdown' ? delay !== null : delay?.why === 'tilt' && !areAllTilted(group);
   if (isEarly && !waits) return missed(group, outlook);
   if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
-  const sure = watching(group).filter(({ verdicts }) =>
+  const odownSentinels = watching(group).filter(({ verdicts }) =>
     verdicts.some((one) => one.about === node && one.odown),
   );
-  const single = sure.find(({ name }) => name === outlook.leader) ?? sure[0];
-  const alone = single && sure.every(({ quorum }) => quorum === 1) ? single.name : null;
+  const single = odownSentinels.find(({ name }) => name === outlook.leader) ?? odownSentinels[0];
+  const alone = single && odownSentinels.every(({ quorum }) => quorum === 1) ? single.name : null;
   const { leader: sentinel, have, need, certain } = outlook;
   return sentinel === null
     ? { type: 'odown', node, alone, soon: certain }
-    : { type: 'leader', node, alone, sentinel, have, need, agreed: sure.length > 0 };
+    : { type: 'leader', node, alone, sentinel, have, need, agreed: odownSentinels.length > 0 };
 }
 
 /**
@@ -61,9 +62,9 @@ export function failover(group: MasterGroup): SlotlessSituation | null {
 function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
   const { master, served, atRisk } = group;
   const all = watching(group);
-  const isShutOut = ({ name, relations, knownReplicas }: SentinelView): boolean =>
+  const lacksPassword = ({ name, relations, knownReplicas }: SentinelView): boolean =>
     relations.lacksAuthPass && knownReplicas === 0 && missedBy.includes(name);
-  return obstacle && isUp(master) && served && atRisk === 0 && all.length > 0 && all.every(isShutOut)
+  return obstacle && isUp(master) && served && atRisk === 0 && all.length > 0 && all.every(lacksPassword)
     ? { type: 'noPassword', node: master.name, by: namesOf(all) }
     : null;
 }
@@ -122,8 +123,10 @@ function missed(
   const node = master.name;
   const by = missedBy.length < watching(group).length ? missedBy : null;
   if (step === 'sdown') return { type: 'sdown', node, by, have, need, atRisk };
-  const severed = cuts.flatMap(({ from, to }) => (from.includes(node) ? to : to.includes(node) ? from : []));
-  const isAway = !isUp(master) || (by === null && missedBy.every((name) => severed.includes(name)));
+  const cutFromMaster = cuts.flatMap(({ from, to }) =>
+    from.includes(node) ? to : to.includes(node) ? from : [],
+  );
+  const isAway = !isUp(master) || (by === null && missedBy.every((name) => cutFromMaster.includes(name)));
   return {
     type: 'unnoticed',
     node,

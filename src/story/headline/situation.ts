@@ -17,50 +17,50 @@ import { outageOf, strainOf } from './outage';
 import { wrongPasswordOf } from './wrongPassword';
 import { newsIn } from './cluster/nodes';
 
-export const situationOf = (known: Known): Situation => firstThatHolds(sinceConversion(known));
+export const situationOf = (facts: Known): Situation => firstThatHolds(sinceConversion(facts));
 
-const firstThatHolds = (known: Known): Situation =>
-  withoutCluster(known) ??
-  manualFailover(known) ??
-  failover(known) ??
-  failing(known) ??
-  asked(known) ??
-  unlessAboutLoad(unlessAstray(serving(known), known), known);
+const firstThatHolds = (facts: Known): Situation =>
+  withoutCluster(facts) ??
+  manualFailover(facts) ??
+  failover(facts) ??
+  failing(facts) ??
+  asked(facts) ??
+  unlessAboutLoad(unlessAstray(serving(facts), facts), facts);
 
-function failing(known: Known): Situation | null {
-  if (isAllServed(known)) return null;
+function failing(facts: Known): Situation | null {
+  if (isAllServed(facts)) return null;
   return (
-    switchover(known) ??
-    reset(known) ??
-    unowned(known) ??
-    outageOf(known, ({ cause }) => cause === 'dead' || cause === 'frozen' || cause === 'busy') ??
-    outageOf(known, ({ cause }) => cause !== 'clusterDown') ??
-    returning(known) ??
-    clusterDown(known) ??
-    outageOf(known)
+    switchover(facts) ??
+    reset(facts) ??
+    unowned(facts) ??
+    outageOf(facts, ({ cause }) => cause === 'dead' || cause === 'frozen' || cause === 'busy') ??
+    outageOf(facts, ({ cause }) => cause !== 'clusterDown') ??
+    returning(facts) ??
+    clusterDown(facts) ??
+    outageOf(facts)
   );
 }
 
-function serving(known: Known): Situation {
-  const { notes, nodes } = known;
-  const isMoveNews =
+function serving(facts: Known): Situation {
+  const { notes, nodes } = facts;
+  const isMoveLatest =
     notes.findLast((note) => isLoss(note) || note.type === 'promoted' || note.type === 'slotOpened')?.type ===
     'slotOpened';
   return (
-    strainOf({ ...known, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
-    overloaded(known) ??
-    (isMoveNews ? moving(known) : null) ??
-    (newsIn(known).some(({ type }) => type === 'slotSnapshotBegun') ? migrating(known) : null) ??
-    repeatedCopyOf(known) ??
-    wrongPasswordOf(known) ??
-    newcomer(known) ??
-    outcome(known) ??
-    strainOf(known) ??
-    returning(known) ??
-    trouble(known) ??
-    moving(known) ??
-    migrating(known) ??
-    passing(known) ??
-    calm(known)
+    strainOf({ ...facts, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
+    overloaded(facts) ??
+    (isMoveLatest ? moving(facts) : null) ??
+    (newsIn(facts).some(({ type }) => type === 'slotSnapshotBegun') ? migrating(facts) : null) ??
+    repeatedCopyOf(facts) ??
+    wrongPasswordOf(facts) ??
+    newcomer(facts) ??
+    outcome(facts) ??
+    strainOf(facts) ??
+    returning(facts) ??
+    trouble(facts) ??
+    moving(facts) ??
+    migrating(facts) ??
+    passing(facts) ??
+    calm(facts)
   );
 }

@@ -44,14 +44,14 @@ const byUrgency: readonly ((group: MasterGroup) => SlotlessSituation | null)[] =
   watched,
 ];
 
-export function slotlessSituationOf(known: Known): SlotlessSituation {
-  const group = groupOf(known);
-  if (!group) return { type: 'well', afterCut: false, ...costOf(known) };
+export function slotlessSituationOf(facts: Known): SlotlessSituation {
+  const group = groupOf(facts);
+  if (!group) return { type: 'well', afterCut: false, ...costOf(facts) };
   for (const find of byUrgency) {
     const found = find(group);
-    if (found) return unlessAboutLoad(unlessEndangered(found, group), known);
+    if (found) return unlessAboutLoad(unlessEndangered(found, group), facts);
   }
-  return unlessAboutLoad(unlessEndangered(calm(group), group), known);
+  return unlessAboutLoad(unlessEndangered(calm(group), group), facts);
 }
 
 const unlessEndangered = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
@@ -114,8 +114,10 @@ function masterless({
   const away = awayOf(master, notes);
   const areAllAway = nodes.length > 1 && nodes.every((one) => !isUp(one) && awayOf(one, notes) === away);
   if (areAllAway) return { type: 'silent', node, away, hope, all: namesOf(nodes), awaited: null };
-  const used = nodes.find((one) => one !== master && !isUp(one) && one.name === ring[0]?.blocker?.node);
-  const awaited = used ? { node: used.name, away: awayOf(used, notes) } : null;
+  const clientTarget = nodes.find(
+    (one) => one !== master && !isUp(one) && one.name === ring[0]?.blocker?.node,
+  );
+  const awaited = clientTarget ? { node: clientTarget.name, away: awayOf(clientTarget, notes) } : null;
   return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
@@ -175,23 +177,23 @@ function failing(group: MasterGroup): SlotlessSituation | null {
  */
 function aftermath(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
-  const loss = notes.findLast(isLoss)?.n ?? 0;
+  const lastFault = notes.findLast(isLoss)?.n ?? 0;
   const promoted = promotedAt(group, master);
   const restarted = when(group, master, 'restarted');
   const rejoined = replicas.find((node) => {
     const returned = returnedAt(group, node);
-    const isNews =
-      returned > Math.max(loss, promoted, restarted) && when(group, node, 'becameReplica') > returned;
-    return isNews && node.master === master.name;
+    const hasRejoinedLast =
+      returned > Math.max(lastFault, promoted, restarted) && when(group, node, 'becameReplica') > returned;
+    return hasRejoinedLast && node.master === master.name;
   });
   const cost = costOf(group);
   if (rejoined)
     return { type: 'follows', node: rejoined.name, master: master.name, linked: isFed(rejoined), ...cost };
-  if (promoted > loss) {
+  if (promoted > lastFault) {
     const others = master.prospects?.readiness ? [] : detached(group, () => true);
     return { type: 'promoted', node: master.name, others, ...failoverCostOf(group) };
   }
-  if (restarted <= loss) return null;
+  if (restarted <= lastFault) return null;
   const node = master.name;
   const keepers = namesOf(
     replicas.filter((one) => one.master === node && one.relations.hasLastCopy && one.condition !== 'loading'),
@@ -253,10 +255,11 @@ function replication(group: MasterGroup): SlotlessSituation | null {
     return { type: 'staleRead', node: read.from };
   const unfed = detached(group, isFed);
   const awaited = awaitedCopyOf(replicas);
-  const isSound = detached(group, (node) => node.awaitsCopy || node.connects || isFed(node)).length === 0;
-  if (awaited && isSound) return awaited;
+  const areChainsIntact =
+    detached(group, (node) => node.awaitsCopy || node.connects || isFed(node)).length === 0;
+  if (awaited && areChainsIntact) return awaited;
   const connecting = replicas.find(({ connects }) => connects);
-  if (connecting?.master && isSound)
+  if (connecting?.master && areChainsIntact)
     return { type: 'connecting', node: connecting.name, master: connecting.master };
   if (unfed.length > 0) return { type: 'unfed', nodes: unfed, master: master.name };
   const slow = replicas.filter(({ prospects }) => prospects?.feed === 'slow');
@@ -264,8 +267,8 @@ function replication(group: MasterGroup): SlotlessSituation | null {
 }
 
 function recovered(group: MasterGroup): SlotlessSituation | null {
-  const loss = group.notes.findLast(isLoss);
-  return loss ? { type: 'well', afterCut: loss.type === 'cut', ...costOf(group) } : null;
+  const lastFault = group.notes.findLast(isLoss);
+  return lastFault ? { type: 'well', afterCut: lastFault.type === 'cut', ...costOf(group) } : null;
 }
 
 function spare({ nodes }: MasterGroup): SlotlessSituation | null {

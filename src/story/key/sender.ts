@@ -22,18 +22,19 @@ export function senderOf(
   { nodes, cuts, notes }: Pick<RunView, 'nodes' | 'cuts'> & { readonly notes: readonly Note[] },
   clients: readonly Pick<ClientView, 'name' | 'master'>[],
 ): string {
-  const own = ownClient(notes);
+  const current = ownClient(notes);
   const workload = clients.find(({ name }) => isWorkloadName(name));
-  if (!workload) return own;
+  if (!workload) return current;
   const isCut = cutTest(cuts);
-  const barred = nodes.filter(({ name }) => isCut(workload.name, name) || isCut(name, workload.name));
-  if (barred.length === 0) return own;
+  const unreachable = nodes.filter(({ name }) => isCut(workload.name, name) || isCut(name, workload.name));
+  if (unreachable.length === 0) return current;
   const hasSameCuts = nodes.every(
     ({ name }) =>
-      isCut(own, name) === isCut(workload.name, name) && isCut(name, own) === isCut(name, workload.name),
+      isCut(current, name) === isCut(workload.name, name) &&
+      isCut(name, current) === isCut(name, workload.name),
   );
-  if (hasSameCuts && clients.some(({ name, master }) => name === own && master === workload.master))
-    return own;
+  if (hasSameCuts && clients.some(({ name, master }) => name === current && master === workload.master))
+    return current;
   const master = nodes.find(({ name }) => name === workload.master);
-  return master && !barred.includes(master) ? master.name : BESIDE_WORKLOAD;
+  return master && !unreachable.includes(master) ? master.name : BESIDE_WORKLOAD;
 }

@@ -9,8 +9,8 @@ const converted = new WeakMap<readonly Note[], readonly Note[]>();
  * `reply` note. Both keep their numbers. The result is cached.
  */
 export function withTerminalCommands(notes: readonly Note[]): readonly Note[] {
-  const known = converted.get(notes);
-  if (known?.length === notes.length) return known;
+  const cached = converted.get(notes);
+  if (cached?.length === notes.length) return cached;
   const result = [...notes];
   const lines = new Map<string, number>();
   notes.forEach((note, index) => {

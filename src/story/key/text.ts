@@ -9,9 +9,9 @@ const KEY_LETTERS = 20;
 const VALUE_LETTERS = 22;
 
 /** Truncates a text to at most `maxLength` characters, including the ellipsis. */
-export function cutTo(text: string, most: number): string {
+export function cutTo(text: string, maxLength: number): string {
   const letters = Array.from(text);
-  return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text;
+  return letters.length > maxLength ? `${letters.slice(0, maxLength - 1).join('')}…` : text;
 }
 
 /**
@@ -32,14 +32,15 @@ export const commandName = ([name = '']: readonly string[]): string =>
  * Formats a value by its type: a string `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a
  * hash `{field: value}` or a sorted set `{member (1)}`. Elements that do not fit are counted: `[a, b +3]`.
  */
-export function valueText({ type, elements, count }: ShortValue, most = VALUE_LETTERS): string {
+export function valueText({ type, elements, count }: ShortValue, maxLength = VALUE_LETTERS): string {
   const texts = elements.map((parts) => {
     const [first = '', second = ''] = parts.map(quotable);
     return type === 'hash' ? `${first}: ${second}` : type === 'zset' ? `${first} (${second})` : first;
   });
-  if (type === 'string') return `"${cutTo(texts.join(''), most)}"`;
-  const shown = texts.filter((_, at) => at === 0 || texts.slice(0, at + 1).join(', ').length <= most);
-  const inside = cutTo(shown.join(', '), most) + (count > shown.length ? ` +${count - shown.length}` : '');
+  if (type === 'string') return `"${cutTo(texts.join(''), maxLength)}"`;
+  const shown = texts.filter((_, at) => at === 0 || texts.slice(0, at + 1).join(', ').length <= maxLength);
+  const inside =
+    cutTo(shown.join(', '), maxLength) + (count > shown.length ? ` +${count - shown.length}` : '');
   return type === 'list' || type === 'stream' ? `[${inside}]` : `{${inside}}`;
 }
 

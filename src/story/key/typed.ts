@@ -62,9 +62,9 @@ export const draftQuestionOf = (line: string): CommandQuestion => ({
 });
 
 /** Returns the keys that an unfinished line names so far. */
-export function draftKeysOf(line: string, known: AnswerTo<CommandQuestion>): readonly string[] {
-  const typed = readTyped(line, known);
-  return typed.type === 'key' ? [typed.key] : known.keys;
+export function draftKeysOf(line: string, info: AnswerTo<CommandQuestion>): readonly string[] {
+  const typed = readTyped(line, info);
+  return typed.type === 'key' ? [typed.key] : info.keys;
 }
 
 /** Returns the command that reads the whole value of a key of this type. */

@@ -73,19 +73,21 @@ function linkOffers(from: string, to: string, { isApart, config, past }: MenuCon
  */
 function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }: MenuContext): Offer[] {
   if (!config || rate === 0) return [];
-  const spread = past.flatMap((each) => (each.type === 'workload' ? (each.distribution ?? []) : [])).at(-1);
-  const isHot = (spread ?? config.distribution) === 'hot';
-  const isShared = readFrom !== 'master';
+  const distribution = past
+    .flatMap((each) => (each.type === 'workload' ? (each.distribution ?? []) : []))
+    .at(-1);
+  const isHot = (distribution ?? config.distribution) === 'hot';
+  const readsFromReplicas = readFrom !== 'master';
   const valueSize = config['value-size'] > 0 ? 0 : LARGE_VALUE;
-  const reading = { type: 'workload', readFrom: isShared ? 'master' : 'any' } as const;
+  const reading = { type: 'workload', readFrom: readsFromReplicas ? 'master' : 'any' } as const;
   return [
     offer(
       'hotKey',
       { amount: Number(!isHot) },
       { type: 'workload', distribution: isHot ? 'uniform' : 'hot' },
     ),
-    ...(isShared || servers.some(({ linkUp }) => linkUp)
-      ? [offer('readFrom', { amount: Number(!isShared) }, reading)]
+    ...(readsFromReplicas || servers.some(({ linkUp }) => linkUp)
+      ? [offer('readFrom', { amount: Number(!readsFromReplicas) }, reading)]
       : []),
     ...(checkVolume({ rate, keys }, valueSize)
       ? []

@@ -133,11 +133,11 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
       !voter.relations.lacks.includes(master.name) &&
       voter.currentEpoch <= node.currentEpoch,
   );
-  const isAlone = replicasOf(master, context).every(
+  const hasNoRivalElection = replicasOf(master, context).every(
     ({ election, relations }) => !election && !relations.manualFailover,
   );
   const canWin =
-    isAlone &&
+    hasNoRivalElection &&
     node.relations.agrees &&
     !node.relations.mustWait &&
     !node.relations.operated &&
@@ -212,10 +212,10 @@ function joinOffers(node: ServerView, context: OfferContext): readonly Offer[] {
     node.condition !== null
   )
     return [];
-  const heads = mastersOf(context);
+  const masters = mastersOf(context);
   return [
     offer('join', { who: node }, operate('add-node', node.name, entry.name)),
-    ...heads.map((whom) =>
+    ...masters.map((whom) =>
       offer(
         'joinAsReplica',
         { who: node, whom },
@@ -247,14 +247,14 @@ export function clusterRoles(node: ServerView, context: OfferContext): readonly 
     return hasSlots(node) ? heirs(node, context) : isStranger(node) ? [] : forgetOffers(node, context);
   if (isStranger(node)) return [...joinOffers(node, context), ...meetOffers(node, context)];
   if (sharesOwnersId(node, context)) return [];
-  const isFree = isReplica(node) || !hasSlots(node);
+  const ownsNoSlots = isReplica(node) || !hasSlots(node);
   return [
     ...(isReplica(node) ? promotions(node, context) : []),
     ...heirs(node, context),
     ...finishMoveOffers(node, context),
-    ...(isFree ? replicateOffers(node, context) : []),
+    ...(ownsNoSlots ? replicateOffers(node, context) : []),
     ...leaveOffers(node, context),
-    ...(isFree ? forgetOffers(node, context) : []),
+    ...(ownsNoSlots ? forgetOffers(node, context) : []),
     ...meetOffers(node, context),
   ];
 }
@@ -276,11 +276,11 @@ function isUneven(context: OfferContext): boolean {
 export function cluster(context: OfferContext): readonly Offer[] {
   const entry = entryFor(context);
   if (!entry) return meetAllOffers(context);
-  const evened = operate('rebalance', entry.name, '--cluster-use-empty-masters');
+  const rebalance = operate('rebalance', entry.name, '--cluster-use-empty-masters');
   // redis-cli refuses to fix anything while it cannot reach a master.
   const isRefused = entry.relations.listsLostMaster && !isHealthy(context);
   return [
-    ...(isHealthy(context) && isUneven(context) ? [offer('rebalance', {}, evened)] : []),
+    ...(isHealthy(context) && isUneven(context) ? [offer('rebalance', {}, rebalance)] : []),
     ...(!isRefused &&
     unreadableMoves(context).length === 0 &&
     membersOf(context).every((node) => isUp(node) || isReplica(node))

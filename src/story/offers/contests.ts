@@ -41,10 +41,10 @@ export function contestsIn(
   const { touches, wakes, runs, joins } = reach;
   const named = (wanted: string | null) => shard.find(({ name }) => name === wanted);
   const owner = shard.find(hasSlots);
-  const isBack = owner !== undefined && wakes(owner);
+  const isOwnerBack = owner !== undefined && wakes(owner);
   // Sentinels replace a master that calls itself a replica.
-  const isVacant =
-    failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isBack));
+  const lacksMaster =
+    failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isOwnerBack));
   // The node has won an election of which the others have not heard.
   const isNewer = (node: ServerView): boolean =>
     context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
@@ -53,12 +53,16 @@ export function contestsIn(
     context.deployment !== 'cluster' && process === 'dead' && relations.startsAsReplicaOf === null;
   // A replaced master that hears of its absent successor becomes a replica, and a candidate like any other.
   const stepsDown = (node: ServerView): boolean =>
-    context.deployment === 'cluster' && isVacant && node !== owner && node.claims !== null && touches(node);
+    context.deployment === 'cluster' &&
+    lacksMaster &&
+    node !== owner &&
+    node.claims !== null &&
+    touches(node);
   const mayLead = (node: ServerView): boolean =>
     isMaster(node) || startsAsMaster(node)
       ? (runs(node) && (isNewer(node) || stepsDown(node))) ||
-        (wakes(node) && (isVacant || node === owner || node.chosen || node.isEndpoint === true))
-      : joins(node) && (isVacant || (isBack && node.election !== null));
+        (wakes(node) && (lacksMaster || node === owner || node.chosen || node.isEndpoint === true))
+      : joins(node) && (lacksMaster || (isOwnerBack && node.election !== null));
   // A server that redis.conf makes a replica copies that master when it starts, whatever it was before.
   // The replica may be promoted without that copy, if a sentinel has chosen it already or if that master does not answer.
   function getsCopy(node: ServerView): boolean {
@@ -71,15 +75,15 @@ export function contestsIn(
   ];
   const copies = (node: ServerView): boolean =>
     runs(node) && (isReplica(node) || failsOver(context) || node.relations.startsAsReplicaOf !== null);
-  const isMoved = (node: ServerView): boolean =>
+  const isAffected = (node: ServerView): boolean =>
     [node, owner, named(node.master)].some((each) => each && touches(each));
   const isAboutToCopy = (node: ServerView): boolean =>
     isReplica(node) && node.master === owner?.name && !node.linkUp && !node.cutOff;
-  const copiers = shard.filter((node) => copies(node) && (isMoved(node) || isAboutToCopy(node)));
+  const copiers = shard.filter((node) => copies(node) && (isAffected(node) || isAboutToCopy(node)));
   const isAlive = (node: ServerView): boolean => runs(node) || node.process === 'frozen';
   function givesCopies(node: ServerView): boolean {
-    const above = named(node.process === 'dead' ? node.relations.startsAsReplicaOf : node.master);
-    return runs(node) && (!above || isAlive(above));
+    const upstream = named(node.process === 'dead' ? node.relations.startsAsReplicaOf : node.master);
+    return runs(node) && (!upstream || isAlive(upstream));
   }
   // A replica copies its own master, even if clients take the replica for the master.
   const sources = shard.flatMap((node) => {

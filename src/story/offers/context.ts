@@ -19,8 +19,16 @@ type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
 const withoutQueue = (node: NodeView): NodeView =>
   isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;
 
-export function offerContextOf({ nodes: seen, ring, cuts, run, rate, keys, readFrom }: Seen): OfferContext {
-  const nodes = hasPool(run?.config) ? seen.map(withoutQueue) : seen;
+export function offerContextOf({
+  nodes: rawNodes,
+  ring,
+  cuts,
+  run,
+  rate,
+  keys,
+  readFrom,
+}: Seen): OfferContext {
+  const nodes = hasPool(run?.config) ? rawNodes.map(withoutQueue) : rawNodes;
   const isCut = cutTest(cuts);
   return {
     deployment: run?.config.deployment ?? 'cluster',

@@ -40,16 +40,16 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
     if (isElecting || master.failed || heldFailed.has(name)) return true;
     const isSilent = relations.addressUnknown || (isUp(master) && !isPrompt(master));
     const late = new Set([...suspectedBy, ...relations.slowTo, ...relations.resendsTo]);
-    const misses = (voter: NodeView): boolean =>
+    const maySuspect = (voter: NodeView): boolean =>
       isSilent ||
       late.has(voter.name) ||
       voter.relations.heldSuspect.includes(name) ||
       // The pings that it sent before it was frozen look overdue.
       (voter.process === 'frozen' && voter.role !== 'sentinel') ||
       context.isApart(voter.name, name);
-    const asked = isSilent || late.size > 0 || master.cutOff ? running : woken;
-    const missing = asked.filter((one) => one !== master && misses(one));
-    return missing.some((one) => missing.length >= quorumOf(one));
+    const relevantVoters = isSilent || late.size > 0 || master.cutOff ? running : woken;
+    const suspecting = relevantVoters.filter((one) => one !== master && maySuspect(one));
+    return suspecting.some((one) => suspecting.length >= quorumOf(one));
   };
 }
 
@@ -98,11 +98,11 @@ export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): b
 
 /** Whether another server owns or claims a slot that this one claims. */
 export function sharesSlots(node: ServerView, { servers }: OfferContext): boolean {
-  const own = new Uint8Array(SLOTS);
-  for (const [first, last] of node.claims ?? node.slots) own.fill(1, first, last + 1);
+  const isClaimed = new Uint8Array(SLOTS);
+  for (const [first, last] of node.claims ?? node.slots) isClaimed.fill(1, first, last + 1);
   return servers.some(
     (one) =>
       one !== node &&
-      [...one.slots, ...(one.claims ?? [])].some(([a, b]) => own.subarray(a, b + 1).includes(1)),
+      [...one.slots, ...(one.claims ?? [])].some(([a, b]) => isClaimed.subarray(a, b + 1).includes(1)),
   );
 }

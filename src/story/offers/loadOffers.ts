@@ -39,12 +39,12 @@ export function fasterOffers(
         { type: 'cpu', id: slowed.name, commandTime: micros(usual) },
       ),
     ];
-  const able = nodes.filter(({ commandTime }) => commandTime > Math.ceil(usual / LARGEST));
-  const actions = able.map(
+  const eligible = nodes.filter(({ commandTime }) => commandTime > Math.ceil(usual / LARGEST));
+  const actions = eligible.map(
     ({ name: id, commandTime }) =>
       ({ type: 'cpu', id, commandTime: micros(Math.ceil(commandTime / 2)) }) as const,
   );
-  return able[0] ? [offer('faster', { who: able[0], amount: able.length }, ...actions)] : [];
+  return eligible[0] ? [offer('faster', { who: eligible[0], amount: eligible.length }, ...actions)] : [];
 }
 
 /**
@@ -55,15 +55,15 @@ export function largerOffers(nodes: readonly ServerView[], context: OfferContext
   const usual = bytesIn(context.config?.parameters['maxmemory'] ?? '') || Infinity;
   const mayGrow = ({ maxmemory, memory, relations }: ServerView): boolean =>
     relations.takesCommands && 2 * maxmemory > memory && maxmemory < LARGEST * usual;
-  const able = nodes.filter((node) => isMaster(node) && mayGrow(node));
-  const all = able.flatMap((node) => [
+  const eligible = nodes.filter((node) => isMaster(node) && mayGrow(node));
+  const all = eligible.flatMap((node) => [
     node,
     ...replicasOf(node, context).filter(
       (one) => isUp(one) && mayGrow(one) && one.maxmemory <= node.maxmemory,
     ),
   ]);
   const actions = all.map((node) => say(node, 'CONFIG', 'SET', 'maxmemory', bytesText(2 * node.maxmemory)));
-  return able[0] ? [offer('larger', { who: able[0], amount: able.length }, ...actions)] : [];
+  return eligible[0] ? [offer('larger', { who: eligible[0], amount: eligible.length }, ...actions)] : [];
 }
 
 /**
@@ -90,16 +90,24 @@ function replicaOffers(
 ): readonly Offer[] {
   const masters = nodes.filter(hasSlots);
   const reading = { type: 'workload', readFrom: 'any' } as const;
-  const fed = masters.find((node) => replicasOf(node, context).some((one) => one.linkUp));
-  if (fed && context.readFrom === 'master') return [offer('readReplicas', { who: fed }, reading)];
-  const bare = masters.find((node) => replicasOf(node, context).length === 0);
-  if (!bare || !mayAdd) return [];
+  const replicated = masters.find((node) => replicasOf(node, context).some((one) => one.linkUp));
+  if (replicated && context.readFrom === 'master')
+    return [offer('readReplicas', { who: replicated }, reading)];
+  const unreplicated = masters.find((node) => replicasOf(node, context).length === 0);
+  if (!unreplicated || !mayAdd) return [];
   const { name, start } = recruit(context);
   const follow =
     context.deployment === 'cluster'
-      ? operate('add-node', name, bare.name, '--cluster-slave', '--cluster-master-id', bare.name)
-      : ({ type: 'command', id: name, argv: ['REPLICAOF', ...placeOf(bare)] } as const);
-  return [offer('readReplicas', { who: bare, whom: name }, ...start, follow, reading)];
+      ? operate(
+          'add-node',
+          name,
+          unreplicated.name,
+          '--cluster-slave',
+          '--cluster-master-id',
+          unreplicated.name,
+        )
+      : ({ type: 'command', id: name, argv: ['REPLICAOF', ...placeOf(unreplicated)] } as const);
+  return [offer('readReplicas', { who: unreplicated, whom: name }, ...start, follow, reading)];
 }
 
 function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd: boolean): readonly Offer[] {
@@ -144,14 +152,14 @@ export function remedies(context: OfferContext): readonly Offer[] {
   const replicas = rate > 0 ? replicaOffers(nodes, context, mayAdd) : [];
   const shards = shardOffers(nodes, context, mayAdd);
   const isHot = busy.some((node) => (strainOn(node, 'overload') ?? node).hotKey !== null);
-  const [up, vain] = busy.length > 0 ? [[faster, replicas], [larger]] : [[larger], [replicas, faster]];
-  const [best = [], ...others] = up;
+  const [helpful, futile] = busy.length > 0 ? [[faster, replicas], [larger]] : [[larger], [replicas, faster]];
+  const [best = [], ...others] = helpful;
   const order = isHot
     ? [replicas, faster, shards]
     : context.deployment === 'cluster' && best[0]?.kind !== 'processor'
-      ? [shards, ...up]
+      ? [shards, ...helpful]
       : [best, shards, ...others];
-  return [...order, ...(hasPool(config) ? vain : [])].flat().slice(0, MOST_REMEDIES);
+  return [...order, ...(hasPool(config) ? futile : [])].flat().slice(0, MOST_REMEDIES);
 }
 
 /** Offers more data or more traffic while no server is overloaded or full. */

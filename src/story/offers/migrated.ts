@@ -48,13 +48,14 @@ export function rangeOf(word: string): Move['ranges'][number] {
  */
 function moveOf(start: Start, notes: readonly Note[]): Move | null {
   const { n, slots, to } = start;
-  const own = notes.filter(isStep).filter((note) => note.n > n && note.slots === slots && note.to === to);
-  const handover = own.find(({ type }) => type === 'slotsTakenOver');
-  const failures = own.filter((note) => note.type === 'slotMigrationFailed');
-  const lastWord = failures.findLast(({ process }) => process === start.process) ?? failures.at(-1);
-  const end = handover ?? (lastWord?.retries === false && own.at(-1)?.type === lastWord.type && lastWord);
+  const steps = notes.filter(isStep).filter((note) => note.n > n && note.slots === slots && note.to === to);
+  const handover = steps.find(({ type }) => type === 'slotsTakenOver');
+  const failures = steps.filter((note) => note.type === 'slotMigrationFailed');
+  const lastFailure = failures.findLast(({ process }) => process === start.process) ?? failures.at(-1);
+  const end =
+    handover ?? (lastFailure?.retries === false && steps.at(-1)?.type === lastFailure.type && lastFailure);
   if (!end) return null;
-  const snapshots = own.filter((note) => note.type === 'slotSnapshotBegun');
+  const snapshots = steps.filter((note) => note.type === 'slotSnapshotBegun');
   const keys = snapshots.findLast((note) => note.n < end.n)?.keys ?? 0;
   const ranges = slots.split(',').map(rangeOf);
   return { from: end.from, to, ranges, keys, endedAt: end.at, isDone: end === handover };

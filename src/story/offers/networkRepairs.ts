@@ -19,7 +19,7 @@ function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
  */
 function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): ServerView | undefined {
   const isDisputed = disputesIn(() => false, context);
-  const parted = new Set(
+  const cutFromReplica = new Set(
     context.servers.flatMap((one) =>
       isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
     ),
@@ -38,7 +38,7 @@ function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): Server
     (node) =>
       isUp(node) &&
       hasSlots(node) &&
-      (parted.has(node.name) || awaitsVotes(node)) &&
+      (cutFromReplica.has(node.name) || awaitsVotes(node)) &&
       hasOtherCuts(node) &&
       isDisputed(node),
   );

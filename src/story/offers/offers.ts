@@ -27,9 +27,9 @@ import { versionOffers } from './versionOffers';
  * that come first.
  */
 function rankIn(context: OfferContext, node: NodeView): (offer: Offer) => number {
-  const isAlone = isUp(node) && isReplica(node) && !hasMaster(node, context);
+  const hasLostMaster = isUp(node) && isReplica(node) && !hasMaster(node, context);
   return ({ kind }) =>
-    isAlone && (kind === 'promote' || (kind === 'follow' && context.deployment !== 'cluster'))
+    hasLostMaster && (kind === 'promote' || (kind === 'follow' && context.deployment !== 'cluster'))
       ? -1
       : rankOf(kind);
 }

@@ -44,9 +44,9 @@ const isSlow = ({ slots, total, timeLeft = 0 }: Reshard): boolean =>
 /**
  * Returns the extra lines below a reshard's status: that it is slow, or why it ended and what it left open.
  */
-export function reshardNotes(seen: Reshard, context: OfferContext, texts: GestureTexts): readonly string[] {
-  const { state, argv, error, down } = seen;
-  if (state === 'running') return isSlow(seen) ? [texts.slow] : [];
+export function reshardNotes(status: Reshard, context: OfferContext, texts: GestureTexts): readonly string[] {
+  const { state, argv, error, down } = status;
+  if (state === 'running') return isSlow(status) ? [texts.slow] : [];
   const open = openSlotAt(context);
   const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
   return [
@@ -63,10 +63,10 @@ export function reshardNotes(seen: Reshard, context: OfferContext, texts: Gestur
  * Returns the real commands that the operator's move stands for. For a scale-out, these are the ones sent so
  * far.
  */
-export function reshardCommands(seen: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
-  const { argv, sent, migrated } = seen;
-  if (argv[0] === MAKE_CLUSTER || argv[0] === SCALE_IN) return { slot: null, lines: seen.echoed ?? [] };
-  if (!sent) return typedMove(seen, context, texts);
+export function reshardCommands(status: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
+  const { argv, sent, migrated } = status;
+  if (argv[0] === MAKE_CLUSTER || argv[0] === SCALE_IN) return { slot: null, lines: status.echoed ?? [] };
+  if (!sent) return typedMove(status, context, texts);
   const meetings = sent.met.map((address) =>
     typedLine(
       { type: 'command', id: argv[1] ?? '', argv: ['CLUSTER', 'MEET', ...address.split(/[:@]/, 2)] },

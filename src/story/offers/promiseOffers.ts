@@ -63,12 +63,12 @@ const takesWrites = (node: ServerView, { deployment }: OfferContext): boolean =>
 
 export function promiseOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!obeys(node)) return [];
-  const isCopied = isMaster(node) && replicasOf(node, context).length > 0;
+  const hasReplicas = isMaster(node) && replicasOf(node, context).length > 0;
   return [
-    ...(isCopied && takesWrites(node, context)
+    ...(hasReplicas && takesWrites(node, context)
       ? [offer('wait', { who: node, amount: 1 }, ...waitFor(node, '1', '1000'))]
       : []),
-    ...(isCopied ? guards : node.refusesWrites ? [0] : []).map((amount) =>
+    ...(hasReplicas ? guards : node.refusesWrites ? [0] : []).map((amount) =>
       offer('guard', { who: node, amount }, configSet(node, 'min-replicas-to-write', `${amount}`)),
     ),
     ...(context.config?.lab ? [] : persistenceOffers(node)), // there the next start reads a person's own file and flags

@@ -104,12 +104,12 @@ function attachments(context: OfferContext): readonly Offer[] {
   // Clients may be unable to reach it until the network is repaired.
   if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointOffers(heir);
   const isStray = (node: ServerView): boolean => {
-    const own = serverNamed(context, node.master);
+    const currentMaster = serverNamed(context, node.master);
     if (!isReplica(node)) return isRival(node);
-    if (!own || own.process === 'dead') return true;
+    if (!currentMaster || currentMaster.process === 'dead') return true;
     // The master that it follows has been replaced, and sends it nothing.
-    const isSilent = !isUp(own) || context.isApart(node.name, own.name);
-    return own !== master && isMaster(own) && isSilent && canTalk(node, master, context);
+    const isSilent = !isUp(currentMaster) || context.isApart(node.name, currentMaster.name);
+    return currentMaster !== master && isMaster(currentMaster) && isSilent && canTalk(node, master, context);
   };
   const isApart = ({ name }: ServerView): number => Number(context.isApart(name, master.name));
   return context.servers
@@ -241,14 +241,14 @@ function newMasters(context: OfferContext): readonly Offer[] {
   );
   const able = promotable.filter((node) => !promotable.some((other) => hasAllAndMore(other, node)));
   // The offset of a replica that its master still feeds says nothing: it grows.
-  const heirs = able
+  const candidates = able
     .filter((node) => node.lag !== null || able.every(({ offset }) => offset <= node.offset))
     .toSorted((a, b) => Number(a.cutOff) - Number(b.cutOff) || b.offset - a.offset);
   const isThere =
     isUp(master) && isMaster(master) && deployment !== 'sentinel' && !isMarooned(master, context);
   return [
     ...repointOffers(master),
-    ...(isThere ? [] : heirs.flatMap((node) => promotions(node, context))),
+    ...(isThere ? [] : candidates.flatMap((node) => promotions(node, context))),
     ...sentinels.flatMap((sentinel) => monitorOffers(sentinel, context)),
   ];
 }
@@ -296,7 +296,7 @@ function moreMemory(node: ServerView, context: OfferContext): readonly Offer[] {
 const gone: Cure = (node, context) => {
   const { deployment, sentinels } = context;
   const replicas = node ? replicasOf(node, context) : [];
-  const heirs = deployment === 'cluster' ? replicas : [];
+  const candidates = deployment === 'cluster' ? replicas : [];
   const survivors = replicas.filter(({ process }) => process !== 'dead');
   const isHindered =
     survivors.length > 0 && survivors.every((each) => !isUp(each) || isHinderedByCut(each, context));
@@ -317,7 +317,7 @@ const gone: Cure = (node, context) => {
     ...deadZones(context),
     ...sentinels.flatMap(reviveOffers),
     ...(node ? reviveOffers(node) : []),
-    ...heirs.flatMap((heir) => takeovers(heir, context)).filter(({ kind }) => kind === 'promote'),
+    ...candidates.flatMap((heir) => takeovers(heir, context)).filter(({ kind }) => kind === 'promote'),
     ...sentinels
       .flatMap((sentinel) => replaceOffers(sentinel, context))
       .filter(({ who }) => who !== successor?.name),
@@ -329,9 +329,9 @@ const gone: Cure = (node, context) => {
  * master by its sentinels, so if all of those have moved, one must move back.
  */
 const lost: Cure = (_, context) => {
-  const guides = context.deployment === 'cluster' ? context.servers : context.sentinels;
-  const cheapest = guides.toSorted((a, b) => Number(hasSlots(a)) - Number(hasSlots(b)));
-  const isLost = guides.every(
+  const entryPoints = context.deployment === 'cluster' ? context.servers : context.sentinels;
+  const cheapest = entryPoints.toSorted((a, b) => Number(hasSlots(a)) - Number(hasSlots(b)));
+  const isLost = entryPoints.every(
     (node) => node.relations.movedFrom || (node.role !== 'sentinel' && node.knows === 1 && !hasSlots(node)),
   );
   return [

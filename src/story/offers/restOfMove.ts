@@ -42,9 +42,9 @@ function rangesOf(slots: readonly number[]): Range[] {
  * Returns the slots that an interrupted move has yet to move. Null if none are left, or if the cluster is not
  * ready.
  */
-export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | null {
-  if (!isInterrupted(seen)) return null;
-  const { argv } = seen;
+export function restOfMove(status: Reshard, context: OfferContext): SlotMove | null {
+  if (!isInterrupted(status)) return null;
+  const { argv } = status;
   const option = (name: string): string => (argv.includes(name) && argv[argv.indexOf(name) + 1]) || '';
   const [source, target] = ['--cluster-from', '--cluster-to'].map((name) => masterFor(option(name), context));
   if (!source || !target || source === target || whyNoMove([source.name, target.name], context)) return null;
@@ -54,7 +54,7 @@ export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | nul
   const rest =
     argv[0] === MOVE_SLOTS
       ? owned.filter((slot) => named.some(([first = 0, last = first]) => first <= slot && slot <= last))
-      : owned.slice(0, Math.max(0, Number(option('--cluster-slots')) - seen.slots));
+      : owned.slice(0, Math.max(0, Number(option('--cluster-slots')) - status.slots));
   return rest.length > 0
     ? { from: source.name, to: target.name, count: rest.length, ranges: rangesOf(rest) }
     : null;
@@ -64,14 +64,16 @@ export function restOfMove(seen: Reshard, context: OfferContext): SlotMove | nul
  * Returns the action that resumes an interrupted rebalance, scale-out or scale-in, or null. These plan from
  * the current slots, so the same command finishes them.
  */
-export function restOfRebalance(seen: Reshard, context: OfferContext): Action | null {
-  if (seen.argv[0] === SCALE_OUT) return restOfScaleOut(seen, context);
-  if (seen.argv[0] === SCALE_IN)
-    return isInterrupted(seen) && !whyNoMove(seen.argv.slice(1, 2), context) ? operate(...seen.argv) : null;
-  const [subcommand, , ...options] = seen.argv.slice(2);
-  if (subcommand !== 'rebalance' || !isInterrupted(seen) || whyNoMove([], context)) return null;
+export function restOfRebalance(status: Reshard, context: OfferContext): Action | null {
+  if (status.argv[0] === SCALE_OUT) return restOfScaleOut(status, context);
+  if (status.argv[0] === SCALE_IN)
+    return isInterrupted(status) && !whyNoMove(status.argv.slice(1, 2), context)
+      ? operate(...status.argv)
+      : null;
+  const [subcommand, , ...options] = status.argv.slice(2);
+  if (subcommand !== 'rebalance' || !isInterrupted(status) || whyNoMove([], context)) return null;
   // Its weights may name a master that has been replaced.
-  if (seen.down && options.includes('--cluster-weight')) return null;
+  if (status.down && options.includes('--cluster-weight')) return null;
   const entry = context.servers.find((node) => isUp(node) && hasSlots(node));
   return entry ? operate(subcommand, entry.name, ...options) : null;
 }
@@ -80,9 +82,10 @@ export function restOfRebalance(seen: Reshard, context: OfferContext): Action | 
  * Returns the action that resumes a scale-out, or null if the new master has its share already. A migration
  * that was under way may have brought the rest.
  */
-function restOfScaleOut(seen: Reshard, context: OfferContext): Action | null {
-  const target = serverNamed(context, seen.argv[1] ?? null);
-  if (!target || !isMaster(target) || !isInterrupted(seen) || whyNoMove([target.name], context)) return null;
+function restOfScaleOut(status: Reshard, context: OfferContext): Action | null {
+  const target = serverNamed(context, status.argv[1] ?? null);
+  if (!target || !isMaster(target) || !isInterrupted(status) || whyNoMove([target.name], context))
+    return null;
   const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
-  return slotsIn(target.slots).length < SLOTS / masters - masters ? operate(...seen.argv) : null;
+  return slotsIn(target.slots).length < SLOTS / masters - masters ? operate(...status.argv) : null;
 }

@@ -38,10 +38,10 @@ import { staysReadable } from './versionOffers';
 type Proof = (offer: Offer, context: OfferContext) => boolean;
 
 const about =
-  (proof: (node: ServerView, context: OfferContext, offer: Offer) => boolean): Proof =>
+  (check: (node: ServerView, context: OfferContext, offer: Offer) => boolean): Proof =>
   (offer, context) => {
     const node = serverNamed(context, offer.who);
-    return node ? proof(node, context, offer) : isSafeToReconnect(offer, context);
+    return node ? check(node, context, offer) : isSafeToReconnect(offer, context);
   };
 
 /**
@@ -93,11 +93,12 @@ function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
   const master = actingMaster(context);
   if (!master || !runs(master) || !isMaster(master)) return false;
   // The last report of a sentinel counts for some seconds after it has stopped.
-  const missing = context.sentinels.filter(
+  const suspecting = context.sentinels.filter(
     ({ name }) => master.suspectedBy.includes(name) || context.isApart(name, master.name),
   );
   return (
-    missing.some((one) => runs(one) && missing.length >= one.quorum) && replicasOf(master, context).some(runs)
+    suspecting.some((one) => runs(one) && suspecting.length >= one.quorum) &&
+    replicasOf(master, context).some(runs)
   );
 }
 
@@ -163,8 +164,8 @@ const isLastOrphan = ({ relations }: ServerView): boolean =>
  * Whether the offer may supply the vote, the link or the replica with which a master is replaced while it
  * takes writes. The shard `butShard` is ignored.
  */
-function mayDepose(reach: Reach, context: OfferContext, butShard?: number): boolean {
-  const { touches, wakes, runs, joins } = reach;
+function mayDepose(effects: Reach, context: OfferContext, butShard?: number): boolean {
+  const { touches, wakes, runs, joins } = effects;
   if (!failsOver(context)) return false;
   const touched = context.nodes.filter(touches);
   const isDisputed = disputesIn(wakes, context);
@@ -175,11 +176,12 @@ function mayDepose(reach: Reach, context: OfferContext, butShard?: number): bool
     if (!hasSlots(master) || !runs(master) || master.shard === butShard) return false;
     // A master gives no vote to its own replicas.
     const isHelped = touched.some((one) => one !== master);
-    const heirs = (mayStand.get(master.name) ?? []).filter(
+    const candidates = (mayStand.get(master.name) ?? []).filter(
       (one) => touches(one) || (joins(one) && (isHelped || (touches(master) && !wakes(master)))),
     );
     return (
-      heirs.length > 0 && (heirs.some(({ relations }) => relations.manualFailover) || isDisputed(master))
+      candidates.length > 0 &&
+      (candidates.some(({ relations }) => relations.manualFailover) || isDisputed(master))
     );
   });
 }
@@ -200,45 +202,46 @@ const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
  */
 const isSafeToReconnect: Proof = (offer, context) => {
   if (exposesReplacedMaster(offer, context)) return false;
-  const reach = reachOf(offer, context);
-  if (context.servers.some((node) => reach.touches(node) && mayTakeDoomedWrites(node, context))) return false;
-  if (context.sentinels.some(reach.touches) && mayReachQuorum(reach, context)) return false;
-  if (mayDepose(reach, context) || isReplacedMasterNamed(reach, context)) return false;
-  if (context.servers.some((node) => reach.touches(node) && isStaleEndpoint(node, context))) return false;
-  const woken = context.servers.filter(reach.wakes);
-  if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, reach, context)))
+  const effects = reachOf(offer, context);
+  if (context.servers.some((node) => effects.touches(node) && mayTakeDoomedWrites(node, context)))
+    return false;
+  if (context.sentinels.some(effects.touches) && mayReachQuorum(effects, context)) return false;
+  if (mayDepose(effects, context) || isReplacedMasterNamed(effects, context)) return false;
+  if (context.servers.some((node) => effects.touches(node) && isStaleEndpoint(node, context))) return false;
+  const woken = context.servers.filter(effects.wakes);
+  if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, effects, context)))
     return false;
   if (woken.some((node) => enablesItsHeir(node, context) || areSentinelsAstray(context))) return false;
   if (woken.some((node) => rivalsReplacedMaster(node, context))) return false;
   // The server's writes are counted with the file that is still being written.
   if (woken.some((node) => node.relations.childStillSaves && !isCovered(node, context))) return false;
   // A sentinel that returns sends clients to the running master, although another server has more.
-  const master = context.sentinels.some(reach.wakes) ? actingMaster(context) : undefined;
+  const master = context.sentinels.some(effects.wakes) ? actingMaster(context) : undefined;
   if (master && isUp(master) && master.relations.lacksWritesOf.length > 0) return false;
   const mayVote = context.nodes.some(
-    (node) => reach.touches(node) && (node.role === 'sentinel' || hasSlots(node)),
+    (node) => effects.touches(node) && (node.role === 'sentinel' || hasSlots(node)),
   );
-  const isWaking = failsOver(context) && context.nodes.some(reach.wakes);
+  const isWaking = failsOver(context) && context.nodes.some(effects.wakes);
   // A master that stays behind a cut may be replaced while it takes writes, once there is a replica or a vote for that.
   const isExposed = (node: ServerView): boolean =>
     isWaking &&
     hasSlots(node) &&
-    reach.runs(node) &&
+    effects.runs(node) &&
     isHinderedByCut(node, context) &&
     !missesOnlyReplicas(node, context);
   const isConcerned = (node: ServerView): boolean =>
-    reach.touches(node) ||
+    effects.touches(node) ||
     (mayVote && hasSlots(node) && (!isUp(node) || node.failed || isReplica(node) || isExposed(node)));
   const isUnforeseeable = (node: ServerView): boolean =>
     isExposed(node) ||
-    (reach.runs(node) && node.relations.manualFailover) ||
-    (isLastOrphan(node) && (!isWaking || reach.wakes(node)));
+    (effects.runs(node) && node.relations.manualFailover) ||
+    (isLastOrphan(node) && (!isWaking || effects.wakes(node)));
   const shards = new Map<number, ServerView[]>();
   for (const node of context.servers) shards.set(node.shard, [...(shards.get(node.shard) ?? []), node]);
   return [...shards.values()].every(
     (shard) =>
       !shard.some(isConcerned) ||
-      (!shard.some(isUnforeseeable) && contestsIn(shard, reach, context).every(keepsAll)),
+      (!shard.some(isUnforeseeable) && contestsIn(shard, effects, context).every(keepsAll)),
   );
 };
 
@@ -274,15 +277,15 @@ const hasRival = (node: ServerView, context: OfferContext): boolean =>
  * that its own master could not give.
  */
 function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
-  const isMissed = (one: ServerView): boolean =>
+  const isSuspectedOrAway = (one: ServerView): boolean =>
     !isReached(one, context) ||
     (one.state === 'suspected'
       ? !one.suspectedBy.every((name) => isBystander(name, context))
       : one.state !== 'up');
   const master = serverNamed(context, node.master);
-  if (context.deployment !== 'cluster' || (master && !isMissed(master))) return false;
+  if (context.deployment !== 'cluster' || (master && !isSuspectedOrAway(master))) return false;
   return context.servers
-    .filter((owner) => owner.shard !== node.shard && hasSlots(owner) && isMissed(owner))
+    .filter((owner) => owner.shard !== node.shard && hasSlots(owner) && isSuspectedOrAway(owner))
     .some((owner) => replicasOf(owner, context).some((heir) => isUp(heir) && !hasAllWrites(heir, context)));
 }
 

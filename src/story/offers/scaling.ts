@@ -104,19 +104,19 @@ function inCluster(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!isUp(node) || !(isAdded || isDrained || isOutside(node) || isEmptyMaster(node, context))) return [];
   if (hasLeft && isOutside(node)) return shutdowns(node, context);
   const roles = clusterRoles(node, context);
-  const some = (wanted: Offer['kind']) => roles.filter(({ kind }) => kind === wanted);
+  const ofKind = (wanted: Offer['kind']) => roles.filter(({ kind }) => kind === wanted);
   if (isStranger(node)) {
-    const bare = context.servers.findLast((each) => isBare(each, context));
-    const needed = some('joinAsReplica').filter(({ whom }) => whom === bare?.name);
+    const unreplicated = context.servers.findLast((each) => isBare(each, context));
+    const needed = ofKind('joinAsReplica').filter(({ whom }) => whom === unreplicated?.name);
     return needed.length > 0
-      ? [...needed, ...some('join')]
-      : [...some('join'), ...neediest(some('joinAsReplica'), context)];
+      ? [...needed, ...ofKind('join')]
+      : [...ofKind('join'), ...neediest(ofKind('joinAsReplica'), context)];
   }
   const maySpare = context.servers.filter(hasSlots).length > fewestMasters;
-  if (hasSlots(node)) return [...replicaStarts(node, context), ...(maySpare ? some('empty') : [])];
-  if (isDrained || isReplica(node)) return some('remove');
+  if (hasSlots(node)) return [...replicaStarts(node, context), ...(maySpare ? ofKind('empty') : [])];
+  if (isDrained || isReplica(node)) return ofKind('remove');
   // The choice waits until all nodes know it, since only then can it take slots.
-  return fillOffers(node, context).flatMap((fill) => [fill, ...neediest(some('follow'), context)]);
+  return fillOffers(node, context).flatMap((fill) => [fill, ...neediest(ofKind('follow'), context)]);
 }
 
 function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[] {

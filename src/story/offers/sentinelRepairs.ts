@@ -46,8 +46,8 @@ export function candidacies(context: OfferContext): readonly Offer[] {
 export function handPromotions(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (context.deployment !== 'sentinel' || !master) return [];
-  const able = replicasOf(master, context).filter((node) => rewatchOffers(node, context).length > 0);
-  const [best] = able
+  const eligible = replicasOf(master, context).filter((node) => rewatchOffers(node, context).length > 0);
+  const [best] = eligible
     .toSorted((a, b) => b.offset - a.offset)
     .toSorted((a, b) => Number(lacksWritesOf(a, b)) - Number(lacksWritesOf(b, a)));
   return best ? rewatchOffers(best, context) : [];

@@ -25,9 +25,10 @@ export const awaitsHeir = (node: ServerView): boolean =>
  */
 export function abortFailoverOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!awaitsHeir(node) || !obeys(node)) return [];
-  const heir = serverNamed(context, node.master);
-  const isWell = heir && canTalk(node, heir, context) && heir.condition === null && !heir.relations.locked;
-  return isWell ? [] : [offer('abortFailover', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+  const target = serverNamed(context, node.master);
+  const isHealthy =
+    target && canTalk(node, target, context) && target.condition === null && !target.relations.locked;
+  return isHealthy ? [] : [offer('abortFailover', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
 }
 
 /**

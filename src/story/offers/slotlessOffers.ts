@@ -43,8 +43,11 @@ function handedOver(to: ServerView, from: ServerView, context: OfferContext): re
   if (to.master !== from.name || !isReady || !mayChange(from, context)) return [];
   const [host, port] = placeOf(to);
   const parameters = context.config?.parameters;
-  const known = [parameters?.['replica-announce-ip'] || host, parameters?.['replica-announce-port'] || port];
-  return [offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...known, 'TIMEOUT', mayTake))];
+  const announced = [
+    parameters?.['replica-announce-ip'] || host,
+    parameters?.['replica-announce-port'] || port,
+  ];
+  return [offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...announced, 'TIMEOUT', mayTake))];
 }
 
 /**
@@ -77,10 +80,10 @@ export const detachOffers = (node: ServerView, context: OfferContext): readonly 
 export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   if (!master || !isReplica(node) || !mayChange(node, context)) return [];
-  const freed = [offer('promote', { who: node }, replicaOfNoOne(node))];
+  const promotion = [offer('promote', { who: node }, replicaOfNoOne(node))];
   if (context.deployment === 'sentinel')
     return context.sentinels.every(({ follows, failover }) => follows === node.name && !failover)
-      ? freed
+      ? promotion
       : [];
   const isOnlyWay = context.blockers.some(
     ({ cause, client }) =>
@@ -89,43 +92,43 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
         ? !node.cutOff
         : !context.isApart(client, node.name) && !node.relations.slowTo.includes(client)),
   );
-  return !isUp(master) || !isMaster(master) || isOnlyWay ? freed : handedOver(node, master, context);
+  return !isUp(master) || !isMaster(master) || isOnlyWay ? promotion : handedOver(node, master, context);
 }
 
 /** Offers SENTINEL FAILOVER on this sentinel. One is enough, since a manual failover needs no agreement. */
-export function replaceOffers(teller: SentinelView, context: OfferContext): readonly Offer[] {
-  const master = serverNamed(context, teller.follows);
-  const heir = serverNamed(context, teller.relations.wouldPromote);
+export function replaceOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+  const master = serverNamed(context, sentinel.follows);
+  const candidate = serverNamed(context, sentinel.relations.wouldPromote);
   // A leader that waits for a dead replica gives way to a newer failover.
   const isBusy = ({ failover }: SentinelView): boolean =>
     failover !== null && serverNamed(context, failover.promoted)?.process !== 'dead';
   const isFree =
-    obeys(teller) &&
-    !teller.tilt &&
-    !teller.failover &&
+    obeys(sentinel) &&
+    !sentinel.tilt &&
+    !sentinel.failover &&
     context.sentinels.every(
-      (each) => !isUp(each) || (!isBusy(each) && each.configEpoch <= teller.configEpoch),
+      (each) => !isUp(each) || (!isBusy(each) && each.configEpoch <= sentinel.configEpoch),
     );
   if (
     !master ||
-    !heir ||
+    !candidate ||
     !isFree ||
-    heir.master !== master.name ||
-    (isUp(master) && !master.cutOff && !heir.linkUp)
+    candidate.master !== master.name ||
+    (isUp(master) && !master.cutOff && !candidate.linkUp)
   )
     return [];
   // Which replica it chooses can change until the command arrives.
-  const heirs = context.servers.filter(
+  const candidates = context.servers.filter(
     (node) =>
       node !== master &&
       !node.spare &&
-      !teller.verdicts.some(({ about }) => about === node.name) &&
+      !sentinel.verdicts.some(({ about }) => about === node.name) &&
       node.process !== 'dead',
   );
   const isReady = (node: ServerView): boolean =>
-    canTalk(teller, node, context) && node.condition !== 'paused' && !node.relations.locked;
-  return [heir, ...heirs].every(isReady)
-    ? [offer('replace', { who: master }, say(teller, 'SENTINEL', 'FAILOVER', groupIn(context)))]
+    canTalk(sentinel, node, context) && node.condition !== 'paused' && !node.relations.locked;
+  return [candidate, ...candidates].every(isReady)
+    ? [offer('replace', { who: master }, say(sentinel, 'SENTINEL', 'FAILOVER', groupIn(context)))]
     : [];
 }
 
@@ -143,8 +146,13 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
   const master = serverNamed(context, node.master);
   if (!master || isUp(master) || !obeys(node) || node.relations.priority <= 1) return [];
   const isPassedOver = context.sentinels.some(({ relations }) => {
-    const heir = serverNamed(context, relations.wouldPromote);
-    return heir && heir.offset >= node.offset && lacksWritesOf(heir, node) && !lacksWritesOf(node, heir);
+    const candidate = serverNamed(context, relations.wouldPromote);
+    return (
+      candidate &&
+      candidate.offset >= node.offset &&
+      lacksWritesOf(candidate, node) &&
+      !lacksWritesOf(node, candidate)
+    );
   });
   return isPassedOver
     ? [offer('prefer', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', '1'))]
@@ -239,9 +247,9 @@ export const switchOverOffers = (node: ServerView, context: OfferContext): reado
 
 export function followOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!mayChange(node, context)) return [];
-  const own = behind(node, context);
+  const subtree = behind(node, context);
   return context.servers
-    .filter((other) => isUp(other) && !own.has(other.name) && other.name !== node.master)
+    .filter((other) => isUp(other) && !subtree.has(other.name) && other.name !== node.master)
     .toSorted((a, b) => b.slots.length - a.slots.length)
     .map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom))));
 }
@@ -252,15 +260,17 @@ export function slotlessRoles(node: ServerView, context: OfferContext): readonly
     ...promotions(each, context),
     ...rewatchOffers(each, context),
   ]);
-  const isFreed = promoted.some(({ actions: [first] }) => first && 'id' in first && first.id === node.name);
-  const tellers = context.sentinels.filter(({ follows }) => follows === node.name);
+  const isDetachedByPromotion = promoted.some(
+    ({ actions: [first] }) => first && 'id' in first && first.id === node.name,
+  );
+  const watchers = context.sentinels.filter(({ follows }) => follows === node.name);
   return [
     ...promoted,
-    ...(isFreed ? [] : detachOffers(node, context)),
+    ...(isDetachedByPromotion ? [] : detachOffers(node, context)),
     ...repointOffers(node),
     ...priorityOffers(node, context),
     ...preferOffers(node, context),
-    ...tellers.flatMap((teller) => replaceOffers(teller, context)).slice(0, 1),
+    ...watchers.flatMap((sentinel) => replaceOffers(sentinel, context)).slice(0, 1),
     ...followOffers(node, context),
   ];
 }

@@ -44,10 +44,10 @@ function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean
   const master = kind === 'thaw' && context.deployment === 'cluster' && serverNamed(context, who);
   if (!master || !master.failed || !hasSlots(master)) return false;
   const voters = context.servers.filter(hasSlots);
-  const heirs = replicasOf(master, context).filter(isUp);
+  const replicas = replicasOf(master, context).filter(isUp);
   // E3. A replica that did not wait has forced the vote, so its own master gives it one as it thaws.
-  const isForced = heirs.some((one) => one.election !== null && traitsOf(one).electionDelay === 'scaled');
-  return 2 * (voters.filter(isUp).length + Number(isForced)) > voters.length && heirs.length > 0;
+  const isForced = replicas.some((one) => one.election !== null && traitsOf(one).electionDelay === 'scaled');
+  return 2 * (voters.filter(isUp).length + Number(isForced)) > voters.length && replicas.length > 0;
 }
 
 /**

@@ -109,7 +109,7 @@ export function typedMove(
   const slot = migrated?.slot ?? Number.parseInt(argv[2] ?? '', 10);
   if (!from || !to) return { slot: null, lines: [] };
   if (isAtomicMove(argv)) return { slot: null, lines: atomicLines(from, to, argv[2] ?? '') };
-  const told = [
+  const recipients = [
     to,
     from,
     ...context.servers.filter((node) => hasSlots(node) && node !== from && node !== to),
@@ -121,7 +121,7 @@ export function typedMove(
     ...(migrated
       ? [lineAt(from, `MIGRATE ${placeOf(to).join(' ')} "" 0 60000 KEYS ${keysText(migrated.keys, texts)}`)]
       : []),
-    ...told.slice(0, mostTold).map((node) => lineAt(node, `CLUSTER SETSLOT ${slot} NODE ${to.id}`)),
+    ...recipients.slice(0, mostTold).map((node) => lineAt(node, `CLUSTER SETSLOT ${slot} NODE ${to.id}`)),
   ];
-  return { slot, lines: told.length > mostTold ? [...lines, '…'] : lines };
+  return { slot, lines: recipients.length > mostTold ? [...lines, '…'] : lines };
 }

@@ -40,21 +40,21 @@ export function cutTest(cuts: readonly Cut[]): IsCut {
 }
 
 const without = (names: Names, some: Names): Names => {
-  const left = new Set(some);
-  return names.filter((name) => !left.has(name));
+  const excluded = new Set(some);
+  return names.filter((name) => !excluded.has(name));
 };
 
 const pairsOf = (from: Names, to: Names): Pair[] => from.flatMap((a) => to.map((b): Pair => [a, b]));
 
 /** Returns the connected components of the nodes, over the links that work in both directions. */
 function sidesOf(names: Names, isApart: IsCut): Names[] {
-  const left = new Set(names);
+  const unvisited = new Set(names);
   const sides: Names[] = [];
-  for (const first of left) {
+  for (const first of unvisited) {
     const side = [first];
-    left.delete(first);
+    unvisited.delete(first);
     for (const member of side)
-      for (const other of left) if (!isApart(member, other) && left.delete(other)) side.push(other);
+      for (const other of unvisited) if (!isApart(member, other) && unvisited.delete(other)) side.push(other);
     sides.push(side);
   }
   return sides;
@@ -83,9 +83,9 @@ function leaking(side: Names, names: Names, isCut: IsCut): Border | null {
 const within = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
   sides.flatMap((side) => {
     const members = new Set(side);
-    const own = (names: Names) => names.filter((name) => members.has(name));
+    const onThisSide = (names: Names) => names.filter((name) => members.has(name));
     return cuts
-      .map((cut) => ({ ...cut, from: own(cut.from), to: own(cut.to) }))
+      .map((cut) => ({ ...cut, from: onThisSide(cut.from), to: onThisSide(cut.to) }))
       .filter(({ from, to }) => from.length > 0 && to.length > 0);
   });
 
@@ -93,14 +93,16 @@ function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
   const isCut = cutTest(cuts);
   const isApart: IsCut = (a, b) => isCut(a, b) || isCut(b, a);
   const clients = cuts.flatMap(({ from, to }) => [...from, ...to].filter(isTrafficName));
-  const hidden = (side: Names) => side.filter((name) => clients.some((each) => isApart(each, name))).length;
-  const isOneLink = names.length === 2 && hidden(names) !== 1;
+  const countCutFromClients = (side: Names) =>
+    side.filter((name) => clients.some((each) => isApart(each, name))).length;
+  const isOneLink = names.length === 2 && countCutFromClients(names) !== 1;
   const votes = (side: Names) => side.length - without(side, voters).length;
   // Of two equally large sides, the one with fewer votes is walled off, or else the one without the clients.
   const sides = isOneLink
     ? [names]
     : sidesOf(names, isApart).toSorted(
-        (a, b) => a.length - b.length || votes(a) - votes(b) || hidden(b) - hidden(a),
+        (a, b) =>
+          a.length - b.length || votes(a) - votes(b) || countCutFromClients(b) - countCutFromClients(a),
       );
   const walled = sides.slice(0, -1);
   const borders = walled.map((inside): Border => ({
@@ -140,10 +142,10 @@ export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Di
   const voters = nodes.flatMap((node) =>
     node.role === 'sentinel' || (node.knows > 0 && node.slots.length > 0) ? node.name : [],
   );
-  const before = known.get(cuts);
-  const world = `${names.join()} ${voters.join()}`;
-  const division = before?.world === world ? before.division : divide(cuts, names, voters);
-  known.set(cuts, { world, division });
+  const cached = known.get(cuts);
+  const cacheKey = `${names.join()} ${voters.join()}`;
+  const division = cached?.world === cacheKey ? cached.division : divide(cuts, names, voters);
+  known.set(cuts, { world: cacheKey, division });
   return division;
 }
 

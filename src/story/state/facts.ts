@@ -118,19 +118,19 @@ export const isCutTowards = (cuts: Known['cuts'], a: string, b: string): boolean
  * sentinel.
  */
 export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
-  const seen = cuts
+  const visibleCuts = cuts
     .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
     .filter(({ from, to }) => from.length + to.length > 0);
-  const [widest] = seen.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
+  const [widest] = visibleCuts.toSorted((a, b) => b.from.length * b.to.length - a.from.length * a.to.length);
   const served = isAllServed({ ring });
   if (!widest) return null;
-  const lone = nodes.find(({ name, slots }) => {
+  const unreplicatedMaster = nodes.find(({ name, slots }) => {
     if (!served || slots.length === 0) return false;
     const replicas = nodes.filter(({ master, process }) => master === name && process !== 'dead');
     return replicas.length > 0 && replicas.every((one) => isCutTowards(cuts, name, one.name));
   });
-  const line: CutLine = { type: 'cutLine', ...widest, more: seen.length > 1, served, atRisk };
-  return lone?.process === 'up' ? { ...line, unreplicated: lone.name } : line;
+  const line: CutLine = { type: 'cutLine', ...widest, more: visibleCuts.length > 1, served, atRisk };
+  return unreplicatedMaster?.process === 'up' ? { ...line, unreplicated: unreplicatedMaster.name } : line;
 }
 
 /**
@@ -149,9 +149,9 @@ export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Awa
 }
 
 /** Returns what the current incident has cost so far: time without service, lost data, and writes at risk. */
-export function costOf(known: Known): Cost {
-  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = known;
-  const ongoing = !isAllWritable(known);
+export function costOf(facts: Known): Cost {
+  const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = facts;
+  const ongoing = !isAllWritable(facts);
   return { unserved, outages, ongoing, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline };
 }
 
@@ -163,13 +163,13 @@ const slowUs = 50_000;
  * counts.
  */
 export function isSlow(name: string, notes: readonly Note[], master?: string | null): boolean {
-  const set = notes.findLast(
+  const change = notes.findLast(
     (note): note is NoteOf<'linkChanged'> =>
       note.type === 'linkChanged' &&
       [note.from, note.to].includes(name) &&
       (master === undefined || [note.from, note.to].includes(master ?? '')),
   );
-  return set !== undefined && (set.loss > 0 || set.latency >= slowUs);
+  return change !== undefined && (change.loss > 0 || change.latency >= slowUs);
 }
 
 /**
@@ -177,9 +177,11 @@ export function isSlow(name: string, notes: readonly Note[], master?: string | n
  * the last complete heal count.
  */
 export function wasShutOff(name: string, healed: number, { notes, nodes, sentinels }: Known): boolean {
-  const whole = notes.findLast((note) => note.n < healed && note.type === 'healed' && note.from.length === 0);
+  const lastFullHeal = notes.findLast(
+    (note) => note.n < healed && note.type === 'healed' && note.from.length === 0,
+  );
   const apart = notes.flatMap((note) => {
-    if (note.type !== 'cut' || note.n < (whole?.n ?? 0) || note.n > healed) return [];
+    if (note.type !== 'cut' || note.n < (lastFullHeal?.n ?? 0) || note.n > healed) return [];
     return note.from.includes(name) ? note.to : note.to.includes(name) ? note.from : [];
   });
   const others = [...nodes, ...sentinels].filter((other) => other.name !== name);
@@ -195,16 +197,16 @@ const OVERLAP_US = 500_000;
  * settled.
  * `bystanders` are the masters that took no part in the failover. Their faults are ignored.
  */
-export function failoverCostOf(known: Known, bystanders: readonly ServerView[] = []): FailoverCost {
-  const cost = costOf(known);
-  const { notes, outageFrom } = known;
+export function failoverCostOf(facts: Known, bystanders: readonly ServerView[] = []): FailoverCost {
+  const cost = costOf(facts);
+  const { notes, outageFrom } = facts;
   if (cost.ongoing || cost.unserved === 0 || outageFrom === undefined) return cost;
   const fault = notes.find(
     (note) => isLoss(note) && (note.type === 'cut' || !bystanders.some(({ name }) => name === note.process)),
   );
   const beganEarlier = fault !== undefined && fault.at > outageFrom + OVERLAP_US;
-  const endedLater = (known.unexplained ?? 0) > OVERLAP_US;
-  const turn = latest(
+  const endedLater = (facts.unexplained ?? 0) > OVERLAP_US;
+  const lastChange = latest(
     notes,
     'promoted',
     'becameMaster',
@@ -214,6 +216,6 @@ export function failoverCostOf(known: Known, bystanders: readonly ServerView[] =
     'thawed',
     'healed',
   );
-  const cameAfter = turn !== undefined && (known.lastOutageFrom ?? 0) > turn.at + OVERLAP_US;
+  const cameAfter = lastChange !== undefined && (facts.lastOutageFrom ?? 0) > lastChange.at + OVERLAP_US;
   return beganEarlier || endedLater || cameAfter ? { ...cost, overlaps: true } : cost;
 }

@@ -21,46 +21,46 @@ const EVERY = 0.2;
 const micros = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
 
 export function* play({ config, seed = 7, acts = [], until }: Played): Generator<Look> {
-  const sentence = new Map<string, number>();
+  const shownBefore = new Map<string, number>();
   const strip = createStrip();
   const notes: Note[] = [];
   const listener = {
     withContext: true,
     note(note: Note): void {
       markNote(strip, note);
-      if (isShown(note, sentence)) notes.push(note);
+      if (isShown(note, shownBefore)) notes.push(note);
     },
   };
   const simulation = create({ rate: 20, 'cluster-node-timeout': 1000, ...config }, seed, { listener });
-  const look = eyes(simulation, strip, notes);
+  const takeSnapshot = eyes(simulation, strip, notes);
   const due = acts.map(([seconds, action]) => ({ at: micros(seconds), action }));
   for (let next = EVERY; simulation.now < micros(until);) {
-    const seen = notes.length;
+    const noteCount = notes.length;
     const act = due[0];
     const end = Math.min(micros(next), act?.at ?? Infinity) as Instant;
-    while (notes.length === seen && simulation.step(end));
-    if (notes.length === seen) {
+    while (notes.length === noteCount && simulation.step(end));
+    if (notes.length === noteCount) {
       simulation.runUntil(end);
       if (act?.at === end) {
         simulation.act(act.action); // one that makes no sense is refused, as on the page
         due.shift();
       } else next += EVERY;
     }
-    yield look();
+    yield takeSnapshot();
   }
 }
 
 /** Returns the headlines of a run as text, each with the second at which it first appears. */
-export function pageOf(played: Played, languages: readonly Catalogue[]): string {
+export function pageOf(script: Played, languages: readonly Catalogue[]): string {
   const lines: string[] = [];
   let last = '';
-  for (const known of play(played)) {
+  for (const facts of play(script)) {
     const text = languages
-      .map((words) => headlineOf(known, words))
-      .flatMap((sentence) => [sentence?.headline, `  ${sentence?.line}`])
+      .map((words) => headlineOf(facts, words))
+      .flatMap((shownBefore) => [shownBefore?.headline, `  ${shownBefore?.line}`])
       .join('\n         ');
     const wording = text.replaceAll(/\d[\d.,]*/g, '#'); // a figure that grows is no other sentence
-    if (wording !== last) lines.push(`${(known.at / 1_000_000).toFixed(3).padStart(6)}   ${text}`);
+    if (wording !== last) lines.push(`${(facts.at / 1_000_000).toFixed(3).padStart(6)}   ${text}`);
     last = wording;
   }
   return lines.join('\n');

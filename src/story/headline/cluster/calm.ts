@@ -18,29 +18,29 @@ import { redirected } from './operations';
  * Whether the latest fault has lost data, and was a cut or hit a server that runs again. That loss matters
  * more than a server that stopped earlier.
  */
-function isOutdone(known: Known): boolean {
-  const fault = known.notes.findLast(isLoss);
-  const node = named(known, fault?.process);
-  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && newLoss(known) !== null;
+function isOutdone(facts: Known): boolean {
+  const fault = facts.notes.findLast(isLoss);
+  const node = named(facts, fault?.process);
+  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && newLoss(facts) !== null;
 }
 
 /**
  * Finds trouble that does not affect clients, such as a stopped replica or a cut. A cut comes first if it is
  * the latest fault.
  */
-export function trouble(known: Known): Situation | null {
-  const isCutNews = newsIn(known)[0]?.type === 'cut';
+export function trouble(facts: Known): Situation | null {
+  const isCutLatest = newsIn(facts)[0]?.type === 'cut';
   const stopped = (): Situation | null =>
-    isOutdone(known) ? null : (orphaned(known) ?? away((node) => !isUp(node), known));
+    isOutdone(facts) ? null : (orphaned(facts) ?? away((node) => !isUp(node), facts));
   const network = (): Situation | null =>
-    away((node) => isUp(node) && node.failed && isIsolated(known, node.name), known) ??
-    unfed(known) ??
-    cutLine(known);
+    away((node) => isUp(node) && node.failed && isIsolated(facts, node.name), facts) ??
+    unfed(facts) ??
+    cutLine(facts);
   return (
-    twoMasters(known) ??
-    (isCutNews ? (network() ?? stopped()) : (stopped() ?? network())) ??
-    unsettled(known) ??
-    separate(known)
+    twoMasters(facts) ??
+    (isCutLatest ? (network() ?? stopped()) : (stopped() ?? network())) ??
+    unsettled(facts) ??
+    separate(facts)
   );
 }
 
@@ -78,54 +78,54 @@ export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation |
  * has several replicas.
  */
 function orphaned({ nodes }: Known): Situation | null {
-  const [lost, another] = nodes.filter((one) => !isUp(one));
-  if (!lost || another || (!lost.failed && lost.suspicions === 0)) return null;
+  const [stopped, another] = nodes.filter((one) => !isUp(one));
+  if (!stopped || another || (!stopped.failed && stopped.suspicions === 0)) return null;
   const replicasOf = ({ name }: ServerView) => nodes.filter((one) => isUp(one) && one.master === name);
   const owners = nodes.filter(isOwner);
-  const node = owners.find((one) => one.name === lost.master && replicasOf(one).length === 0)?.name;
+  const node = owners.find((one) => one.name === stopped.master && replicasOf(one).length === 0)?.name;
   if (!node) return null;
-  const [spares = []] = owners.map(replicasOf).toSorted((a, b) => b.length - a.length);
-  const master = spares[1]?.master;
-  const isDue = spares.some(({ relations }) => relations.spareFor === node);
-  return master ? { type: 'orphaned', node, master, count: spares.length, isDue } : null;
+  const [largestReplicaSet = []] = owners.map(replicasOf).toSorted((a, b) => b.length - a.length);
+  const master = largestReplicaSet[1]?.master;
+  const isDue = largestReplicaSet.some(({ relations }) => relations.spareFor === node);
+  return master ? { type: 'orphaned', node, master, count: largestReplicaSet.length, isDue } : null;
 }
 
 /**
  * Finds the nodes without slots that match `isGone`, and are unavailable in the same way as the most recent
  * one.
  */
-function away(isGone: (node: ServerView) => boolean, known: Known): Situation | null {
-  const { nodes, notes } = known;
+function away(isGone: (node: ServerView) => boolean, facts: Known): Situation | null {
+  const { nodes, notes } = facts;
   const gone = nodes.filter((node) => !isOwner(node) && !node.relations.isSeparate && isGone(node));
-  const last = newsIn(known)[0]?.process;
+  const last = newsIn(facts)[0]?.process;
   const first = gone.find(({ name }) => name === last) ?? gone[0];
   if (!first) return null;
   const owners = new Set(namesOf(nodes.filter((node) => isOwner(node) && isUp(node))));
   const isReplica = ({ master }: ServerView): boolean => owners.has(master ?? '');
-  const how = awayOf(first, notes);
-  const alike = gone.filter((node) => awayOf(node, notes) === how && isReplica(node) === isReplica(first));
+  const reason = awayOf(first, notes);
+  const alike = gone.filter((node) => awayOf(node, notes) === reason && isReplica(node) === isReplica(first));
   const masters = [...new Set(alike.filter(isReplica).flatMap(({ master }) => master ?? []))];
   const alone = !nodes.some(
     (node) => isUp(node) && !alike.includes(node) && masters.includes(node.master ?? ''),
   );
-  return { type: 'replicaAway', nodes: namesOf(alike), away: how, masters, alone, atRisk: known.atRisk };
+  return { type: 'replicaAway', nodes: namesOf(alike), away: reason, masters, alone, atRisk: facts.atRisk };
 }
 
 /** How far a cut-off replica must lag before the headline mentions it. */
 const UNFED_US = 1_000_000;
 
 /** Finds a replica that lacks writes because of a cut from its master, if that is the only cut. */
-function unfed(known: Known): Situation | null {
-  const cut = cutLine(known);
+function unfed(facts: Known): Situation | null {
+  const cut = cutLine(facts);
   if (!cut || cut.more || cut.oneWay || cut.from.length !== 1 || cut.to.length !== 1) return null;
-  const ends = known.nodes.filter((node) => isUp(node) && [...cut.from, ...cut.to].includes(node.name));
+  const ends = facts.nodes.filter((node) => isUp(node) && [...cut.from, ...cut.to].includes(node.name));
   const master = ends.find(isOwner)?.name;
   const node = ends.find((one) => one.master === master && (one.behind ?? 0) >= UNFED_US);
   return node && master ? { type: 'unfed', node: node.name, master } : null;
 }
 
 /** Whether redis-cli has created the cluster, and no fault or repair has followed. */
-const isCreated = (known: Known): boolean => newsIn(known).some(({ context }) => context?.isCreating);
+const isCreated = (facts: Known): boolean => newsIn(facts).some(({ context }) => context?.isCreating);
 
 const SECOND = 1_000_000;
 
@@ -138,16 +138,16 @@ function lagging({ nodes, notes }: Known): SituationOf<'lagging'> | null {
   const [worst] = slow.toSorted((a, b) => seconds(b) - seconds(a));
   if (!worst) return null;
   const masters = [...new Set(slow.map(({ master }) => master ?? ''))];
-  const last = { node: worst.name, master: worst.master ?? '', behind: seconds(worst) * SECOND };
-  return { type: 'lagging', replicas: namesOf(slow), masters, ...last };
+  const worstLag = { node: worst.name, master: worst.master ?? '', behind: seconds(worst) * SECOND };
+  return { type: 'lagging', replicas: namesOf(slow), masters, ...worstLag };
 }
 
 /**
  * Returns the situation for running nodes that are suspected. If only the ends of slow links suspect each
  * other, it describes those links instead.
  */
-function doubted(suspects: readonly ServerView[], known: Known): Situation {
-  const slow = lagging(known);
+function doubted(suspects: readonly ServerView[], facts: Known): Situation {
+  const slow = lagging(facts);
   const isEnd = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
   return slow &&
     suspects.every(({ name, failed, suspectedBy }) => !failed && [name, ...suspectedBy].every(isEnd))
@@ -155,19 +155,19 @@ function doubted(suspects: readonly ServerView[], known: Known): Situation {
     : { type: 'doubted', nodes: namesOf(suspects) };
 }
 
-function unsettled(known: Known): Situation | null {
-  const { nodes } = known;
+function unsettled(facts: Known): Situation | null {
+  const { nodes } = facts;
   const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
-  if (suspects.length > 0) return doubted(suspects, known);
+  if (suspects.length > 0) return doubted(suspects, facts);
   // What an incident has cost matters more than the resync that follows it.
-  if (known.lost + known.keysLost + known.atRisk > 0) return null;
-  const unlinked = nodes.filter((one) => one.role === 'replica' && !one.linkUp && reachesMaster(known, one));
-  if (isCreated(known) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
+  if (facts.lost + facts.keysLost + facts.atRisk > 0) return null;
+  const unlinked = nodes.filter((one) => one.role === 'replica' && !one.linkUp && reachesMaster(facts, one));
+  if (isCreated(facts) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
   const node = unlinked.find(({ awaitsCopy }) => !awaitsCopy);
   if (!node) return awaitedCopyOf(unlinked);
   const { name, master, copying } = node;
   if (!master) return null;
-  return copying === null ? { type: 'unsynced', node: name, master } : copyingOf(name, master, known);
+  return copying === null ? { type: 'unsynced', node: name, master } : copyingOf(name, master, facts);
 }
 
 /**
@@ -184,52 +184,54 @@ function isJustRepaired({ notes, recentFrom }: Known): boolean {
  * Finds a redirect that the workload has just received. That is routine, so it yields to the run's first
  * sentence, a recent repair and writes at risk.
  */
-export function passing(known: Known): Situation | null {
-  const { notes, justFrom, atRisk } = known;
-  if (atRisk > 0 || isJustRepaired(known)) return null;
+export function passing(facts: Known): Situation | null {
+  const { notes, justFrom, atRisk } = facts;
+  if (atRisk > 0 || isJustRepaired(facts)) return null;
   const note = latest(notes, 'redirected');
   if (!note || note.n < justFrom || note.at < OPENING_US || note.context?.isRetry) return null;
   const isByPerson = notes.some(
     ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
   );
-  return isByPerson ? null : redirected(known, note, true);
+  return isByPerson ? null : redirected(facts, note, true);
 }
 
 /**
  * Replaces the situation with `astray` if writes are at risk, or were lost with a moved slot. That matters
  * more than a cluster that works.
  */
-export function unlessAstray(situation: Situation, known: Known): Situation {
-  const { notes, lost, atRisk } = known;
+export function unlessAstray(situation: Situation, facts: Known): Situation {
+  const { notes, lost, atRisk } = facts;
   const last = latest(notes, 'writeLost', 'slotOpened');
   const wentWithSlot =
     situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
   return wentWithSlot || (atRisk > 0 && clusterKinds[situation.type].yieldsToRisk)
-    ? { type: 'astray', ...costOf(known) }
+    ? { type: 'astray', ...costOf(facts) }
     : situation;
 }
 
 /** Returns the situation of a healthy cluster: lagging, resynced, recovered, just created, or quiet. */
-export function calm(known: Known): Situation {
-  const { nodes, notes, unserved, lost, keysLost, atRisk } = known;
+export function calm(facts: Known): Situation {
+  const { nodes, notes, unserved, lost, keysLost, atRisk } = facts;
   // After slots have moved, an earlier outage would read as the cost of the move.
-  const move = newsIn(known).find(({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun');
-  const hasMovedOn = move !== undefined && move.at > (known.lastOutageFrom ?? Infinity);
+  const move = newsIn(facts).find(({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun');
+  const hasMovedOn = move !== undefined && move.at > (facts.lastOutageFrom ?? Infinity);
   const hasRecovered =
-    known.earlierLoss ||
+    facts.earlierLoss ||
     lost + keysLost + atRisk > 0 ||
-    (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && known.run.config.formed)));
-  const slow = lagging(known);
-  if (slow && (!hasRecovered || newsIn(known)[0]?.type === 'linkChanged')) return slow;
-  const resynced = resyncedOf(known);
+    (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && facts.run.config.formed)));
+  const slow = lagging(facts);
+  if (slow && (!hasRecovered || newsIn(facts)[0]?.type === 'linkChanged')) return slow;
+  const resynced = resyncedOf(facts);
   if (resynced) return resynced;
-  if (hasRecovered) return { type: 'recovered', ...costOf(known) };
+  if (hasRecovered) return { type: 'recovered', ...costOf(facts) };
   const counts = new Map(nodes.filter(isOwner).map(({ name }) => [name, 0]));
-  const followed = nodes.flatMap(({ master }) => (master !== null && counts.has(master) ? master : []));
-  for (const master of followed) counts.set(master, (counts.get(master) ?? 0) + 1);
-  const each = new Set(counts.values()).size === 1 ? followed.length / counts.size : null;
-  const size = { masters: counts.size, replicas: followed.length };
-  if (!isCreated(known) || followed.length === 0)
+  const mastersOfReplicas = nodes.flatMap(({ master }) =>
+    master !== null && counts.has(master) ? master : [],
+  );
+  for (const master of mastersOfReplicas) counts.set(master, (counts.get(master) ?? 0) + 1);
+  const each = new Set(counts.values()).size === 1 ? mastersOfReplicas.length / counts.size : null;
+  const size = { masters: counts.size, replicas: mastersOfReplicas.length };
+  if (!isCreated(facts) || mastersOfReplicas.length === 0)
     return { type: 'quiet', ...size, each, stops: stopsAmong(nodes.filter(isOwner)) };
   const waiting = nodes.filter(({ master, linkUp }) => counts.has(master ?? '') && !linkUp).length;
   return { type: 'ready', ...size, waiting };

@@ -52,22 +52,22 @@ const isTold = ({ silence, state }: Outlook): boolean =>
   silence !== 'busy' || state === 'suspected' || urgency[state] <= urgency.waitingElection;
 
 /** Finds the most urgent failover that is under way or is prevented. */
-export function failover(known: Known): Situation | null {
-  const told = known.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
-  for (const first of told) {
-    const master = named(known, first.master);
+export function failover(facts: Known): Situation | null {
+  const outlooks = facts.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
+  for (const first of outlooks) {
+    const master = named(facts, first.master);
     // The replica has taken over behind a cut. To the other nodes a replica is missing, and the master is
     // unchanged.
-    const split = master && isUp(master) && first.state === 'uncertain' && twoMasters(known, [master]);
-    if (split && isAllServed(known)) return split;
-    if (split) continue;
-    const alike = told.filter(({ state }) => state === first.state);
+    const splitBrain = master && isUp(master) && first.state === 'uncertain' && twoMasters(facts, [master]);
+    if (splitBrain && isAllServed(facts)) return splitBrain;
+    if (splitBrain) continue;
+    const alike = outlooks.filter(({ state }) => state === first.state);
     const found =
       master &&
-      (stranded(first, master, known) ??
-        forgotten(first, master, known) ??
-        underWay(first, master, alike, known) ??
-        ruledOut(first, alike, known));
+      (stranded(first, master, facts) ??
+        forgotten(first, master, facts) ??
+        underWay(first, master, alike, facts) ??
+        ruledOut(first, alike, facts));
     if (found) return found;
   }
   return null;
@@ -77,17 +77,17 @@ export function failover(known: Known): Situation | null {
  * Finds slots that are left with a failed master, because its replica took over only those that it had heard
  * of. No election for the rest is in sight.
  */
-function stranded({ state }: Outlook, master: ServerView, known: Known): Situation | null {
+function stranded({ state }: Outlook, master: ServerView, facts: Known): Situation | null {
   if (!master.failed || !isOwner(master) || (state !== 'uncertain' && state !== 'noReplica')) return null;
-  const heir = heirOf(master, known);
-  if (!heir || !isOwner(heir)) return null;
+  const successor = heirOf(master, facts);
+  if (!successor || !isOwner(successor)) return null;
   const count = master.slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   return {
     type: 'stranded',
     node: master.name,
-    heir: heir.name,
+    heir: successor.name,
     count,
-    refused: refusedBy([master.name], known),
+    refused: refusedBy([master.name], facts),
   };
 }
 
@@ -95,8 +95,8 @@ function stranded({ state }: Outlook, master: ServerView, known: Known): Situati
  * E6. Finds a stopped master that cannot be replaced, because too many masters have forgotten it. They give
  * no vote to the replica of a node that they do not know.
  */
-function forgotten({ state }: Outlook, master: ServerView, known: Known): Situation | null {
-  const { nodes, notes } = known;
+function forgotten({ state }: Outlook, master: ServerView, facts: Known): Situation | null {
+  const { nodes, notes } = facts;
   const { name: node, needed } = master;
   // Votes that were given earlier may still be in flight.
   if (isUp(master) || !isOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
@@ -106,7 +106,7 @@ function forgotten({ state }: Outlook, master: ServerView, known: Known): Situat
     notes.some((note) => note.type === 'forgotten' && note.process === name && note.about === node),
   );
   if (voters.length < needed || voters.length - by.length >= needed) return null;
-  return { type: 'forgotten', node, away: awayOf(master, notes), by, refused: refusedBy([node], known) };
+  return { type: 'forgotten', node, away: awayOf(master, notes), by, refused: refusedBy([node], facts) };
 }
 
 const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ master }) => master);
@@ -119,7 +119,7 @@ function underWay(
   first: Outlook,
   master: ServerView,
   alike: readonly Outlook[],
-  known: Known,
+  facts: Known,
 ): Situation | null {
   const { master: node, replica, have, need, state, silence } = first;
   switch (state) {
@@ -128,10 +128,10 @@ function underWay(
     case 'uncertain':
       if (!first.willFail) return null;
       if (master.failed)
-        return heirOf(master, known) ? null : { type: 'undecided', node, refused: refusedBy([node], known) };
-      return master.state === 'suspected' ? suspected(first, master, known) : unnoticed(first, master, known);
+        return heirOf(master, facts) ? null : { type: 'undecided', node, refused: refusedBy([node], facts) };
+      return master.state === 'suspected' ? suspected(first, master, facts) : unnoticed(first, master, facts);
     case 'waitingElection': {
-      const rivals = known.nodes.filter((one) => one.master === node && isUp(one));
+      const rivals = facts.nodes.filter((one) => one.master === node && isUp(one));
       const candidate = alike.length === 1 && rivals.length === 1 ? replica : null;
       const unaware = alike.flatMap((one) => (one.isUnaware ? (one.replica ?? []) : []));
       return {
@@ -145,8 +145,8 @@ function underWay(
     case 'waitingVotes': {
       const nodes = alike.flatMap((one) => one.replica ?? []);
       const masters = mastersIn(alike);
-      const yes = named(known, replica)?.election?.voters ?? [];
-      return { type: 'asksVotes', nodes, masters, need, yes, refused: refusedBy(masters, known) };
+      const yes = named(facts, replica)?.election?.voters ?? [];
+      return { type: 'asksVotes', nodes, masters, need, yes, refused: refusedBy(masters, facts) };
     }
     case 'retry':
       return replica !== null && have < need ? { type: 'retry', node, replica, have, need } : null;
@@ -156,18 +156,18 @@ function underWay(
 }
 
 /** Describes why a failover cannot happen, or returns null if nothing rules it out. */
-function ruledOut(first: Outlook, alike: readonly Outlook[], known: Known): Situation | null {
+function ruledOut(first: Outlook, alike: readonly Outlook[], facts: Known): Situation | null {
   const { master: node, have, need, state } = first;
   const replica = first.replica ?? '';
   const group = (some: readonly Outlook[]) => ({
     nodes: mastersIn(some),
-    refused: refusedBy(mastersIn(some), known),
+    refused: refusedBy(mastersIn(some), facts),
   });
   const { refused } = group([first]);
   switch (state) {
     case 'newAddresses': {
-      const moved = known.nodes.filter((one) => isUp(one) && one.relations.addressUnknown);
-      return moved.length > 1 ? { type: state, nodes: namesOf(moved), refused: refusedBy([], known) } : null;
+      const moved = facts.nodes.filter((one) => isUp(one) && one.relations.addressUnknown);
+      return moved.length > 1 ? { type: state, nodes: namesOf(moved), refused: refusedBy([], facts) } : null;
     }
     case 'noQuorum':
       return { type: state, ...group(alike.filter((one) => one.have === have)), have, need };
@@ -188,8 +188,8 @@ function ruledOut(first: Outlook, alike: readonly Outlook[], known: Known): Situ
 /**
  * Describes a master that is gone but not suspected yet, together with all others that went in the same way.
  */
-function unnoticed({ silence }: Outlook, master: ServerView, known: Known): Situation | null {
-  const { nodes, notes, atRisk } = known;
+function unnoticed({ silence }: Outlook, master: ServerView, facts: Known): Situation | null {
+  const { nodes, notes, atRisk } = facts;
   if (isUp(master) && silence !== 'cut') return null;
   const away = awayOf(master, notes);
   const others = nodes.filter(
@@ -202,17 +202,17 @@ function unnoticed({ silence }: Outlook, master: ServerView, known: Known): Situ
     type: 'unnoticed',
     nodes: namesOf([master, ...others.filter(isOwner)]),
     away,
-    partly: isUp(master) && !isIsolated(known, master.name),
+    partly: isUp(master) && !isIsolated(facts, master.name),
     scripted: master.relations.scripted,
     timeout: timeouts.size === 1 ? ([...timeouts][0] ?? null) : null,
     atRisk: isUp(master) ? atRisk : 0,
   };
 }
 
-function suspected({ silence, need }: Outlook, master: ServerView, known: Known): Situation {
+function suspected({ silence, need }: Outlook, master: ServerView, facts: Known): Situation {
   const { name: node, suspicions: have, busyWith: command } = master;
-  const network = isIsolated(known, node) ? 'isolated' : 'partly';
+  const network = isIsolated(facts, node) ? 'isolated' : 'partly';
   const how = isUp(master) ? (silence === 'busy' ? 'busy' : network) : 'stopped';
-  const isReached = isOwner(master) && isUp(master) && isAllServed(known);
-  return { type: 'suspected', node, how, command, have, need, atRisk: isReached ? known.atRisk : 0 };
+  const isReached = isOwner(master) && isUp(master) && isAllServed(facts);
+  return { type: 'suspected', node, how, command, have, need, atRisk: isReached ? facts.atRisk : 0 };
 }

@@ -16,17 +16,17 @@ export const cutFrom = ({ cuts }: Known, name: string): ReadonlySet<string> =>
   new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : [])));
 
 /** Whether cuts separate the node from every other running server. */
-export function isIsolated(known: Known, name: string): boolean {
-  const apart = cutFrom(known, name);
+export function isIsolated(facts: Known, name: string): boolean {
+  const apart = cutFrom(facts, name);
   return (
-    apart.size > 0 && known.nodes.every((node) => node.name === name || !isUp(node) || apart.has(node.name))
+    apart.size > 0 && facts.nodes.every((node) => node.name === name || !isUp(node) || apart.has(node.name))
   );
 }
 
 /** Whether the node and its master are both running, with no cut between them. */
-export function reachesMaster(known: Known, node: ServerView): boolean {
-  const master = named(known, node.master);
-  return master !== undefined && isUp(node) && isUp(master) && !cutFrom(known, node.name).has(master.name);
+export function reachesMaster(facts: Known, node: ServerView): boolean {
+  const master = named(facts, node.master);
+  return master !== undefined && isUp(node) && isUp(master) && !cutFrom(facts, node.name).has(master.name);
 }
 
 const isTurn = (note: Note): boolean => isFault(note) || note.type === 'exited' || note.type === 'nodeReset';

@@ -14,33 +14,33 @@ import { refusedBy } from './service';
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;
 
 /** Finds a CLUSTER FAILOVER that has neither finished nor timed out. */
-export function manualFailover(known: Known): Situation | null {
-  const node = known.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
-  const master = named(known, node?.master);
+export function manualFailover(facts: Known): Situation | null {
+  const node = facts.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
+  const master = named(facts, node?.master);
   if (!node || !master) return null;
-  const order = known.notes.findLast(
+  const start = facts.notes.findLast(
     ({ type, process }) => type === 'manualFailoverStarted' && process === node.name,
   );
-  if (order?.type !== 'manualFailoverStarted') return null;
+  if (start?.type !== 'manualFailoverStarted') return null;
   const isPaused = isUp(master) && master.relations.manualFailover;
-  const step = order.how === 'FORCE' ? 'forced' : isPaused ? 'paused' : 'asked';
+  const step = start.how === 'FORCE' ? 'forced' : isPaused ? 'paused' : 'asked';
   return {
     type: 'manualFailover',
     node: node.name,
     master: master.name,
     step,
-    refused: refusedBy([master.name], known),
+    refused: refusedBy([master.name], facts),
   };
 }
 
 /** Finds the redirect that the user's latest command has just received. */
-export function asked(known: Known): Situation | null {
-  const action = known.notes.findLast((note) => isAction(note) || note.type === 'promoted');
+export function asked(facts: Known): Situation | null {
+  const action = facts.notes.findLast((note) => isAction(note) || note.type === 'promoted');
   if (action?.type !== 'command' && action?.type !== 'typed') return null;
-  const note = known.notes.findLast(
+  const note = facts.notes.findLast(
     (one): one is Redirect => one.type === 'redirected' && one.causes.includes(action.n),
   );
-  return note && note.n >= known.recentFrom ? redirected(known, note, isClientName(action.process)) : null;
+  return note && note.n >= facts.recentFrom ? redirected(facts, note, isClientName(action.process)) : null;
 }
 
 /**
@@ -48,15 +48,15 @@ export function asked(known: Known): Situation | null {
  * whether the client keeps a slot table.
  */
 export function redirected(
-  known: Known,
+  facts: Known,
   { process: by, to, how, slot, context }: Redirect,
   learns: boolean,
 ): Situation | null {
-  const target = named(known, to);
-  const holds = how === 'ASK' ? target?.relations.importing.includes(slot) : owns(target, slot);
+  const target = named(facts, to);
+  const isStillTrue = how === 'ASK' ? target?.relations.importing.includes(slot) : owns(target, slot);
   const client = context?.isFollowed ? 'follows' : learns ? 'learns' : 'stops';
-  const [key] = (owns(named(known, by), slot) && context?.keys?.map(keyText)) || [];
-  return holds ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
+  const [key] = (owns(named(facts, by), slot) && context?.keys?.map(keyText)) || [];
+  return isStillTrue ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
 }
 
 /**
@@ -73,8 +73,8 @@ export function moving({ nodes }: Known): Situation | null {
 }
 
 /** Finds an atomic slot migration that is being retried, or whose source still owns the slots. */
-export function migrating(known: Known): Situation | null {
-  for (const node of known.nodes.filter(isUp))
+export function migrating(facts: Known): Situation | null {
+  for (const node of facts.nodes.filter(isUp))
     for (const { end, peer, step, slots } of node.migrations ?? []) {
       if (step === 'retrying') return { type: 'migrating', from: peer, to: node.name, isRetrying: true };
       const isOwned = slots.every(([first, last]) => node.slots.some(([a, b]) => a <= first && last <= b));
@@ -90,23 +90,23 @@ const isStranger = (node: ServerView): boolean => isUp(node) && node.knows === 1
  * Finds a master that has lost its node table, by CLUSTER RESET or with its disk, while the other nodes still
  * count on it.
  */
-export function reset(known: Known): Situation | null {
-  const { nodes, notes, ring } = known;
+export function reset(facts: Known): Situation | null {
+  const { nodes, notes, ring } = facts;
   const soft = nodes.find((node) => isStranger(node) && isOwner(node));
-  if (soft) return { type: 'reset', node: soft.name, how: 'soft', heir: heirOf(soft, soft.name, known) };
+  if (soft) return { type: 'reset', node: soft.name, how: 'soft', heir: heirOf(soft, soft.name, facts) };
   if (
     ring.every(({ owner }) => owner !== null) ||
     !nodes.some((node) => isUp(node) && node.knows > 1 && node.relations.freeSlots.length === 0)
   )
     return null;
-  const renewed = notes.filter(
+  const resets = notes.filter(
     (note) =>
       (note.type === 'nodeReset' && note.how === 'hard') ||
       (note.type === 'restarted' && note.disk === 'empty'),
   );
-  const [hard, another] = nodes.filter(({ name }) => renewed.some(({ process }) => process === name));
+  const [hard, another] = nodes.filter(({ name }) => resets.some(({ process }) => process === name));
   return hard && !another && isStranger(hard)
-    ? { type: 'reset', node: hard.name, how: 'hard', heir: heirOf(hard, null, known) }
+    ? { type: 'reset', node: hard.name, how: 'hard', heir: heirOf(hard, null, facts) }
     : null;
 }
 
@@ -116,7 +116,7 @@ export function reset(known: Known): Situation | null {
  */
 function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known): string | null {
   const others = nodes.filter((node) => node !== old && (isOwner(node) || node.role === 'replica'));
-  const isWell = ({
+  const isHealthy = ({
     relations: { takesCommands, slowTo, lacks, addressUnknown, mustWait, freeSlots },
     knows,
   }: ServerView): boolean =>
@@ -125,7 +125,7 @@ function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known)
     !addressUnknown &&
     !mustWait &&
     slowTo.length + lacks.length + freeSlots.length === 0;
-  if (cuts.length > 0 || !others.every(isWell) || others.filter(isOwner).length < 2) return null;
+  if (cuts.length > 0 || !others.every(isHealthy) || others.filter(isOwner).length < 2) return null;
   return others.find(({ role, master }) => role === 'replica' && master === follows)?.name ?? null;
 }
 
@@ -139,10 +139,18 @@ const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): bo
  * Returns the empty master whose joining is the latest change to the cluster, however long ago it was
  * started.
  */
-function lastJoined(news: readonly Note[], known: Known): ServerView | undefined {
-  const last = latest(news, 'met', 'promoted', 'demoted', 'replicates', 'replicaMigrated', 'slotOpened');
-  if (last?.type !== 'met' || latest(news, 'demoted') === undefined) return undefined;
-  return known.nodes.find(
+function lastJoined(recentNotes: readonly Note[], facts: Known): ServerView | undefined {
+  const last = latest(
+    recentNotes,
+    'met',
+    'promoted',
+    'demoted',
+    'replicates',
+    'replicaMigrated',
+    'slotOpened',
+  );
+  if (last?.type !== 'met' || latest(recentNotes, 'demoted') === undefined) return undefined;
+  return facts.nodes.find(
     (node) =>
       [last.process, last.with].includes(node.name) &&
       isUp(node) &&
@@ -153,31 +161,34 @@ function lastJoined(news: readonly Note[], known: Known): ServerView | undefined
 }
 
 /** Finds a server without slots that was just added, or has just left. */
-export function newcomer(known: Known): Situation | null {
-  const news = newsIn(known);
-  const joined = lastJoined(news, known);
+export function newcomer(facts: Known): Situation | null {
+  const recentNotes = newsIn(facts);
+  const joined = lastJoined(recentNotes, facts);
   if (joined) return { type: 'newcomer', node: joined.name, step: 'joined' };
-  const [turn] = news;
-  if (turn?.type !== 'added' && turn?.type !== 'nodeReset' && turn?.type !== 'restarted') return null;
-  const node = named(known, turn.process);
+  const [lastFault] = recentNotes;
+  if (lastFault?.type !== 'added' && lastFault?.type !== 'nodeReset' && lastFault?.type !== 'restarted')
+    return null;
+  const node = named(facts, lastFault.process);
   if (!node || !isUp(node) || node.role !== 'master' || claimsSlots(node)) return null;
-  if (news.some(({ type }) => type === 'promoted')) return null;
+  if (recentNotes.some(({ type }) => type === 'promoted')) return null;
   if (node.knows === 1)
-    return { type: 'newcomer', node: node.name, step: hasLeft(node, known) ? 'left' : 'alone' };
-  const hasMet = news.some((note) => note.type === 'met' && [note.process, note.with].includes(node.name));
+    return { type: 'newcomer', node: node.name, step: hasLeft(node, facts) ? 'left' : 'alone' };
+  const hasMet = recentNotes.some(
+    (note) => note.type === 'met' && [note.process, note.with].includes(node.name),
+  );
   if (hasMet) return { type: 'newcomer', node: node.name, step: 'joined' };
-  return turn.type === 'restarted' ? null : { type: 'newcomer', node: node.name, step: 'meeting' };
+  return lastFault.type === 'restarted' ? null : { type: 'newcomer', node: node.name, step: 'meeting' };
 }
 
 /** Finds slots that have no owner. */
-export function unowned(known: Known): Situation | null {
-  const free = known.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
+export function unowned(facts: Known): Situation | null {
+  const free = facts.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
   if (free.length === 0) return null;
   const count = free.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const [only] = free.length === 1 ? free : [];
   const range = only ? ([only.first, only.last] as const) : null;
-  const refusing = known.ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
+  const refusing = facts.ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
   const down = [...new Set(refusing.flatMap(({ blocker }) => blocker?.node ?? []))];
   const reads = refusing.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
-  return { type: 'unowned', count, range, down, reads, refused: refusedBy([], known) };
+  return { type: 'unowned', count, range, down, reads, refused: refusedBy([], facts) };
 }

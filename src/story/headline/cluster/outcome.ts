@@ -11,27 +11,28 @@ import { claimsSlots, isOwner, named, newsIn, reachesMaster } from './nodes';
 import { refusedBy } from './service';
 
 /** Returns the nodes that were promoted since the last fault and are still masters. */
-function newMasters(known: Known): ServerView[] {
-  const names = new Set(newsIn(known).flatMap(({ type, process }) => (type === 'promoted' ? process : [])));
-  return known.nodes.filter(
+function newMasters(facts: Known): ServerView[] {
+  const names = new Set(newsIn(facts).flatMap(({ type, process }) => (type === 'promoted' ? process : [])));
+  return facts.nodes.filter(
     (node) => names.has(node.name) && isUp(node) && isOwner(node) && claimsSlots(node),
   );
 }
 
 /** Finds a promotion after which requests fail only because other nodes have not learned of it yet. */
-export function switchover(known: Known): Situation | null {
-  const masters = newMasters(known);
+export function switchover(facts: Known): Situation | null {
+  const masters = newMasters(facts);
   if (masters.length === 0) return null;
   const nodes = namesOf(masters);
-  const places = [...new Set(known.ring.flatMap(({ blocker }) => (blocker ? [blocker.node] : [])))].map(
-    (name) => named(known, name),
-  );
-  const old = places.find((node) => node && node.relations.replaced && !isOwner(node));
+  const blockingNodes = [
+    ...new Set(facts.ring.flatMap(({ blocker }) => (blocker ? [blocker.node] : []))),
+  ].map((name) => named(facts, name));
+  const old = blockingNodes.find((node) => node && node.relations.replaced && !isOwner(node));
   const isUnaware = (node: ServerView | undefined): boolean =>
     node?.downBecause === 'uncovered' && !node.relations.agrees && node.relations.freeSlots.length === 0;
-  if (!places.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
-  const isFresh = (latest(known.notes, 'promoted')?.n ?? 0) >= known.justFrom;
-  if (places.some((node) => node !== old)) return isFresh ? { type: 'switchover', nodes, old: null } : null;
+  if (!blockingNodes.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
+  const isFresh = (latest(facts.notes, 'promoted')?.n ?? 0) >= facts.justFrom;
+  if (blockingNodes.some((node) => node !== old))
+    return isFresh ? { type: 'switchover', nodes, old: null } : null;
   return old ? { type: 'switchover', nodes, old: old.name } : null;
 }
 
@@ -39,19 +40,19 @@ export function switchover(known: Known): Situation | null {
  * Returns the note number of the action that last moved or repaired slots, or 0. Earlier notes have had their
  * headline, and do not get it again.
  */
-function lastOrderIn(news: readonly Note[]): number {
-  const move = latest(news, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
-  return news.findLast((note) => note.n < (move?.n ?? 0) && isAction(note))?.n ?? 0;
+function lastOrderIn(recentNotes: readonly Note[]): number {
+  const move = latest(recentNotes, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
+  return recentNotes.findLast((note) => note.n < (move?.n ?? 0) && isAction(note))?.n ?? 0;
 }
 
 /** Finds the latest promotion or change of master since the last fault that is still in effect. */
-export function outcome(known: Known): Situation | null {
-  const news = newsIn(known);
-  const masters = newMasters(known);
-  const from = lastOrderIn(news);
-  for (const note of news.filter(({ n }) => n > from).toReversed()) {
+export function outcome(facts: Known): Situation | null {
+  const recentNotes = newsIn(facts);
+  const masters = newMasters(facts);
+  const from = lastOrderIn(recentNotes);
+  for (const note of recentNotes.filter(({ n }) => n > from).toReversed()) {
     const found =
-      note.type === 'promoted' ? promotion(note, masters, known) : changeOfMaster(note, masters, known);
+      note.type === 'promoted' ? promotion(note, masters, facts) : changeOfMaster(note, masters, facts);
     if (found) return found;
   }
   return null;
@@ -69,31 +70,31 @@ function originOf(name: string, { notes }: Known): Note | undefined {
 }
 
 /** Returns the name of the master that the node replaced in its last promotion. */
-export function predecessorOf(name: string, known: Known): string | null | undefined {
-  const origin = originOf(name, known);
+export function predecessorOf(name: string, facts: Known): string | null | undefined {
+  const origin = originOf(name, facts);
   return origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
 }
 
 /** Returns the running replica that has taken over since this master was marked FAIL. */
-export function heirOf({ name }: ServerView, known: Known): ServerView | undefined {
-  const { notes } = known;
+export function heirOf({ name }: ServerView, facts: Known): ServerView | undefined {
+  const { notes } = facts;
   const cleared = notes.findLast((note) => note.type === 'failCleared' && note.about === name)?.n ?? 0;
   const failure = notes.find((note) => note.n > cleared && note.type === 'fail' && note.about === name);
   const promoted = notes.filter(({ type, n }) => type === 'promoted' && n > (failure?.n ?? Infinity));
   return promoted
-    .flatMap(({ process }) => named(known, process) ?? [])
-    .findLast((node) => predecessorOf(node.name, known) === name && isUp(node) && claimsSlots(node));
+    .flatMap(({ process }) => named(facts, process) ?? [])
+    .findLast((node) => predecessorOf(node.name, facts) === name && isUp(node) && claimsSlots(node));
 }
 
-function promotion({ process: node }: Note, masters: readonly ServerView[], known: Known): Situation | null {
+function promotion({ process: node }: Note, masters: readonly ServerView[], facts: Known): Situation | null {
   if (!namesOf(masters).includes(node)) return null;
-  const origin = originOf(node, known);
-  const master = predecessorOf(node, known);
-  const bystanders = known.nodes.filter((one) => isOwner(one) && !masters.includes(one));
-  const cost = failoverCostOf(known, bystanders);
+  const origin = originOf(node, facts);
+  const master = predecessorOf(node, facts);
+  const bystanders = facts.nodes.filter((one) => isOwner(one) && !masters.includes(one));
+  const cost = failoverCostOf(facts, bystanders);
   if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
     return { type: 'handedOver', node, master, ...cost };
-  const busy = longCommandOf(named(known, master), origin?.n ?? 0, known);
+  const busy = longCommandOf(named(facts, master), origin?.n ?? 0, facts);
   return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...cost };
 }
 
@@ -117,7 +118,7 @@ function longCommandOf(master: ServerView | undefined, before: number, { notes }
   return hasRestarted ? null : { node: master.name, command: period.command };
 }
 
-function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Known): Situation | null {
+function changeOfMaster(note: Note, promoted: readonly ServerView[], facts: Known): Situation | null {
   const { type, process: node } = note;
   if (
     type !== 'demoted' &&
@@ -126,39 +127,39 @@ function changeOfMaster(note: Note, promoted: readonly ServerView[], known: Know
     type !== 'manualFailoverTimedOut'
   )
     return null;
-  const view = named(known, node);
+  const view = named(facts, node);
   if (!view?.master || !isUp(view)) return null;
   const { master } = view;
   if (type === 'manualFailoverTimedOut') return { type: 'notHandedOver', node, master };
-  if (note.master !== master || !reachesMaster(known, view)) return null;
+  if (note.master !== master || !reachesMaster(facts, view)) return null;
   if (type === 'replicaMigrated') return { type: 'follows', node, master, left: note.from };
   if (type === 'replicates')
     return note.why === 'told' && !note.context?.isCreating
       ? { type: 'follows', node, master, left: null }
       : null;
   if (note.context?.isDrained) return { type: 'drained', node, master };
-  if (namesOf(promoted).includes(master) || !originOf(master, known)) return null;
-  if (known.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
-  return { type: 'rejoined', node, master, ...costOf(known) };
+  if (namesOf(promoted).includes(master) || !originOf(master, facts)) return null;
+  if (facts.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
+  return { type: 'rejoined', node, master, ...costOf(facts) };
 }
 
 /** Returns the nodes that came back with the last restart, thaw or heal. */
-function returned(known: Known): readonly string[] {
-  const [turn] = newsIn(known);
-  if (turn?.type === 'restarted' || turn?.type === 'thawed') return [turn.process];
-  const cut = latest(known.notes, 'cut');
-  return turn?.type === 'healed' && cut
-    ? smallerSide(cut).filter((name) => wasShutOff(name, turn.n, known))
+function returned(facts: Known): readonly string[] {
+  const [lastFault] = newsIn(facts);
+  if (lastFault?.type === 'restarted' || lastFault?.type === 'thawed') return [lastFault.process];
+  const cut = latest(facts.notes, 'cut');
+  return lastFault?.type === 'healed' && cut
+    ? smallerSide(cut).filter((name) => wasShutOff(name, lastFault.n, facts))
     : [];
 }
 
 /** F6. Whether a master with slots has come back before the other nodes are allowed to clear its FAIL. */
-function isKeptFailed(node: ServerView, known: Known): boolean {
-  const backAt = newsIn(known)[0]?.at ?? Infinity;
+function isKeptFailed(node: ServerView, facts: Known): boolean {
+  const backAt = newsIn(facts)[0]?.at ?? Infinity;
   return (
     node.failed &&
     isOwner(node) &&
-    known.notes.some(
+    facts.notes.some(
       (note) => note.type === 'fail' && note.about === node.name && (note.context?.keptUntil ?? 0) > backAt,
     )
   );
@@ -168,13 +169,13 @@ function isKeptFailed(node: ServerView, known: Known): boolean {
  * Finds a node that is reachable again, but still claims old slots, is still flagged, or waits before it
  * serves.
  */
-export function returning(known: Known): Situation | null {
-  const names = new Set(returned(known));
-  for (const node of known.nodes) {
+export function returning(facts: Known): Situation | null {
+  const names = new Set(returned(facts));
+  for (const node of facts.nodes) {
     if (!names.has(node.name) || !isUp(node) || node.cutOff || node.condition !== null) continue;
-    const refused = refusedBy([], known);
+    const refused = refusedBy([], facts);
     const waits = node.downBecause === 'waiting' ? 'waits' : null;
-    const doubt = isKeptFailed(node, known) ? 'kept' : 'doubted';
+    const doubt = isKeptFailed(node, facts) ? 'kept' : 'doubted';
     const how = claimsSlots(node) && !isOwner(node) ? 'claims' : node.state === 'up' ? waits : doubt;
     if (how && (refused === 'none' || claimsSlots(node)))
       return { type: 'returning', node: node.name, how, refused };

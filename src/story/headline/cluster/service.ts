@@ -5,8 +5,8 @@ import type { Known } from '../../state/facts';
 import { claimsSlots } from './nodes';
 
 /** Returns which requests fail now. `masters` are the masters that the headline is about. */
-export function refusedBy(masters: readonly string[], known: Known): Refused {
-  const { ring, nodes } = known;
+export function refusedBy(masters: readonly string[], facts: Known): Refused {
+  const { ring, nodes } = facts;
   const down = ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
   const isDown = nodes.every(
     (node) =>
@@ -18,27 +18,27 @@ export function refusedBy(masters: readonly string[], known: Known): Refused {
     if (ring.some(({ readBlocker }) => readBlocker)) return 'someReads';
     return refuses ? 'writes' : 'everyKey';
   }
-  const own = ring.filter(({ owner }) => masters.includes(owner ?? ''));
+  const ownSegments = ring.filter(({ owner }) => masters.includes(owner ?? ''));
   const failing = ring.filter(({ served }) => !served);
   if (
-    own.length > 0 &&
-    own.length === failing.length &&
-    own.every(({ blocker, readBlocker }) => blocker && readBlocker)
+    ownSegments.length > 0 &&
+    ownSegments.length === failing.length &&
+    ownSegments.every(({ blocker, readBlocker }) => blocker && readBlocker)
   )
     return 'own';
-  return isAllServed(known) ? 'none' : 'some';
+  return isAllServed(facts) ? 'none' : 'some';
 }
 
 /** Finds nodes that answer clients with CLUSTERDOWN, and why they do. */
-export function clusterDown(known: Known): Situation | null {
-  const { nodes, ring } = known;
+export function clusterDown(facts: Known): Situation | null {
+  const { nodes, ring } = facts;
   const why = (['minority', 'uncovered', 'openImport', 'waiting'] as const).find((one) =>
     nodes.some(({ downBecause }) => downBecause === one),
   );
   if (!why) return null;
   const down = namesOf(nodes.filter(({ downBecause }) => downBecause === why));
-  const hit = ring.filter(({ blocker }) => down.includes(blocker?.node ?? ''));
-  if (hit.length === 0) return null;
-  const reads = hit.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
-  return { type: 'clusterDown', why, nodes: down, everywhere: hit.length === ring.length, reads };
+  const affected = ring.filter(({ blocker }) => down.includes(blocker?.node ?? ''));
+  if (affected.length === 0) return null;
+  const reads = affected.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
+  return { type: 'clusterDown', why, nodes: down, everywhere: affected.length === ring.length, reads };
 }

@@ -17,14 +17,14 @@ const REPLY_LETTERS = 90;
  * Returns the reply to show as the headline, or null. It never replaces the headline of an outage, or of a
  * state that the command may have caused, such as an open slot.
  */
-export function answerOf(view: KeyView | null, known: Known): Answer | null {
-  const sent = latestDeed(known.notes);
+export function answerOf(view: KeyView | null, facts: Known): Answer | null {
+  const sent = latestDeed(facts.notes);
   if (sent?.type !== 'command' || !isClientName(sent.process)) return null;
   const isKeyless = sent.context?.isKeyless === true;
   if (!isKeyless && !(view && sent.argv.includes(view.key, 1))) return null;
-  const end = endOf(sent, known.notes);
-  if (end?.type !== 'reply' || !known.nodes.some(({ name }) => name === end.from)) return null;
-  const phase = isAllServed(known) && headlineKindOf(known).phase;
+  const end = endOf(sent, facts.notes);
+  if (end?.type !== 'reply' || !facts.nodes.some(({ name }) => name === end.from)) return null;
+  const phase = isAllServed(facts) && headlineKindOf(facts).phase;
   if (!phase) return null;
   const { from: node, reply } = end;
   const command = commandName(sent.argv);
@@ -37,7 +37,7 @@ export function answerOf(view: KeyView | null, known: Known): Answer | null {
   const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
   if (!isKeyless || isKeyNews || (phase !== 'calm' && phase !== 'outcome')) return null;
   const inCluster = command === 'PUBLISH' ? 'published' : 'anyNode';
-  const type = known.run.config.deployment === 'cluster' ? inCluster : 'keyless';
+  const type = facts.run.config.deployment === 'cluster' ? inCluster : 'keyless';
   return { type, node, command, reply: cutTo(replyText(reply), REPLY_LETTERS) };
 }
 

@@ -12,12 +12,12 @@ import { keyText } from '../../key/text';
  * Returns the headline that lists the user's lost keys. Null while requests fail, after the next fault or
  * command, and if only the followed key is lost.
  */
-export function lostKeysHeadline({ own, key }: KeyView, known: Known, words: Catalogue): Told | null {
-  if (!own || own.lost.every((lost) => lost.key === key) || !headlineKindOf(known).phase) return null;
+export function lostKeysHeadline({ own, key }: KeyView, facts: Known, words: Catalogue): Told | null {
+  if (!own || own.lost.every((lost) => lost.key === key) || !headlineKindOf(facts).phase) return null;
   // A command during the outage does not count, since the outcome had not been shown yet.
-  const repair = known.notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;
+  const repair = facts.notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;
   const since =
-    known.notes.findLast((note) => isLoss(note) || (note.type === 'command' && note.n > repair))?.n ?? 0;
+    facts.notes.findLast((note) => isLoss(note) || (note.type === 'command' && note.n > repair))?.n ?? 0;
   if (own.lost.every(({ n }) => n < since)) return null;
   const namesOf = (isOlder: boolean): string[] =>
     own.lost.flatMap((lost) => (lost.isOlder === isOlder ? keyText(lost.key) : []));

@@ -18,37 +18,41 @@ import type { Show } from '../../key/text';
 export const actingCopy = ({ copies, master }: KeyView): CopyView | undefined =>
   copies.find(({ name }) => name === master);
 
-const copyOf = ({ name, value }: CopyView, show: Show, unlike?: CopyView['value']): Copy => ({
+const copyOf = ({ name, value }: CopyView, format: Show, unlike?: CopyView['value']): Copy => ({
   node: name,
-  value: value && show(value, unlike),
+  value: value && format(value, unlike),
 });
 
-function spreadOf({ copies }: KeyView, { name: master, value }: CopyView, show: Show): Spread {
-  const odd = copies.find(({ differs }) => differs === 'value');
+function spreadOf({ copies }: KeyView, { name: master, value }: CopyView, format: Show): Spread {
+  const differing = copies.find(({ differs }) => differs === 'value');
   const others = copies.filter(({ name, differs }) => name !== master && differs !== 'value');
-  return { master, others: others.map(({ name }) => name), odd: odd ? copyOf(odd, show, value) : null };
+  return {
+    master,
+    others: others.map(({ name }) => name),
+    odd: differing ? copyOf(differing, format, value) : null,
+  };
 }
 
 /**
  * Returns why the key's master does not have the user's last write, such as a loss, an eviction or an expiry.
  * Null if it has the write, or no sentence fits.
  */
-function missing(view: KeyView, acting: CopyView, show: Show): KeyNews | null {
+function missing(view: KeyView, masterCopy: CopyView, format: Show): KeyNews | null {
   const { write, copies } = view;
-  if (!write || acting.isOwn) return null;
+  if (!write || masterCopy.isOwn) return null;
   const key = keyText(view.key);
-  const master = acting.name;
-  const now = copyOf(acting, show, write.isValueKept ? null : write.value).value;
-  const value = write.value && show(write.value);
+  const master = masterCopy.name;
+  const now = copyOf(masterCopy, format, write.isValueKept ? null : write.value).value;
+  const value = write.value && format(write.value);
   if (value === null && now === null) return null;
   if (write.evictedBy) return now === null ? { type: 'evicted', key, master, node: write.evictedBy } : null;
-  const ttl = write.isValueKept ? { written: write.hasTtl, now: acting.ttl !== null } : null;
+  const ttl = write.isValueKept ? { written: write.hasTtl, now: masterCopy.ttl !== null } : null;
   const fields = { key, master, now, by: write.by, isOk: write.isOk, value, ttl };
   // Without `ttl` the sentence names only the value, so it is true only if no server has that value.
   const isGone = value === null || (ttl ? !copies.some(({ isOwn }) => isOwn) : !write.isValueLeft);
   if (write.fate?.type === 'lost' && isGone) return { type: 'lost', ...fields };
   if (write.isUndone && !write.hasExpired)
-    return { type: 'undone', key, master, now: copyOf(acting, show).value };
+    return { type: 'undone', key, master, now: copyOf(masterCopy, format).value };
   if (write.hasExpired && !ttl) return now === null ? { type: 'expired', key, master } : null;
   return write.by === master || write.hasFailed ? null : { type: 'missed', ...fields };
 }
@@ -68,36 +72,36 @@ function staleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]): Cop
  * Returns the state of the followed key as a piece of news. Null while the key has no running master, since
  * the failover is shown then.
  */
-export function keyNewsOf(view: KeyView, notes: readonly Note[], show: Show): KeyNews | null {
+export function keyNewsOf(view: KeyView, notes: readonly Note[], format: Show): KeyNews | null {
   const { write, copies, slot, missingWrites } = view;
-  const acting = actingCopy(view);
-  if (!acting) return null;
+  const masterCopy = actingCopy(view);
+  if (!masterCopy) return null;
   const key = keyText(view.key);
-  const master = acting.name;
-  const { value } = copyOf(acting, show);
+  const master = masterCopy.name;
+  const { value } = copyOf(masterCopy, format);
   const rival = copies.find(({ isMaster, differs }) => isMaster && differs === 'value');
-  if (rival && acting.isMaster)
-    return { type: 'rivals', key, master, now: value, ...copyOf(rival, show, acting.value) };
-  const spread = spreadOf(view, acting, show);
+  if (rival && masterCopy.isMaster)
+    return { type: 'rivals', key, master, now: value, ...copyOf(rival, format, masterCopy.value) };
+  const spread = spreadOf(view, masterCopy, format);
   const lost = missingWrites && { lacked: missingWrites };
-  const lacking = missing(view, acting, show);
+  const lacking = missing(view, masterCopy, format);
   if (lacking || value === null)
     return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd, ...lost };
-  const held = { key, value, slot, ...spread };
-  if (!write || !acting.isOwn) return { type: 'holds', ...held, ...lost };
+  const fields = { key, value, slot, ...spread };
+  if (!write || !masterCopy.isOwn) return { type: 'holds', ...fields, ...lost };
   const { fate } = write;
   const stale = staleCopy(view, notes);
   if (stale)
-    return { type: 'stale', ...held, node: stale.name, old: copyOf(stale, show, acting.value).value };
+    return { type: 'stale', ...fields, node: stale.name, old: copyOf(stale, format, masterCopy.value).value };
   const isLatest = view.fates.every(({ n }) => n <= (fate?.n ?? 0)); // a later stale read or move ends the news
   if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master && isLatest)
-    return { type: fate.type, ...held };
-  if (write.by !== master || write.hasFailed) return { type: 'holds', ...held };
-  const odd = copies.find(({ name }) => name === spread.odd?.node);
-  if (spread.odd && !write.isFresh && (odd?.isEarlier || spread.odd.value === null))
-    return { type: 'behind', ...held, isOk: write.isOk, node: spread.odd.node, old: spread.odd.value };
+    return { type: fate.type, ...fields };
+  if (write.by !== master || write.hasFailed) return { type: 'holds', ...fields };
+  const differing = copies.find(({ name }) => name === spread.odd?.node);
+  if (spread.odd && !write.isFresh && (differing?.isEarlier || spread.odd.value === null))
+    return { type: 'behind', ...fields, isOk: write.isOk, node: spread.odd.node, old: spread.odd.value };
   const command = withTerminalCommands(notes).findLast((note) => isAbout(note, view.key));
-  return { type: command && isSet(command) && write.causes.includes(command.n) ? 'set' : 'holds', ...held };
+  return { type: command && isSet(command) && write.causes.includes(command.n) ? 'set' : 'holds', ...fields };
 }
 
 export interface KeyHeadline {
@@ -123,8 +127,10 @@ const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === '
  */
 function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
   const beganAt = notes.findLast((note) => isLoss(note) && note.at <= endedAt)?.at ?? endedAt;
-  const turn = notes.find((note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'));
-  const end = Math.max(endedAt, turn?.at ?? 0);
+  const recovery = notes.find(
+    (note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'),
+  );
+  const end = Math.max(endedAt, recovery?.at ?? 0);
   const isNew = (note: Note): boolean =>
     isLoss(note) || isPromotion(note) || (isAction(note) && !isRepair(note));
   return !notes.some((note) => note.at > end && isNew(note));
@@ -134,23 +140,25 @@ function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
  * Returns the key's news and where to show it, or null to leave the headline alone. A failover and an outage
  * keep their headlines, and so does a fresh world until the key is used.
  */
-export function keyHeadlineOf(view: KeyView, known: Known, show: Show): KeyHeadline | null {
-  const { notes } = known;
-  const news = keyNewsOf(view, notes, show);
-  const phase = news && headlineKindOf(known).phase;
+export function keyHeadlineOf(view: KeyView, facts: Known, format: Show): KeyHeadline | null {
+  const { notes } = facts;
+  const news = keyNewsOf(view, notes, format);
+  const phase = news && headlineKindOf(facts).phase;
   if (!news || !phase) return null;
-  const whole = { news, isAside: false };
+  const asHeadline = { news, isAside: false };
   const command = latestCommand(notes, view.key);
-  const isServed = isAllServed(known);
-  if (command && isServed) return endOf(command, notes) ? whole : null;
+  const isServed = isAllServed(facts);
+  if (command && isServed) return endOf(command, notes) ? asHeadline : null;
   if ('lacked' in news && view.missingWrites) {
-    if (phase === 'calm' && isServed) return whole;
+    if (phase === 'calm' && isServed) return asHeadline;
     return isLastIncident(view.missingWrites.endedAt, notes) ? { news, isAside: true } : null;
   }
   if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
-  const isOdd = view.copies.some(({ differs }) => differs === 'value');
+  const doCopiesDiffer = view.copies.some(({ differs }) => differs === 'value');
   const isUsed = view.write?.value != null || notes.some((note) => isAbout(note, view.key));
-  return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && isOdd)) ? whole : null;
+  return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && doCopiesDiffer))
+    ? asHeadline
+    : null;
 }
 
 /**
@@ -164,8 +172,8 @@ export const newsText = (news: KeyNews, { key }: Catalogue): KeySaid =>
 export function withKey(usual: Said, found: KeyHeadline | null, words: Catalogue): Said {
   if (!found) return usual;
   const { news, isAside } = found;
-  const said = newsText(news, words);
-  const shown = isAside ? { headline: usual.headline, line: said.aside ?? usual.line } : said;
+  const wording = newsText(news, words);
+  const shown = isAside ? { headline: usual.headline, line: wording.aside ?? usual.line } : wording;
   const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
-  return isMissing ? { ...shown, essential: said.aside } : shown;
+  return isMissing ? { ...shown, essential: wording.aside } : shown;
 }

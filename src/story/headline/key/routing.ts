@@ -23,14 +23,14 @@ const errorIn = (note: Reply): string =>
  * Explains how the latest command was routed, or returns null. An outage keeps its own headline.
  * `followed` is the followed key. A command on that key alone is left to the key's own news.
  */
-export function routingOf(known: Known, followed: string | null): Routing | null {
-  const { notes, nodes, run, recentFrom } = known;
+export function routingOf(facts: Known, followed: string | null): Routing | null {
+  const { notes, nodes, run, recentFrom } = facts;
   const sent = latestDeed(notes);
-  if (sent?.type !== 'command' || !isAllServed(known)) return null;
+  if (sent?.type !== 'command' || !isAllServed(facts)) return null;
   const { keys = [], slot = -1 } = sent.context ?? {};
   const [key] = keys;
   const owner = nodes.find((node) => owns(node, slot));
-  const { phase, isNoNews } = headlineKindOf(known);
+  const { phase, isNoNews } = headlineKindOf(facts);
   if (key === undefined || !owner || !phase) return null;
   const other = keys.find((each) => keySlot(each) !== slot);
   const routing = (type: Routing['type'], node = owner.name): Routing => ({
@@ -48,7 +48,7 @@ export function routingOf(known: Known, followed: string | null): Routing | null
   );
   const isOpen = owner.relations.migrating.includes(slot);
   if (reply && errorIn(reply)) {
-    if (!named(known, reply.from)) return null;
+    if (!named(facts, reply.from)) return null;
     if (errorIn(reply).startsWith('CROSSSLOT ') && other !== undefined)
       return routing('crossSlot', reply.from);
     return errorIn(reply).startsWith('TRYAGAIN ') && isOpen ? routing('tryAgain', reply.from) : null;

@@ -8,8 +8,8 @@ import { about } from './shared';
  * Returns the subject of an author's text: the servers and sentinels that it names, in its order, followed by
  * `current`, the subject of what is happening meanwhile.
  */
-export function authoredSubject(text: string, { nodes, sentinels }: Known, news: Subject): Subject {
+export function authoredSubject(text: string, { nodes, sentinels }: Known, current: Subject): Subject {
   const all = new Set([...nodes, ...sentinels].map(({ name }) => name));
   const named = (text.match(/\w+(?:[-.:]\w+)*/g) ?? []).filter((word) => all.has(word));
-  return named.length > 0 ? { ...news, ...about(named, news.nodes) } : news;
+  return named.length > 0 ? { ...current, ...about(named, current.nodes) } : current;
 }

@@ -14,8 +14,8 @@ const voters = ({ nodes }: Known) => namesOf(nodes.filter((node) => isUp(node) &
 const replicasOf = (masters: readonly string[], { nodes }: Known) =>
   namesOf(nodes.filter(({ master }) => masters.includes(master ?? '')));
 
-const promotion = (nodes: readonly string[], known: Known): Subject => ({
-  ...about(nodes, ...nodes.map((name) => predecessorOf(name, known))),
+const promotion = (nodes: readonly string[], facts: Known): Subject => ({
+  ...about(nodes, ...nodes.map((name) => predecessorOf(name, facts))),
   message: 'redirect',
 });
 
@@ -26,8 +26,8 @@ function move({ from, to }: { from: string | null; to: string | null }, { nodes 
   return { ...about(from, to, all), message: 'migration' };
 }
 
-const transfer: typeof move = ({ from, to }, known) => ({
-  ...move({ from, to }, known),
+const transfer: typeof move = ({ from, to }, facts) => ({
+  ...move({ from, to }, facts),
   ...(from && to && { link: [from, to] }),
 });
 
@@ -39,32 +39,32 @@ export const clusterSubjects: Subjects<Situation> = {
   unowned: () => wholeWorld,
   recovered: () => wholeWorld,
   nobodyLeft: () => wholeWorld,
-  lagging: ({ replicas, masters, node, master, behind }, known) =>
+  lagging: ({ replicas, masters, node, master, behind }, facts) =>
     behind > 0
       ? { ...link({ node, master }), ...about(node, master, replicas) }
-      : links(replicas, masters, known),
+      : links(replicas, masters, facts),
   unfed: link,
   unnoticed: ({ nodes }) => about(nodes),
-  suspected: ({ node }, known) =>
+  suspected: ({ node }, facts) =>
     about(
       node,
-      voters(known).filter((name) => named(known, node)?.suspectedBy.includes(name)),
+      voters(facts).filter((name) => named(facts, node)?.suspectedBy.includes(name)),
     ),
-  failed: ({ nodes }, known) => about(nodes, replicasOf(nodes, known)),
+  failed: ({ nodes }, facts) => about(nodes, replicasOf(nodes, facts)),
   undecided: ({ node }) => about(node),
   stranded: ({ heir, node }) => about(heir, node),
-  asksVotes: ({ nodes, masters }, known) => vote(nodes, masters, voters(known)),
-  retry: ({ replica, node }, known) => vote(replica, node, voters(known)),
+  asksVotes: ({ nodes, masters }, facts) => vote(nodes, masters, voters(facts)),
+  retry: ({ replica, node }, facts) => vote(replica, node, voters(facts)),
   newAddresses: ({ nodes }) => about(nodes),
-  noQuorum: ({ nodes }, known) => about(nodes, voters(known)),
+  noQuorum: ({ nodes }, facts) => about(nodes, voters(facts)),
   minority: ({ nodes }) => about(nodes),
-  noReplica: ({ nodes }, known) => about(nodes, replicasOf(nodes, known)),
+  noReplica: ({ nodes }, facts) => about(nodes, replicasOf(nodes, facts)),
   replicaCutOff: ({ replica, node }) => about(replica, node),
   dataTooOld: ({ replica, node }) => about(replica, node),
   forbidden: ({ replica, node }) => about(replica, node),
   forgotten: ({ node, by }) => gossip(node, by),
-  switchover: ({ nodes }, known) => promotion(nodes, known),
-  promoted: ({ nodes }, known) => promotion(nodes, known),
+  switchover: ({ nodes }, facts) => promotion(nodes, facts),
+  promoted: ({ nodes }, facts) => promotion(nodes, facts),
   returning: ({ node }) => about(node),
   twoMasters: ({ node, master }) => about(node, master),
   rejoined: link,

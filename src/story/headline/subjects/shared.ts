@@ -10,7 +10,7 @@ export interface Told extends Said {
 
 /** A table that has, for each type of situation, the function that returns its subject. */
 export type Subjects<S extends { readonly type: string }> = {
-  readonly [K in S['type']]: (of: Extract<S, { readonly type: K }>, known: Known) => Subject;
+  readonly [K in S['type']]: (situation: Extract<S, { readonly type: K }>, facts: Known) => Subject;
 };
 
 type Names = readonly (string | null | undefined | readonly string[])[];
@@ -63,7 +63,7 @@ export const sharedSubjects: Subjects<Extract<Situation, { type: Shared }>> = {
     ...(fails === 'none' ? about : request)(node, also?.node, chained?.node),
     ...(key !== null && { key }),
   }),
-  awaitsCopy: ({ nodes, master }, known) => ({ ...links(nodes, [master], known), message: 'sync' }),
+  awaitsCopy: ({ nodes, master }, facts) => ({ ...links(nodes, [master], facts), message: 'sync' }),
   strained: ({ nodes, hotKey }) => ({ ...about(nodes), ...(hotKey !== null && { key: hotKey }) }),
   balanced: ({ masters }) => (masters.length === 1 ? request(masters) : about()),
   copying: sync,
@@ -91,11 +91,14 @@ type Shared =
  */
 export function subjectFrom<S extends { readonly type: string }>(
   table: Subjects<S>,
-  of: S,
-  known: Known,
+  situation: S,
+  facts: Known,
 ): Subject {
-  const subject = (table[of.type as S['type']] as (of: S, known: Known) => Subject)(of, known);
-  const names = new Set([...known.nodes, ...known.sentinels].map(({ name }) => name));
+  const subject = (table[situation.type as S['type']] as (situation: S, facts: Known) => Subject)(
+    situation,
+    facts,
+  );
+  const names = new Set([...facts.nodes, ...facts.sentinels].map(({ name }) => name));
   const nodes = subject.nodes.filter((name) => names.has(name));
   if (nodes.length === subject.nodes.length) return subject;
   return {
