@@ -18,18 +18,7 @@ import { isHinderedByCut } from './disputes';
 import { fasterOffers, largerOffers } from './loadOffers';
 import { restoreLinkOffers } from './networkOffers';
 import { networkRepairs } from './networkRepairs';
-import {
-  actingMaster,
-  canTalk,
-  isMaster,
-  isReplica,
-  isStranger,
-  obeys,
-  offer,
-  replicasOf,
-  serverNamed,
-  writtenReplica,
-} from './offer';
+import { actingMaster, canTalk, isMaster, isStranger, obeys, offer, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { lifeOffers, offersFor, zoneOffers } from './offers';
 import { candidacies, forgottenMasters, handPromotions } from './sentinelRepairs';
@@ -41,14 +30,8 @@ import {
   upgradeOffers,
 } from './serverRepairs';
 import { unreadableMoves } from './versionOffers';
-import {
-  detachOffers,
-  followOffers,
-  monitorOffers,
-  promotions,
-  replaceOffers,
-  repointOffers,
-} from './slotlessOffers';
+import { followOffers, replaceOffers } from './slotlessOffers';
+import { attachments, isMarooned, newMasters } from './replicationRepairs';
 
 const few = 8;
 
@@ -70,53 +53,6 @@ export function restartAllOffers({ servers, deployment }: OfferContext): readonl
   const members = servers.filter(({ scaling }) => !scaling?.hasLeft);
   const actions = members.flatMap(reviveOffers).flatMap((one) => one.actions);
   return members.length > 1 ? [offer('restart', { who: '*' }, ...actions)] : [];
-}
-
-/**
- * Whether a rival master should stay instead of the one that clients use. Two masters cannot be merged, so it
- * stays only if it has more to lose.
- */
-const outranks = ({ relations: rival }: ServerView, { relations: master }: ServerView): boolean =>
-  rival.hasLastCopy && (!master.hasLastCopy || rival.outweighsEndpoint);
-
-/**
- * Offers to attach a server to the master. A replica with writes that the master lacks is detached to replace
- * it instead, unless the master has writes of its own.
- */
-function attachment(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
-  if (isReplica(node) && node.relations.hasLastCopy && isUp(master) && !master.relations.hasLastCopy)
-    return detachOffers(node, context);
-  return followOffers(node, context).filter(({ whom }) => whom === master.name);
-}
-
-/**
- * Offers to attach stray servers to the master, or to choose between two masters. In plain replication, only
- * the user can do that.
- */
-function attachments(context: OfferContext): readonly Offer[] {
-  const written = writtenReplica(context);
-  // The replica's next full copy would drop the writes that it has taken.
-  if (written) return detachOffers(written, context);
-  const master = actingMaster(context);
-  if (context.deployment !== 'replication' || !master?.isEndpoint || !isMaster(master)) return [];
-  const isRival = (node: ServerView): boolean => isMaster(node) && node !== master && !node.spare;
-  const heir = context.servers.find((node) => isRival(node) && isUp(node) && outranks(node, master));
-  // Clients may be unable to reach it until the network is repaired.
-  if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointOffers(heir);
-  const isStray = (node: ServerView): boolean => {
-    const currentMaster = serverNamed(context, node.master);
-    if (!isReplica(node)) return isRival(node);
-    if (!currentMaster || currentMaster.process === 'dead') return true;
-    // The master that it follows has been replaced, and sends it nothing.
-    const isSilent = !isUp(currentMaster) || context.isApart(node.name, currentMaster.name);
-    return currentMaster !== master && isMaster(currentMaster) && isSilent && canTalk(node, master, context);
-  };
-  const isApart = ({ name }: ServerView): number => Number(context.isApart(name, master.name));
-  return context.servers
-    .filter(isStray)
-    .toSorted((a, b) => isApart(a) - isApart(b))
-    .slice(0, few)
-    .flatMap((node) => attachment(node, master, context));
 }
 
 const isHalfMoved = ({ relations: { importing, migrating, hasLeftKeys } }: ServerView): boolean =>
@@ -203,53 +139,6 @@ function inCluster(context: OfferContext): readonly Offer[] {
       .slice(0, few)
       .flatMap((node) => assignOffers(node, context))
       .slice(0, 1),
-  ];
-}
-
-/**
- * Whether `one` is a writable replica with writes of its own, and also has all that `other` has. Its offset
- * does not count its own writes.
- */
-const hasAllAndMore = (one: ServerView, other: ServerView): boolean =>
-  one.unmeasured === 'ownWrites' &&
-  other.unmeasured !== 'ownWrites' &&
-  other.relations.lacksWritesOf.includes(one.name) &&
-  (one.offset >= other.offset || !one.relations.lacksWritesOf.includes(other.name));
-
-/**
- * Whether a master in plain replication is cut off from its clients and from all its replicas. It is then as
- * good as gone.
- */
-function isMarooned(master: ServerView, context: OfferContext): boolean {
-  return (
-    context.deployment === 'replication' &&
-    context.blockers.some(({ cause, node }) => cause === 'unreachable' && node === master.name) &&
-    replicasOf(master, context).every((replica) => !canTalk(master, replica, context))
-  );
-}
-
-/**
- * Returns the offers that give the clients a master outside a cluster: promote a replica, and point clients
- * or sentinels at the master.
- */
-function newMasters(context: OfferContext): readonly Offer[] {
-  const { servers, sentinels, deployment } = context;
-  const master = actingMaster(context);
-  if (deployment === 'cluster' || !master) return [];
-  const promotable = servers.filter(
-    (node) => !context.isolated.has(node.name) && promotions(node, context).length > 0,
-  );
-  const able = promotable.filter((node) => !promotable.some((other) => hasAllAndMore(other, node)));
-  // The offset of a replica that its master still feeds says nothing: it grows.
-  const candidates = able
-    .filter((node) => node.lag !== null || able.every(({ offset }) => offset <= node.offset))
-    .toSorted((a, b) => Number(a.cutOff) - Number(b.cutOff) || b.offset - a.offset);
-  const isThere =
-    isUp(master) && isMaster(master) && deployment !== 'sentinel' && !isMarooned(master, context);
-  return [
-    ...repointOffers(master),
-    ...(isThere ? [] : candidates.flatMap((node) => promotions(node, context))),
-    ...sentinels.flatMap((sentinel) => monitorOffers(sentinel, context)),
   ];
 }
 
