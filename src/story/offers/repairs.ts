@@ -4,7 +4,7 @@
 import { chainedTo, hasSlots, isRetired, slowestPrompt } from '../state/servers';
 import { isUp } from '../state/run';
 import type { NodeView, OutageCause, ServerView } from '../state/run';
-import { cluster, promotions as takeovers } from './clusterOffers';
+import { cluster, promotions as clusterPromotionOffers } from './clusterOffers';
 import {
   assignOffers,
   closeSlotsOffers,
@@ -110,7 +110,7 @@ const rescues = (context: OfferContext): readonly Offer[] =>
     .filter((node) => isOrphan(node, context))
     .toSorted((a, b) => b.keys - a.keys)
     .slice(0, few)
-    .flatMap((node) => [...takeovers(node, context), ...unlockOffers(node, context)])
+    .flatMap((node) => [...clusterPromotionOffers(node, context), ...unlockOffers(node, context)])
     .slice(0, 1);
 
 function inCluster(context: OfferContext): readonly Offer[] {
@@ -206,7 +206,9 @@ const gone: Cure = (node, context) => {
     ...deadZones(context),
     ...sentinels.flatMap(reviveOffers),
     ...(node ? reviveOffers(node) : []),
-    ...candidates.flatMap((heir) => takeovers(heir, context)).filter(({ kind }) => kind === 'promote'),
+    ...candidates
+      .flatMap((heir) => clusterPromotionOffers(heir, context))
+      .filter(({ kind }) => kind === 'promote'),
     ...sentinels
       .flatMap((sentinel) => replaceOffers(sentinel, context))
       .filter(({ who }) => who !== successor?.name),

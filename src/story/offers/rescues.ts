@@ -4,7 +4,7 @@
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { promotions as takeovers } from './clusterOffers';
+import { promotions as clusterPromotionOffers } from './clusterOffers';
 import { isOrphan } from './clusterRepairs';
 import { disputesIn } from './disputes';
 import { isMaster, isReplica, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
@@ -81,7 +81,7 @@ function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
   // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
   if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgradeOffers(keeper);
-  if (context.deployment === 'cluster') return takeovers(keeper, context);
+  if (context.deployment === 'cluster') return clusterPromotionOffers(keeper, context);
   if (context.deployment !== 'sentinel')
     return [...promotions(keeper, context), ...detachOffers(keeper, context)];
   // Sentinels undo the promotion of a replica that they know.
@@ -143,7 +143,7 @@ const orphanRescues = (context: OfferContext): readonly Offer[] =>
     .filter((node) => node.cutOff && node.relations.hasLastCopy && isOrphan(node, context))
     .toSorted((a, b) => b.keys - a.keys)
     .slice(0, few)
-    .flatMap((node) => takeovers(node, context))
+    .flatMap((node) => clusterPromotionOffers(node, context))
     .slice(0, 1);
 
 /**
