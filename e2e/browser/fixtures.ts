@@ -159,10 +159,14 @@ export async function chooseScenario(page: Page, name: string): Promise<void> {
   await card.locator(button).click();
 }
 
+/** An entry of the open menu. */
+export const menuItem = (page: Page, name: string | RegExp) =>
+  page.getByRole('menuitem', { name, exact: true });
+
 /** Chooses an entry of the ••• menu. */
 export async function chooseInMenu(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
-  await page.locator('.popover').getByRole('button', { name, exact: true }).click();
+  await menuItem(page, name).click();
 }
 
 /** The main button of a lesson's step. */
@@ -172,7 +176,7 @@ export const mainButton = (page: Page) => page.locator('[data-press]');
 export async function openTool(page: Page, name: string): Promise<void> {
   const isPhone = (page.viewportSize()?.width ?? 0) <= 560;
   await page.getByRole('button', { name: isPhone ? /^(Menu|메뉴)$/ : /^(Tools|도구)$/ }).click();
-  await page.getByRole('button', { name: new RegExp(`^${name}`) }).click();
+  await page.getByRole('menuitem', { name: new RegExp(`^${name}`) }).click();
   await expect(page.getByRole('heading', { level: 2, name, exact: true })).toBeVisible();
 }
 
@@ -184,10 +188,9 @@ export async function openForm(page: Page, name: string): Promise<void> {
 
 /** By the menu of the "+". */
 export async function addEmptyServer(page: Page, by: 'click' | 'tap' | 'Enter' = 'click'): Promise<void> {
-  for (const name of ['Add a server', 'Start an empty server']) {
-    const button = page.getByRole('button', { name });
-    await (by === 'Enter' ? button.press(by) : button[by]());
-  }
+  const add = page.getByRole('button', { name: 'Add a server' });
+  for (const control of [add, menuItem(page, /^Start an empty server/)])
+    await (by === 'Enter' ? control.press(by) : control[by]());
 }
 
 /** The menu of the time bar offers to compare the run with each of its other branches. */

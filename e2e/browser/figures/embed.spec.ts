@@ -12,7 +12,7 @@ test('in a frame of another origin a failover can be made and watched @quick', a
   const frame = page.frameLocator('iframe');
   await firstFrame(frame);
   await node(frame, 'n1').click();
-  await frame.getByRole('button', { name: 'Kill n1' }).first().click();
+  await frame.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   await expect(node(frame, 'n4')).toHaveAttribute('data-role', 'master');
   await expect(node(frame, 'n1')).toHaveAttribute('data-state', 'failed');
 });
@@ -99,7 +99,7 @@ test('a figure can be for watching only', async ({ page, site }) => {
   await page.goto(`${site}embed.html?seed=7&t=2s&autoplay=no&controls=none&actions=`);
   await firstFrame(page);
   await node(page, 'n1').click();
-  await expect(page.getByRole('button', { name: /Kill/ })).toHaveCount(0);
+  await expect(page.getByRole('menuitem', { name: /Kill/ })).toHaveCount(0);
   await expect(page.locator('.transport, .run-version')).toHaveCount(0);
   await page.goto(`${site}embed.html?autoplay=no&controls=none&version=valkey`);
   await expect(page.locator('.run-version')).toHaveText('Valkey 9.1');

@@ -3,7 +3,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../../scripts/install.mjs';
 import type { Page } from '@playwright/test';
-import { chooseInMenu, expect, fastClock, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  chooseInMenu,
+  expect,
+  fastClock,
+  menuItem,
+  node,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
 import { printLessonLink } from '../prebuilt';
 
 test.use(fastClock);
@@ -13,6 +22,12 @@ const LESSON = data('own-lesson.txt');
 const FAST = 'speed=100';
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
+/** Presses the entry of the open menu, or else the button of the task. */
+const pressHandIn = (page: Page) =>
+  menuItem(page, /^Hand in/)
+    .or(page.getByRole('button', { name: 'Hand in' }))
+    .first()
+    .click();
 const rowsOf = (page: Page) => page.locator('.handed-rows tbody tr');
 
 async function answer(page: Page, text: string): Promise<void> {
@@ -24,13 +39,13 @@ async function answer(page: Page, text: string): Promise<void> {
 async function solve(page: Page): Promise<void> {
   await expect(page.locator('.goal')).toBeVisible();
   await node(page, 'n1').click();
-  await press(page, /^Kill n1/);
+  await menuItem(page, /^Kill n1/).click();
   await expect(page.getByText('You did it.')).toBeVisible({ timeout: 30_000 });
 }
 
 /** The link in the dialog, which is closed again. */
 async function handIn(page: Page, says: string): Promise<string> {
-  await press(page, 'Hand in');
+  await pressHandIn(page);
   await expect(page.getByRole('dialog')).toContainText(says);
   const link = await page.getByRole('textbox', { name: 'Hand it in' }).inputValue();
   await page.keyboard.press('Escape');
@@ -148,7 +163,7 @@ test('on a shared tablet, each student keeps her number, and the teacher finds a
   await press(page, 'Menu');
   await enterNumber(page, '4');
   await expect(page.getByText('Your number is 4')).toBeVisible();
-  await press(page, 'Hand in');
+  await pressHandIn(page);
   await expect(page.getByRole('button', { name: 'Copy link' })).toBeVisible();
   expect(await page.evaluate(() => localStorage.getItem('hashslot.handedIn'))).not.toContain('no=4');
   await page.keyboard.press('Escape');

@@ -4,6 +4,7 @@ import {
   expect,
   fastClock,
   mainButton,
+  menuItem,
   node,
   openPage,
   openTool,
@@ -144,7 +145,7 @@ test('a task counts any way to its goal, and shows which part of it holds', asyn
   await expect(page.getByText('Hand over first.')).toBeVisible();
   const choose = async (name: string) => {
     await node(page, 'n1').click();
-    await button(page, name).click();
+    await menuItem(page, name).click();
   };
   await choose('Make n4 the master');
   await expect(fact('n4 is a master')).toContainText('done');
@@ -172,7 +173,7 @@ test('a student tries something else and comes back to the very same task', asyn
   await page.getByLabel('Speed').selectOption('10');
   await expect.poll(() => secondsOn(page)).toBeGreaterThan(20); // where the step would have ended, nothing stops
   await node(page, 'n2').click();
-  await page.getByRole('main').getByRole('button', { name: 'Kill n2' }).click();
+  await page.getByRole('main').getByRole('menuitem', { name: 'Kill n2' }).click();
   await expect(node(page, 'n2')).toHaveAttribute('data-process', 'dead');
   await button(page, 'Back to the lesson').click();
   await atStep(page, 2);

@@ -91,7 +91,7 @@ test('a move is skipped, even if it has not begun to play', async ({ page }) => 
 test('by keyboard, a server lists the moves that are left, and the win takes the focus', async ({ page }) => {
   await openPage(page, '?lesson=puzzle-lose&speed=100&moves=9-9');
   await expect(page.getByText('do not fit this puzzle')).toBeVisible();
-  const moves = page.getByRole('toolbar').getByRole('button');
+  const moves = page.getByRole('menuitem');
   await page.keyboard.press('Tab');
   await node(page, 'n2').press('Enter');
   await expect(moves).toHaveText(['Kill n2', 'Cut the link between n1 and n2']);

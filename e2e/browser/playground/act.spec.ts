@@ -1,6 +1,6 @@
 // What can be done stands right at the node: the one red button, the menu by mouse, finger and keyboard; the rest in the details.
 import type { Locator, Page } from '@playwright/test';
-import { expect, fastClock, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, fastClock, menuItem, node, openPage, seriousViolations, test } from '../fixtures';
 
 test.use(fastClock);
 
@@ -9,7 +9,7 @@ const told = { timeout: 40_000 };
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const menu = (page: Page) => page.locator('.node-menu');
-const entries = (page: Page) => menu(page).getByRole('button');
+const entries = (page: Page) => menu(page).getByRole('menuitem');
 const said = (page: Page) => page.locator('.said');
 const offer = (page: Page, kind: string) => page.locator(`[data-offer="${kind}"]`);
 
@@ -34,7 +34,7 @@ async function expectBeside(page: Page, id: string): Promise<void> {
 
 async function openDetails(page: Page, id: string): Promise<void> {
   await node(page, id).click();
-  await button(page, 'More').click();
+  await menuItem(page, 'More').click();
   await expect(offer(page, 'unplug')).toBeAttached();
   const closed = page.locator('.offers:not([open]) > summary');
   while ((await closed.count()) > 0) await closed.first().click();
@@ -85,7 +85,7 @@ test('a click opens the menu beside its node, another one closes it, and no text
   await page.locator('.stage-frame').dblclick({ position: { x: 10, y: 10 } });
   expect(await page.evaluate(() => getSelection()?.toString())).toBe('');
   await node(page, 'n3').click();
-  await button(page, 'Freeze n3').click();
+  await menuItem(page, 'Freeze n3').click();
   await expect(menu(page)).toHaveCount(0);
   await node(page, 'n3').click();
   await expect(entries(page).first()).toHaveText('Thaw n3');
@@ -95,13 +95,13 @@ test('by keyboard: Enter opens, arrows move, Escape gives the node back, Enter d
   await openPage(page, '?scenario=three-masters&seed=7');
   await node(page, 'n2').focus();
   await page.keyboard.press('Enter');
-  await expect(button(page, 'Kill n2')).toBeFocused();
+  await expect(menuItem(page, 'Kill n2')).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(button(page, 'Make n5 the master')).toBeFocused();
+  await expect(menuItem(page, 'Make n5 the master')).toBeFocused();
   await page.keyboard.press('End');
-  await expect(button(page, 'More')).toBeFocused();
+  await expect(menuItem(page, 'More')).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(button(page, 'Kill n2')).toBeFocused();
+  await expect(menuItem(page, 'Kill n2')).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(menu(page)).toHaveCount(0);
   await expect(node(page, 'n2')).toBeFocused();
@@ -137,7 +137,7 @@ test.describe('under a finger', () => {
       (await boxOf(page.locator('.stage-frame'))).bottom - (await boxOf(menu(page))).bottom,
     ).toBeLessThan(12);
     expect(await boxOf(page.locator('.hs-layer-segments'))).toEqual(ring);
-    await menu(page).getByRole('button', { name: 'Kill n1' }).tap();
+    await menu(page).getByRole('menuitem', { name: 'Kill n1' }).tap();
     await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
     const { left, bottom } = await boxOf(page.locator('.hs-layer-segments')); // the edges of n3 and n2
     expect(Math.hypot(left - ring.left, bottom - ring.bottom)).toBeLessThan(0.01);
@@ -213,7 +213,7 @@ test('behind a password, the list of actions says why some are missing', async (
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await node(page, 'n4').click();
-  await page.locator('.node-menu').getByRole('button', { name: 'More' }).click();
+  await page.locator('.node-menu').getByRole('menuitem', { name: 'More' }).click();
   await expect(page.getByText('does not know the password')).toBeVisible();
   await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
 });

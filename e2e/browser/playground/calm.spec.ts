@@ -138,7 +138,7 @@ test('a tool stands in the place of the story, and the ring keeps its size', asy
   const ring = page.locator('.hs-layer-segments');
   const before = await ring.boundingBox();
   await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('button', { name: /^Writes/ }).click();
+  await page.getByRole('menuitem', { name: /^Writes/ }).click();
   await expect(page.getByRole('region', { name: 'Writes' })).toBeVisible();
   await expect(page.getByRole('tab')).toHaveCount(0);
   expect(await ring.boundingBox()).toEqual(before);

@@ -1,6 +1,6 @@
 // Four deployments on one page: chosen from one place, each with its own layout, its own story and its own commands.
 import type { Page } from '@playwright/test';
-import { expect, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, jumpTo, menuItem, node, openPage, seriousViolations, test } from '../fixtures';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first();
 const sentence = (page: Page) => page.locator('.sentence');
@@ -12,7 +12,7 @@ const told = { timeout: 40_000 };
 /** Selects a node and kills it. */
 async function kill(page: Page, id: string): Promise<void> {
   await node(page, id).click();
-  await button(page, `Kill ${id}`).click();
+  await menuItem(page, `Kill ${id}`).click();
   await expect(node(page, id)).toHaveAttribute('data-process', 'dead');
 }
 
@@ -21,9 +21,9 @@ async function act(page: Page, id: string, name: string): Promise<void> {
   const menu = page.locator('.node-menu');
   await node(page, id).click();
   await expect(menu).toContainText('More');
-  const entry = menu.getByRole('button', { name, exact: true });
+  const entry = menu.getByRole('menuitem', { name, exact: true });
   if (await entry.isVisible()) return entry.click();
-  await menu.getByRole('button', { name: 'More' }).click();
+  await menu.getByRole('menuitem', { name: 'More' }).click();
   await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
   const closed = page.locator('.offers:not([open]) > summary');
   while ((await closed.count()) > 0) await closed.first().click();
@@ -56,14 +56,14 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await kill(page, 'n1');
   await expect(sentence(page)).toContainText('requests fail until it is back');
   await node(page, 'n1').click();
-  await page.locator('.node-menu').getByRole('button', { name: 'Bring n1 back' }).click();
+  await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText('n1 came back empty', told);
   await act(page, 'n1', 'Log the writes of n1 to an append-only file');
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('CONFIG REWRITE');
   await kill(page, 'n1');
   await node(page, 'n1').click();
-  await page.locator('.node-menu').getByRole('button', { name: 'Bring n1 back' }).click();
+  await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText(
     /n1 came back with \d+ keys? It loaded its append-only file/,
     told,
@@ -143,7 +143,7 @@ test('cluster: a server more, it joins, and slots move to it', async ({ page }) 
   await page.getByRole('tab', { name: 'Details' }).click();
   await button(page, 'Start an empty server').click();
   await node(page, 'n7').click();
-  await button(page, 'Add n7 to the cluster').click();
+  await menuItem(page, 'Add n7 to the cluster').click();
   await page.locator('body').press('Escape');
   await page.locator('.offers').getByRole('button', { name: 'Spread the slots evenly' }).click(told);
   for (let faster = 0; faster < 2; faster++) await page.locator('main').press('>');
@@ -207,7 +207,7 @@ async function violations(page: Page): Promise<readonly string[]> {
 test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 's1').click();
-  await button(page, 'More').click();
+  await menuItem(page, 'More').click();
   await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
   expect(await violations(page)).toEqual([]);
   await page.locator('header > .world-door').click();
@@ -228,6 +228,6 @@ test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
 test('a long offer stays inside the menu of its node', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 'n1').click();
-  await expect(button(page, 'Force a failover of n1 without a vote (may lose data)')).toBeVisible();
+  await expect(menuItem(page, 'Force a failover of n1 without a vote (may lose data)')).toBeVisible();
   expect(await page.locator('.node-menu').evaluate((menu) => menu.scrollWidth - menu.clientWidth)).toBe(0);
 });

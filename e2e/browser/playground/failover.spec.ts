@@ -9,7 +9,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 /** Opens a node's menu and chooses from it. The entry may end in a warning. */
 async function choose(page: Page, id: string, name: string): Promise<void> {
   await node(page, id).click();
-  await page.locator('.node-menu').getByRole('button', { name }).first().click();
+  await page.locator('.node-menu').getByRole('menuitem', { name }).first().click();
 }
 
 /** Longest that the director takes to tell a failover, and some for a busy machine. */

@@ -82,7 +82,7 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
 
   await addEmptyServer(page, 'Enter');
   await node(page, 'n7').press('Enter');
-  await page.getByRole('button', { name: 'Choose a master for n7' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'Choose a master for n7' }).press('Enter');
   for (const key of ['End', 'Enter']) await page.keyboard.press(key);
   await expect(node(page, 'n7')).toHaveAttribute('aria-label', /replica of n3/);
   await expect(page.locator('.next-acts button').nth(1)).toHaveText('Remove n7 from the cluster');
@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
   test('in an embed, "+" leads on, and a finger drags slots to the empty master', async ({ page }) => {
     await openPage(page, `embed.html${world}&field=yes`);
     await page.getByRole('button', { name: 'Add a server' }).tap();
-    await page.getByRole('button', { name: 'Add n7 to the cluster' }).tap();
+    await page.getByRole('menuitem', { name: 'Add n7 to the cluster' }).tap();
     await expect(page.locator('.prompt')).toContainText('Give n7 a share');
     await page.getByRole('button', { name: 'Pause', exact: true }).tap();
     const screen = await page.context().newCDPSession(page);

@@ -49,7 +49,7 @@ test("a node's menu lies above the field", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openPage(page, '?scenario=upgrade&t=5s&autoplay=no');
   await node(page, 'n5').click();
-  const more = page.locator('.node-menu').getByRole('button', { name: 'More' });
+  const more = page.locator('.node-menu').getByRole('menuitem', { name: 'More' });
   await more.click({ timeout: 2000 });
   await expect(more).toBeHidden();
 });

@@ -4,7 +4,8 @@ import { expect, fastClock, node, openPage, openTool, seriousViolations, test } 
 
 test.use(fastClock);
 
-const entry = (page: Page, name: string | RegExp) => page.locator('.node-menu').getByRole('button', { name });
+const entry = (page: Page, name: string | RegExp) =>
+  page.locator('.node-menu').getByRole('menuitem', { name });
 const guide = (page: Page) => page.getByRole('region', { name: 'Guide' });
 
 async function type(page: Page, line: string): Promise<void> {

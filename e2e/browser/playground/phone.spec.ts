@@ -114,7 +114,7 @@ test('the loss of a followed key is told in full, also above an open drawer', as
   await expect(page.locator('.headline')).toContainText('log is a stream');
   for (const name of ['Kill n1', 'Bring n1 back']) {
     await node(page, 'n1').click();
-    await page.locator('.node-menu').getByRole('button', { name }).click();
+    await page.locator('.node-menu').getByRole('menuitem', { name }).click();
   }
   const sentence = page.locator('.sentence');
   await expect(sentence).toContainText('Your write to waiting:jobs:log is lost');

@@ -91,7 +91,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
 }) => {
   await openPage(page, '?present&autoplay=no&speed=0.01');
   await node(page, 'n2').click();
-  await expect(page.getByRole('toolbar')).not.toContainText('More');
+  await expect(page.getByRole('menu')).not.toContainText('More');
   expect(await page.evaluate(smallTexts)).toEqual([]);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Type', exact: true }).click();
@@ -157,7 +157,7 @@ test("a scenario names its question, and a teacher's what-if leads on to its kil
   await expect(page.getByText('What does Sentinel do?')).toBeVisible();
   for (const name of ['s1', 's2']) {
     await node(page, name).click();
-    await page.getByRole('button', { name: `Kill ${name}` }).click();
+    await page.getByRole('menuitem', { name: `Kill ${name}` }).click();
   }
   const next = page.locator('.present-press');
   await expect(async () => {

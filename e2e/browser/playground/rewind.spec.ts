@@ -1,6 +1,15 @@
 // Time both ways: drag back, act in the past, find the old future again, compare the two, undo, and go back to a run that was left.
 import type { Locator, Page } from '@playwright/test';
-import { expectBranches, expect, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  expectBranches,
+  jumpTo,
+  menuItem,
+  node,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 const timeline = (page: Page): Locator => page.getByRole('slider', { name: 'Timeline' });
 const button = (page: Page, name: string | RegExp): Locator =>
@@ -53,7 +62,7 @@ async function otherVersion(page: Page): Promise<void> {
   await page.mouse.up();
   await expect.poll(() => now(page)).toBeCloseTo(3, 0);
   await node(page, 'n2').click();
-  await button(page, 'Kill n2').first().click();
+  await menuItem(page, 'Kill n2').first().click();
   await expectBranches(page, 2);
 }
 
@@ -119,7 +128,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   await expect(clock(page)).toHaveText('0:02.0');
   await page.locator('.time-end > .plain').click();
-  await expect(page.getByRole('button', { name: 'Redo Kill n1' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: 'Redo Kill n1' })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+Shift+Z');
   await expect.poll(() => told(page)).toEqual(before);
@@ -152,7 +161,7 @@ test('seeing it again, starting over and another seed throw nothing away', async
   await failedOver(page);
   const choose = async (name: RegExp): Promise<void> => {
     await page.locator('.time-end > .plain').click();
-    await button(page, name).click();
+    await menuItem(page, name).click();
   };
   await page.keyboard.press('w');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');

@@ -3,12 +3,13 @@ import type { Page } from '@playwright/test';
 import summary from '../../redis/recordings/summary.json' with { type: 'json' };
 import {
   expect,
+  menuItem,
   moving,
+  nightlyUnless,
   node,
   openPage,
   openTool,
   seriousViolations,
-  nightlyUnless,
   test,
 } from '../fixtures';
 
@@ -24,11 +25,11 @@ test('time: Space pauses and plays, a step goes on to the next note and stops th
   await page.keyboard.press(' ');
   await expect(button(page, 'Play')).toBeVisible();
   await node(page, 'n1').click();
-  await button(page, 'Kill n1').click();
+  await menuItem(page, 'Kill n1').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead'); // the last frame of playing has arrived
   const stopped = await clock(page).textContent();
   await node(page, 'n5').click();
-  await button(page, 'Kill n5').click();
+  await menuItem(page, 'Kill n5').click();
   await expect(node(page, 'n5')).toHaveAttribute('data-process', 'dead');
   expect(await clock(page).textContent(), 'nothing moves on while it is paused').toBe(stopped);
   const exact = page.locator('.time-menu legend span'); // the next note is a few microseconds away
@@ -138,8 +139,8 @@ test('the client and the stretches of the ring can be pressed too, by mouse and 
 test('the menu has the legend, and what is simulated, with every difference from Redis', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no');
   await button(page, 'Menu').click();
-  await expect(page.getByRole('link', { name: 'Search' })).toHaveAttribute('href', 'learn/#search');
-  await button(page, 'Legend').click();
+  await expect(page.getByRole('menuitem', { name: 'Search' })).toHaveAttribute('href', 'learn/#search');
+  await menuItem(page, 'Legend').click();
   const legend = page.getByRole('dialog');
   await expect(
     legend.getByRole('listitem').filter({ hasText: 'A dead server' }).locator('> svg'),
@@ -149,7 +150,7 @@ test('the menu has the legend, and what is simulated, with every difference from
   await page.keyboard.press('Escape');
   await expect(legend).toHaveCount(0);
   await button(page, 'Menu').click();
-  await button(page, 'What is simulated').click();
+  await menuItem(page, 'What is simulated').click();
   const dialog = page.getByRole('dialog', { name: 'What is simulated' });
   await expect(dialog).toContainText('Redis 7.0, Redis 8.8 and Valkey 9.1');
   await expect(dialog).toContainText('redis-server 7.0.15');

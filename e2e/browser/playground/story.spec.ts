@@ -34,7 +34,7 @@ test('earlier steps are folded, except one that the reader has opened', async ({
 test('the story is back after a reload, although the details were open', async ({ page }) => {
   await openPage(page, '?autoplay=no');
   await page.locator('[data-node="n2"]').first().click();
-  await page.getByRole('toolbar').getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'More' }).click();
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Details');
   await page.reload();
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');

@@ -1,6 +1,6 @@
 // The address and the page agree: Back and Forward show what the address says, and a reload shows what was opened last.
 import type { Locator, Page } from '@playwright/test';
-import { chooseScenario, expect, firstFrame, node, openPage, test } from '../fixtures';
+import { chooseScenario, expect, firstFrame, menuItem, node, openPage, test } from '../fixtures';
 
 const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name }).first();
 const nodes = (page: Page) => page.locator('.main > .scene [data-node][data-role]');
@@ -108,7 +108,7 @@ test('the way to the story for the keyboard leaves the address as it is', async 
 test('a link shows the stage as the same server sees it', async ({ page }) => {
   await openPage(page, '?autoplay=no&t=1s');
   await node(page, 'n2').click();
-  await button(page.locator('.node-menu'), 'More').click();
+  await menuItem(page, 'More').click();
   await page.getByRole('button', { name: 'See as n2' }).click();
   const link = await shareLink(page);
   await page.goto('about:blank');

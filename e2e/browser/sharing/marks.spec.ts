@@ -64,7 +64,7 @@ test("a person's action ends them, and the kept run has the earlier ones", async
   await track(page).click({ position: { x: ((await track(page).boundingBox())?.width ?? 0) / 12, y: 20 } });
   await expect(headline(page)).toHaveText('B still says OK');
   await node(page, 'C').click();
-  await page.getByRole('button', { name: /^Kill/ }).first().click();
+  await page.getByRole('menuitem', { name: /^Kill/ }).first().click();
   await expect(flags(page)).toHaveCount(2);
   await expect(headline(page)).not.toHaveText('B still says OK');
   await page.reload();

@@ -6,7 +6,7 @@ import type { Config } from '../../../src/engine';
 import { crc32 } from '../../../src/runs/share/crc32';
 import { RULES } from '../../../src/runs/share/rules';
 import type { SharedRun } from '../../../src/runs/share/run';
-import { expect, firstFrame, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, firstFrame, jumpTo, menuItem, node, openPage, seriousViolations, test } from '../fixtures';
 import {
   create,
   createPlayer,
@@ -105,7 +105,7 @@ test('a link opened in another browser is the same run to the bit, standing wher
 
   await other.keyboard.press('Escape');
   await node(other, 'n2').click();
-  await button(other, 'Freeze n2').click();
+  await menuItem(other, 'Freeze n2').click();
   await expect(node(other, 'n2')).toHaveAttribute('data-process', 'frozen');
   await other.reload();
   await expect(node(other, 'n2')).toHaveAttribute('data-process', 'frozen');
@@ -119,7 +119,7 @@ test('two worlds that are compared are handed on together, and stand where they 
   await openPage(page, '?scenario=three-masters&compare=smallest&seed=7&autoplay=no&t=2s');
   await expect(page.locator('.other-pane [data-node]')).toHaveCount(3);
   await node(page, 'n1').first().click();
-  await button(page, 'Kill n1').click();
+  await menuItem(page, 'Kill n1').click();
   await jumpTo(page, 'n4 becomes master');
   const n4 = '.main > .scene [data-node="n4"]';
   const lost = '.other-pane [data-node="n1"]';

@@ -12,7 +12,7 @@ const ownRun = (page: Page) => page.evaluate(() => sessionStorage.getItem('hashs
 async function kill(page: Page, id: string): Promise<void> {
   await node(page, id).click();
   await page
-    .getByRole('button', { name: `Kill ${id}` })
+    .getByRole('menuitem', { name: `Kill ${id}` })
     .first()
     .click();
   await expect(node(page, id)).toHaveAttribute('data-process', 'dead');

@@ -84,7 +84,7 @@ test.describe('where no worker can be started', () => {
 /** Killing a node has its consequence. */
 async function expectLife(page: Parameters<typeof node>[0] & Parameters<typeof openPage>[0]): Promise<void> {
   await node(page, 'n1').click();
-  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await expect(node(page, 'n1')).toHaveAttribute('data-state', 'failed');
@@ -104,7 +104,7 @@ test('an engine that breaks leaves a report with seed and timeline, and a page t
   });
   await openPage(page, '?scenario=three-masters&seed=77');
   await node(page, 'n1').click();
-  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('The simulation broke');
   const report = alert.getByRole('textbox');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
 import { previewPath, previews } from '../../../src/web/site/metadata';
-import { expect, jumpTo, node, openPage, test } from '../fixtures';
+import { expect, jumpTo, menuItem, node, openPage, test } from '../fixtures';
 
 test.use({ viewport: { width: 1180, height: 740 } });
 
@@ -62,7 +62,7 @@ test('the pictures of the guide: kill a master, ask why, rewind and try somethin
   await page.getByRole('slider', { name: 'Timeline' }).press('5');
   await expect(page.locator('.transport .clock')).toHaveText('0:04.3');
   await node(page, 'n4').click();
-  await button(page, 'Kill n4').click();
+  await menuItem(page, 'Kill n4').click();
   await page.locator('.time-end > .plain').click();
   await expect(button(page, 'Switch to “The first run”')).toBeVisible();
   await expectPicture('versions', page.locator('body'));

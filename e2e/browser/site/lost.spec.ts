@@ -29,7 +29,7 @@ const FAST = '?scenario=three-masters&seed=7&speed=10&autoplay=no&t=2s';
 async function killFirst(page: Page): Promise<void> {
   await expect(clock(page)).toHaveText('0:02.0');
   await node(page, 'n1').click();
-  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
 }
 

@@ -16,7 +16,7 @@ test('the menu leads to the manual, which has the same theme and leads back', as
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByLabel('Theme').selectOption('dark');
   const opened = context.waitForEvent('page');
-  await page.getByRole('link', { name: 'Manual' }).click();
+  await page.getByRole('menuitem', { name: 'Manual' }).click();
   const manual = await opened;
   await expect(manual.locator('html')).toHaveCSS('color-scheme', 'dark');
   await manual.getByRole('button', { name: 'Dark theme', pressed: true }).click();

@@ -2,7 +2,17 @@
 // on, and loads them at the next click.
 import type { Locator, Page } from '@playwright/test';
 import { unfoldFigure, withoutEditor } from '../figures/figureMaker';
-import { expect, firstFrame, jumpTo, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  firstFrame,
+  jumpTo,
+  menuItem,
+  node,
+  openPage,
+  openTool,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 const missing = (page: Page) =>
   page
@@ -55,7 +65,7 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await close(page);
     await open(heading(page, 'Legend'), async () => {
       await button(page, 'Menu').click();
-      await button(page, 'Legend').click();
+      await menuItem(page, 'Legend').click();
     });
     await close(page);
     await open(button(page, 'Your own …'), openWorlds);

@@ -5,7 +5,16 @@ import { pathToFileURL } from 'node:url';
 import type { Frame, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
 import { serveFiles } from '../../../src/node/cli/fileServer';
-import { test as base, expect, firstFrame, node, openPage, openTool, seriousViolations } from '../fixtures';
+import {
+  expect,
+  firstFrame,
+  menuItem,
+  node,
+  openPage,
+  openTool,
+  seriousViolations,
+  test as base,
+} from '../fixtures';
 import { staticHost } from './staticHost';
 
 const test = base.extend<{ server: Awaited<ReturnType<typeof staticHost>> }>({
@@ -216,13 +225,13 @@ test('it can be installed, and its menu offers the single file, which has neithe
     expect(size).toBe(sizes);
   }
   await button(page, 'Menu').click();
-  const offer = page.getByRole('link', { name: /^Download as one file/ });
+  const offer = page.getByRole('menuitem', { name: /^Download as one file/ });
   const [download] = await Promise.all([page.waitForEvent('download'), offer.click()]);
   const file = test.info().outputPath(download.suggestedFilename());
   await download.saveAs(file);
   await openPage(page, pathToFileURL(file).href);
   await button(page, 'Menu').click();
-  await expect(button(page, 'Legend')).toBeVisible();
+  await expect(menuItem(page, 'Legend')).toBeVisible();
   await expect(page.getByText(/one file|use offline/)).toHaveCount(0);
 });
 

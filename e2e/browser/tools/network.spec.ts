@@ -38,11 +38,11 @@ test('a line previews the cut of the smaller side; Escape cancels it, and one pr
   await expect(page.locator('.cut-line circle')).toHaveCount(0);
   await expect(node(page, 'n1')).not.toHaveAttribute('data-cut-off', 'true');
   await drag(page, ...line);
-  await menu(page).getByRole('button', { name: 'Cut it' }).click();
+  await menu(page).getByRole('menuitem', { name: 'Cut it' }).click();
   await expect(node(page, 'n1')).toHaveAttribute('data-cut-off', 'true');
   await page.mouse.click(30, y + 120);
   await menu(page)
-    .getByRole('button', { name: /^Heal the network/ })
+    .getByRole('menuitem', { name: /^Heal the network/ })
     .click();
   await expect(node(page, 'n1')).not.toHaveAttribute('data-cut-off', 'true');
 });

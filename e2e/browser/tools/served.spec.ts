@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
-import { expect, firstFrame, node, openPage, openTool, seriousViolations } from '../fixtures';
+import { expect, firstFrame, menuItem, node, openPage, openTool, seriousViolations } from '../fixtures';
 import { test } from './serving';
 
 const mark = (page: Page) => page.locator('.live-mark');
@@ -11,7 +11,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 async function choose(page: Page, id: string, name: string): Promise<void> {
   await node(page, id).click();
-  await page.locator('.node-menu').getByRole('button', { name }).first().click();
+  await page.locator('.node-menu').getByRole('menuitem', { name }).first().click();
 }
 
 async function watch(page: Page, address: string): Promise<void> {
@@ -372,7 +372,7 @@ test('the box of the clients offers to cut the program off', async ({ page, serv
   await client.set('user:7', 'Ada');
   await watch(page, served.address);
   await page.locator('.hs-client-button').first().click();
-  await button(page, 'Cut off from all servers').click();
+  await menuItem(page, 'Cut off from all servers').click();
   await expect(page.locator('[data-chapter="cut"]')).toBeVisible();
   client.disconnect();
 });

@@ -49,7 +49,7 @@ test('a typed key is pinned, stored, moved by a drag, kept after a kill, and gon
   await drag(page, [x, y], [x + 24, y], 'slots from n2 to n1');
   await holders.toEqual(new Set(['n1', 'n4']));
   await node(page, 'n1').press('Enter');
-  await page.getByRole('button', { name: 'Kill n1' }).first().click();
+  await page.getByRole('menuitem', { name: 'Kill n1' }).first().click();
   await holders.toEqual(new Set(['n4']));
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.getByRole('slider', { name: 'Timeline' }).press('0');

@@ -114,7 +114,7 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
   await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
   await button(page, 'Kill n1').first().click();
   await node(page, 'n1').first().click();
-  await page.locator('.node-menu').getByRole('button', { name: 'More' }).click();
+  await page.locator('.node-menu').getByRole('menuitem', { name: 'More' }).click();
   await page.locator('.offers > summary', { hasText: 'Its machine' }).click();
   await page.locator('[data-offer="restartEmpty"]').click();
   await page.getByRole('tab', { name: 'Story' }).click();
@@ -127,7 +127,7 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
 test('writes at risk keep a counter when others are lost', async ({ page }) => {
   await openPage(page, '?scenario=upgrade&version=redis-8.8&autoplay=no&t=9.5s');
   await node(page, 'n4').click();
-  await page.getByRole('button', { name: /^Kill/ }).first().click();
+  await page.getByRole('menuitem', { name: /^Kill/ }).first().click();
   await button(page, 'Play').click();
   await expect(page.locator('.counter[data-figure="lost"] dd')).toHaveText(/^[1-9]/);
   await expect(page.locator('.counter[data-figure="atRisk"] dd')).toHaveText(/^1\d\d$/);

@@ -1,7 +1,7 @@
 // The head of the page: the present world and its version, the tools, sharing, and a menu for everything else.
 import { controls, useStore } from '../store';
 import { part } from '../ui/part';
-import { PopoverButton } from '../ui/PopoverButton';
+import { PopoverButton } from '../ui/menu/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
 import { Share, VersionButton, WorldButton } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
@@ -35,7 +35,7 @@ export function Header() {
           <ToolsMenu />
         </PopoverButton>
         <Share />
-        <PopoverButton name={labels.page.menu} label="•••">
+        <PopoverButton name={labels.page.menu} label="•••" isDialog>
           <PageMenu />
         </PopoverButton>
       </div>

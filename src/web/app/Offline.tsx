@@ -10,7 +10,7 @@ import { useDialogs } from '../ui/dialogs';
 import { MissingNotice } from '../ui/Missing';
 import { Notice } from '../ui/Notice';
 import { useIsOnline } from '../ui/online';
-import { closePopover } from '../ui/popover';
+import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';
 import { useWords } from '../ui/words';
 
 /** A notice does not interrupt a talk. An update stays in the menu when its notice is closed. */
@@ -42,26 +42,22 @@ export function OfflineMenu() {
   const singleFile = isOnline && metaContent(SINGLE_FILE_META);
   if (!singleFile && !status) return null;
   return (
-    <ul className="menu offline-menu">
-      {singleFile && (
-        <li>
-          <a
-            href={singleFile}
-            download="hashslot.html"
-            onClick={(event) => closePopover(event.currentTarget)}
-          >
-            {offline.singleFile} <small>{offline.singleFileHelp}</small>
-          </a>
-        </li>
+    <div className="offline-menu">
+      {(singleFile || hasUpdate) && (
+        <Menu>
+          {singleFile && (
+            <MenuLink href={singleFile} download="hashslot.html">
+              {offline.singleFile} <small>{offline.singleFileHelp}</small>
+            </MenuLink>
+          )}
+          {hasUpdate && (
+            <MenuItem onChoose={reloadWithRun}>
+              {offline.updateNow} <small>{page.reload}</small>
+            </MenuItem>
+          )}
+        </Menu>
       )}
-      {hasUpdate && (
-        <li>
-          <button type="button" onClick={reloadWithRun}>
-            {offline.updateNow} <small>{page.reload}</small>
-          </button>
-        </li>
-      )}
-      {status && <li className="offline-status">{offline.status[status]}</li>}
-    </ul>
+      {status && <p className="offline-status">{offline.status[status]}</p>}
+    </div>
   );
 }

@@ -11,12 +11,12 @@ import { metaContent } from '../offline/register';
 import { controls, later, whenMissing, tools, useStore } from '../store';
 import type { Settings } from '../store';
 import { useDialogs } from '../ui/dialogs';
-import { MenuItem } from '../ui/MenuItem';
-import { closePopover } from '../ui/popover';
+import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';
+import { usePopover } from '../ui/menu/Popover';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { Share, WorldButton } from './headButtons';
 import { OfflineMenu } from './Offline';
-import { SiteLinks } from '../ui/SiteLinks';
+import { SiteMenuLinks } from '../ui/SiteLinks';
 import { lessons } from '../ui/lessons';
 import { isReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
@@ -28,22 +28,16 @@ function EditorLink() {
   const address = metaContent(EDITOR_META);
   if (!address) return null;
   return (
-    <li>
-      <a
-        href={`${address}?lang=${language}`}
-        target="_blank"
-        onClick={(event) => closePopover(event.currentTarget)}
-      >
-        {share.editor.name} <small>{share.editor.hint}</small>
-      </a>
-    </li>
+    <MenuLink href={`${address}?lang=${language}`} target="_blank">
+      {share.editor.name} <small>{share.editor.hint}</small>
+    </MenuLink>
   );
 }
 
 export function ToolsMenu() {
   const { labels, slotless } = useWords();
   return (
-    <ul className="menu">
+    <Menu>
       {tools.map((tool) => (
         <MenuItem key={tool} onChoose={() => controls.show(tool)}>
           {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
@@ -53,7 +47,7 @@ export function ToolsMenu() {
         {labels.page.yours} <small>{labels.page.yoursHelp}</small>
       </MenuItem>
       <EditorLink />
-    </ul>
+    </Menu>
   );
 }
 
@@ -147,6 +141,7 @@ function openSeed(seed: number): void {
 
 function Seed() {
   const { labels } = useWords();
+  const { close } = usePopover();
   const seed = useStore((state) => state.run?.seed ?? 0);
   const [typed, setTyped] = useState<string | null>(null);
   const seedTyped = typed === null ? seed : typedNumber(typed);
@@ -154,7 +149,7 @@ function Seed() {
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (!good || typed === null) return;
-    closePopover(event.currentTarget);
+    close();
     setTyped(null);
     openSeed(seedTyped);
   };
@@ -207,20 +202,20 @@ export function CommonMenu({ children }: { readonly children?: ReactNode }) {
     <>
       <View />
       {children}
-      <ul className="menu">
+      <Menu>
         <MenuItem onChoose={() => controls.present(!presenting)}>
           {presenting ? labels.page.endPresent : labels.page.present}
         </MenuItem>
         {document.fullscreenEnabled && (
           <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
         )}
-        <SiteLinks isBrief />
+        <SiteMenuLinks />
         {explanations.map((name) => (
           <MenuItem key={name} onChoose={() => open(name)}>
             {labels.page[name]}
           </MenuItem>
         ))}
-      </ul>
+      </Menu>
       <OfflineMenu />
     </>
   );

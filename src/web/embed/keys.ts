@@ -4,7 +4,8 @@
 // element.
 import type { ToPage } from '../player/messages';
 
-const typing = 'input, select, textarea, [contenteditable]';
+/** Fields and menus keep their keys. */
+const typing = 'input, select, textarea, [contenteditable], .popover';
 /**
  * The keys that a presentation clicker sends. They always go to the host page, since the time track has other
  * keys for the same moves.

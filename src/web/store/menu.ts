@@ -5,9 +5,9 @@ import type { Target } from '../../story/state/targets';
 
 export interface OpenMenu {
   readonly target: Target;
-  /** Px from the stage's corner. */
-  readonly at: Point;
-  /** It gets the focus back. */
+  /** The clicked point, in px from the stage's corner. Null anchors the menu at its opener, which is a button. */
+  readonly at: Point | null;
+  /** The element that gets the focus back. */
   readonly opener: Element | null;
 }
 
@@ -18,8 +18,8 @@ export const openMenu = (target: Target, at: Point): void =>
 
 export const closeMenu = (): void => useMenu.setState(null, true);
 
-/** In the corner of the "+". A second press closes it. */
-export function toggleAddMenu(): void {
+/** Opens the menu of a "+" button, or closes it if it is open. */
+export function toggleAddMenu({ currentTarget }: { readonly currentTarget: Element }): void {
   if (useMenu.getState()?.target.kind === 'add') closeMenu();
-  else openMenu({ kind: 'add' }, { x: Infinity, y: Infinity });
+  else useMenu.setState({ target: { kind: 'add' }, at: null, opener: currentTarget }, true);
 }

@@ -1,11 +1,11 @@
-// Links to the written pages, as items of a list. Some copies of the site have none, or no manual, and the service worker saves
+// Links to the written pages. Some copies of the site have none, or no manual, and the service worker saves
 // neither manual nor articles.
 import { EDITOR_META, MANUAL_META } from '../../runs/share/siteFiles';
 import { sectionsIn } from '../../runs/share/sitePaths';
 import { metaContent } from '../offline/register';
 import { useOffline } from '../store/offline';
 import { useIsOnline } from './online';
-import { closePopover } from './popover';
+import { MenuLink } from './menu/Menu';
 import { useWords } from './words';
 
 function useIsReachable(): boolean {
@@ -16,28 +16,48 @@ function useIsReachable(): boolean {
 
 export const useHasArticles = (): boolean => useIsReachable() && metaContent(EDITOR_META) !== undefined;
 
-/** With `isBrief`, only manual and search: the catalogue has the others. */
-export function SiteLinks({ isBrief = false }: { readonly isBrief?: boolean }) {
+/** Returns the label and address of each link. A page that cannot be reached has no address. */
+function useSiteLinks() {
   const { labels, language } = useWords();
   const isReachable = useIsReachable();
   const manual = metaContent(MANUAL_META);
   const { articles, figures, glossary, learn } = sectionsIn(language);
   const isWhole = metaContent(EDITOR_META) !== undefined;
-  const links = [
+  return [
     [labels.page.articles, isWhole && isReachable && articles],
     [labels.page.gallery, isWhole && figures],
     [labels.page.glossary, isWhole && glossary],
     [labels.page.manual, isReachable && manual],
     [labels.page.search, isWhole && `${learn}#search`],
   ] as const;
-  return links.slice(isBrief ? -2 : 0).map(
+}
+
+const newTabSign = <span aria-hidden="true">↗</span>;
+
+/** All links, as items of a list. */
+export function SiteLinks() {
+  return useSiteLinks().map(
     ([label, address]) =>
       address && (
         <li key={label}>
-          <a href={address} target="_blank" onClick={(event) => closePopover(event.currentTarget)}>
-            {label} <span aria-hidden="true">↗</span>
+          <a href={address} target="_blank">
+            {label} {newTabSign}
           </a>
         </li>
       ),
   );
+}
+
+/** The links to the manual and the search, as menu entries. The catalogue has the others. */
+export function SiteMenuLinks() {
+  return useSiteLinks()
+    .slice(-2)
+    .map(
+      ([label, address]) =>
+        address && (
+          <MenuLink key={label} href={address} target="_blank">
+            {label} {newTabSign}
+          </MenuLink>
+        ),
+    );
 }

@@ -4,7 +4,7 @@ import { controls, homeOf, panelOf, useLive, useStore } from '../store';
 import { readPicked } from '../../story/state/picked';
 import { nextSpeed } from './speeds';
 import { focusNode } from './focus';
-import { isPopoverOpen } from './popover';
+import { isPopoverOpen } from './menu/Popover';
 
 const typing =
   'input:not([type="radio"], [type="range"]), select, textarea, [contenteditable], dialog, .popover';
@@ -56,12 +56,21 @@ function wantsSpace(target: Element): boolean {
   );
 }
 
+/** Whether an open menu leaves a key to the page: a clicker's keys, and Space while no entry has the focus. */
+function passesThroughMenu(target: Element, key: string): boolean {
+  const hasMenu = target.closest('.popover')?.querySelector('[role="menu"]');
+  if (!hasMenu || target.matches('input, select')) return false;
+  return key === 'PageUp' || key === 'PageDown' || (key === ' ' && target.matches('.popover, [role="menu"]'));
+}
+
 /** Whether a key is free for the page. Single letters can be switched off, since speech input presses many of them. */
 export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey || defaultPrevented) return false;
-  if (!(target instanceof Element) || target.closest(typing)) return false;
+  if (!(target instanceof Element)) return false;
+  if (passesThroughMenu(target, key)) return true;
+  if (target.closest(typing)) return false;
   if (target.matches('[type="range"]') && sliding.test(key)) return false;
-  if (isPopoverOpen()) return false; // Escape closes that first
+  if (isPopoverOpen()) return false; // it has keys of its own
   return key === ' ' || key.length > 1 || useStore.getState().settings.shortcuts;
 }
 

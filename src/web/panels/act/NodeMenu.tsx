@@ -9,11 +9,11 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../story/state/servers';
 import { doubtOf, isUsual, noMetrics, standingOf, statusOf, watchOf } from '../../../scene/diagram/status';
 import type { StatusContext } from '../../../scene/diagram/status';
+import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useStatusContext } from '../../ui/useStatusContext';
 import { useWords } from '../../ui/words';
-import { Beside } from './Beside';
 import { carryOut } from './carryOut';
-import { MenuKeys } from './MenuKeys';
+import { NodePopover } from './StagePopover';
 import { isGrave } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
 import { newMastersOf } from '../../../story/offers/gestures';
@@ -25,6 +25,7 @@ import { useOfferContext } from './useOfferContext';
 
 /** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
 const narrow = 560;
+const ROW_MARGIN_PX = 6;
 export const entriesFor = (width: number): number => (width < 350 ? 2 : width < narrow ? 3 : MENU_ENTRIES);
 
 /** The scene's text about it: "master", "dead", "copies everything: 40 %". */
@@ -58,14 +59,12 @@ function Entry({ offer, node, valid, onPress }: EntryProps) {
     kind === offer.kind && who === offer.who && whom === offer.whom;
   const fresh = valid.find(isSame) ?? offersFor(node, context).find(isSame);
   return (
-    <button
-      type="button"
+    <MenuItem
       className={isGrave(offer) ? 'danger' : undefined}
-      disabled={!fresh}
-      onClick={() => fresh && onPress(fresh)}
+      onChoose={fresh ? () => onPress(fresh) : null}
     >
       {fresh ? offerText(fresh, context, texts) : texts.names[offer.kind](offer)}
-    </button>
+    </MenuItem>
   );
 }
 
@@ -98,17 +97,19 @@ export function NodeMenu({ layout, node, close, hasStory }: Props) {
   const hasChoice = masters.some(
     ({ kind, whom }) => !wanted.some((one) => one.kind === kind && one.whom === whom),
   );
-  const { shown, release, pointer } = useHeld({ wanted, masters, hasChoice });
+  const { shown, pointer } = useHeld({ wanted, masters, hasChoice });
   const showAll = () => {
     controls.show('details');
     setDrawer(true);
-    close();
   };
   return (
-    <Beside
+    <NodePopover
       layout={layout}
       node={node.name}
+      label={texts.menu(node.name)}
+      onClose={close}
       className="node-menu"
+      style={isBroad ? { width: layout.width - 2 * ROW_MARGIN_PX } : undefined}
       data-broad={isBroad}
       data-choosing={isChoosing}
       {...pointer}
@@ -116,31 +117,27 @@ export function NodeMenu({ layout, node, close, hasStory }: Props) {
       <p>
         <strong>{node.name}</strong> {line}
       </p>
-      <MenuKeys key={`${isChoosing}`} name={texts.menu(node.name)} node={node.name} close={close}>
+      <Menu key={`${isChoosing}`}>
         {(isChoosing ? shown.masters : shown.wanted).map((offer) => (
           <Entry
             key={isChoosing ? offer.whom : `${offer.kind} ${offer.who}`}
             offer={offer}
             node={node}
             valid={isChoosing ? masters : wanted}
-            onPress={(fresh) => {
-              release();
-              act(fresh, send);
-              close();
-            }}
+            onPress={(fresh) => act(fresh, send)}
           />
         ))}
         {!isChoosing && shown.hasChoice && (
-          <button type="button" onClick={() => choose(true)}>
+          <MenuItem keepsOpen onChoose={() => choose(true)}>
             {gestures.chooseMaster(node.name)}
-          </button>
+          </MenuItem>
         )}
         {!isChoosing && hasDetails && (
-          <button type="button" className="quiet" onClick={showAll}>
+          <MenuItem className="quiet" onChoose={showAll}>
             {texts.more}
-          </button>
+          </MenuItem>
         )}
-      </MenuKeys>
-    </Beside>
+      </Menu>
+    </NodePopover>
   );
 }

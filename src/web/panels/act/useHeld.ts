@@ -3,10 +3,8 @@ import { useState } from 'react';
 
 export function useHeld<T>(now: T) {
   const [held, hold] = useState<T | null>(null);
-  const release = () => hold(null);
   return {
     shown: held ?? now,
-    release,
-    pointer: { onPointerEnter: () => hold(now), onPointerLeave: release },
+    pointer: { onPointerEnter: () => hold(now), onPointerLeave: () => hold(null) },
   };
 }

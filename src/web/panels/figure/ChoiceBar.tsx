@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { figureThemes, viewNames } from '../../../export/figure';
 import { languageCodes, languages } from '../../../runs/share/languages';
 import { NO_HEADLINE } from '../../../runs/share/query';
-import { PopoverButton } from '../../ui/PopoverButton';
+import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { useWords } from '../../ui/words';
 import { Check, Field, Select } from './fields';
 import { serversOf, widths } from './options';
@@ -44,7 +44,7 @@ function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
     onChange({ only: only.length === all.length ? null : only.join(' ') });
   }
   return (
-    <PopoverButton label={texts.serversAndKeys} className="figure-menu">
+    <PopoverButton label={texts.serversAndKeys} className="figure-menu" isDialog>
       {all.length > 1 && (
         <fieldset className="figure-servers">
           <legend>{choices.view === 'ring' ? texts.serversInRing : texts.servers}</legend>
@@ -73,7 +73,7 @@ function Words({ design: { options, choices }, onChange }: ChoiceProps) {
   const texts = useFigureTexts().choices;
   const isHidden = choices.headline === NO_HEADLINE;
   return (
-    <PopoverButton label={texts.words} className="figure-menu">
+    <PopoverButton label={texts.words} className="figure-menu" isDialog>
       <Field
         label={texts.headline}
         hint={texts.headlineHint}

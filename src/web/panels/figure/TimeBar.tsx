@@ -2,7 +2,7 @@
 import { clock } from '../../../i18n';
 import { printTime } from '../../../runs/transcript';
 import type { Mark } from '../../../runs/transcript';
-import { PopoverButton } from '../../ui/PopoverButton';
+import { PopoverButton } from '../../ui/menu/PopoverButton';
 import type { ChoiceProps } from './ChoiceBar';
 import { Field } from './fields';
 import { instantOf, startOption } from './options';
@@ -20,7 +20,7 @@ function Span({ design: { run, options, choices }, onChange }: ChoiceProps) {
     { name: 'until', label: texts.end, instant: until },
   ];
   return (
-    <PopoverButton label={texts.span} className="figure-menu">
+    <PopoverButton label={texts.span} className="figure-menu" isDialog>
       {fields.map(({ name, label, instant }) => (
         <Field
           key={name}

@@ -19,7 +19,7 @@ function AddServer({ layout, hasMenus }: Omit<Props, 'acts'>) {
       style={{ left: x, top: y }}
       aria-label={add}
       title={add}
-      data-opens-menu
+      aria-haspopup={hasMenus ? 'menu' : undefined}
       onClick={hasMenus ? toggleAddMenu : () => takeStep([{ type: 'add' }], focusNextSteps)}
     >
       <svg viewBox="0 0 32 32" aria-hidden="true">

@@ -4,8 +4,8 @@ import type { Lesson } from '../../../lessons/lesson';
 import { plainText } from '../../../lessons/format/markdown';
 import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
-import { MenuItem } from '../../ui/MenuItem';
-import { PopoverButton } from '../../ui/PopoverButton';
+import { Menu, MenuItem } from '../../ui/menu/Menu';
+import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { useWords } from '../../ui/words';
 import { cameFrom, goBack } from './back';
 import { stepsOf } from './lessons';
@@ -40,18 +40,18 @@ function Progress({ lesson, located, place, state }: Props) {
   );
 }
 
-function Menu({ lesson, place, menu }: Props) {
+function LessonMenu({ lesson, place, menu }: Props) {
   const { labels, classTexts, learn } = useWords();
   const dialogs = useDialogs();
   const offersClass = useIsAdmitted(place) && place.seed === null && !lesson.isTour;
   return (
-    <PopoverButton name={labels.page.menu} label="•••" className="quiet">
+    <PopoverButton name={labels.page.menu} label="•••" isDialog className="quiet">
       <h2>{plainText(lesson.title)}</h2>
-      <ul className="menu">
+      <Menu>
         <MenuItem onChoose={() => dialogs.open('share')}>{labels.page.share}</MenuItem>
         <MenuItem onChoose={() => dialogs.open('worlds')}>{learn.scenarios}</MenuItem>
         {offersClass && <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>}
-      </ul>
+      </Menu>
       {offersClass && <NumberForm place={place} label={classTexts.student.offer} />}
       {menu}
     </PopoverButton>
@@ -92,7 +92,7 @@ export function Head(props: Props) {
           {learn.playground}
         </button>
       )}
-      <Menu {...props} />
+      <LessonMenu {...props} />
       <button
         type="button"
         className="quiet"

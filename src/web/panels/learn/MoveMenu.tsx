@@ -4,9 +4,9 @@ import { actionsOf } from '../../../lessons/play/solution';
 import type { Layout } from '../../../scene/diagram/layout';
 import { controls } from '../../store';
 import { focusStage } from '../../ui/focus';
+import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useWords } from '../../ui/words';
-import { Beside } from '../act/Beside';
-import { MenuKeys } from '../act/MenuKeys';
+import { NodePopover } from '../act/StagePopover';
 import { useOfferContext } from '../act/useOfferContext';
 import { boardOf, movesAt, tapOf } from './board';
 import type { LocatedStep, StepProps } from './lessons';
@@ -50,20 +50,28 @@ export function MoveMenu({ located, place, state, layout, server }: Props) {
   const moves = movesAt(board, server);
   const make = (move: number): void => {
     focusStage(server);
-    close();
     void makeMove(located, place, move);
   };
   if (!canMove(state)) return null;
   return (
-    <Beside layout={layout} node={server} className="node-menu move-menu">
-      <MenuKeys name={offers.menu(server)} node={server} close={close}>
-        {moves.map(({ index }) => (
-          <button key={index} type="button" data-move={index} onClick={() => make(index)}>
-            {labels[index]}
-          </button>
-        ))}
-        {moves.length === 0 && <p role="status">{learn.puzzle.noneAt(server)}</p>}
-      </MenuKeys>
-    </Beside>
+    <NodePopover
+      layout={layout}
+      node={server}
+      label={offers.menu(server)}
+      className="node-menu move-menu"
+      onClose={close}
+    >
+      {moves.length === 0 ? (
+        <p role="status">{learn.puzzle.noneAt(server)}</p>
+      ) : (
+        <Menu>
+          {moves.map(({ index }) => (
+            <MenuItem key={index} data-move={index} onChoose={() => make(index)}>
+              {labels[index]}
+            </MenuItem>
+          ))}
+        </Menu>
+      )}
+    </NodePopover>
   );
 }

@@ -1,8 +1,6 @@
 // The menu of a thing on the stage, or of a lane in Sequence. It opens where the person has pressed.
-import { useLayoutEffect, useRef } from 'react';
 import { hasSeat, isClientName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
-import type { Point } from '../../../scene/diagram/geometry';
 import { keyText } from '../../../story/key/text';
 import { menuOffers } from '../../../story/menus/entries';
 import type { MenuContext } from '../../../story/menus/entries';
@@ -17,18 +15,18 @@ import { closeMenu, useMenu } from '../../store/menu';
 import type { OpenMenu } from '../../store/menu';
 import { continueInTerminal } from '../../store/terminalRequest';
 import { focusStage } from '../../ui/focus';
+import { Menu, MenuItem } from '../../ui/menu/Menu';
+import { Popover } from '../../ui/menu/Popover';
+import type { PopoverProps } from '../../ui/menu/Popover';
 import { useWords } from '../../ui/words';
 import { carryOut } from '../act/carryOut';
-import { MenuKeys } from '../act/MenuKeys';
+import { diagramOpener, stageToViewport } from '../act/StagePopover';
 import { useHeld } from '../act/useHeld';
 import { useOfferContext } from '../act/useOfferContext';
 import { TrafficSlider } from '../traffic/TrafficSlider';
 
-/** To the pointer and to the edges of the stage; and above the "+", px. */
-const GAP = 8;
-const FOOT = 52;
-/** A selected client shows its slot table, which stays in sight. */
-const BESIDE_CARD = 100;
+/** A client's menu keeps this distance from the click, so that the client's slot table stays visible. */
+const CLIENT_CLEARANCE_PX = 94;
 const MOST_NAMED = 6;
 
 function titleOf(target: Target, { menus: { titles }, stage }: Catalogue): string {
@@ -68,20 +66,29 @@ function useMenuContext(): MenuContext {
   };
 }
 
-/** Beside the point, on the side that has room. */
-function usePlace({ x, y }: Point, away: number) {
-  const box = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const menu = box.current;
-    if (!menu?.parentElement) return;
-    const right = menu.parentElement.clientWidth - menu.offsetWidth - GAP;
-    const bottom = menu.parentElement.clientHeight - menu.offsetHeight - (y === Infinity ? FOOT : GAP);
-    const left = x + away <= right ? x + away : Math.min(right, x - away - menu.offsetWidth);
-    menu.style.translate = `${Math.round(Math.max(GAP, left))}px ${Math.round(Math.max(0, Math.min(bottom, y + GAP)))}px`;
-  });
-  return box;
+/** Focuses the element that opened a menu. Sequence may have redrawn it meanwhile, with the same label. */
+function focusOpener(opener: Element | null): void {
+  const label = CSS.escape(opener?.getAttribute('aria-label') ?? '');
+  const element = opener?.isConnected
+    ? opener
+    : document.querySelector(`.stage-frame [aria-label="${label}"]`);
+  if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });
+  else focusStage();
 }
 
+/** Attaches a menu to its "+" button, or to the clicked point. */
+function attachmentOf({ target, at, opener }: OpenMenu): Pick<PopoverProps, 'anchor' | 'side' | 'opener'> {
+  if (!at) return { anchor: opener, opener: opener instanceof HTMLElement ? opener : null };
+  const clearance = target.kind === 'client' ? CLIENT_CLEARANCE_PX : 0;
+  const box = { left: at.x - clearance, right: at.x + clearance, top: at.y + 8, bottom: at.y + 8 };
+  return {
+    anchor: (popover) => stageToViewport(box, popover),
+    side: 'right',
+    opener: diagramOpener(() => focusOpener(opener)),
+  };
+}
+
+/** An entry that gives the focus to the stage, since its action may remove the thing that was clicked. */
 function Item({
   text,
   look,
@@ -94,12 +101,11 @@ function Item({
   function press(): void {
     focusStage();
     onPress();
-    close();
   }
   return (
-    <button type="button" className={look} onClick={press}>
+    <MenuItem className={look} onChoose={press}>
       {text}
-    </button>
+    </MenuItem>
   );
 }
 
@@ -158,11 +164,11 @@ function NoCluster({ context }: { readonly context: MenuContext }) {
   return <p className="menu-hint">{words.growth.refused(words.trouble.actionRefused(refusal))}</p>;
 }
 
-function Menu({ target, at, opener }: OpenMenu) {
+function OpenTargetMenu(menu: OpenMenu) {
+  const { target } = menu;
   const words = useWords();
   const context = useMenuContext();
   const presenting = useStore((state) => state.presenting);
-  const box = usePlace(at, target.kind === 'client' ? BESIDE_CARD : GAP);
   const offers = menuOffers(target, context);
   const { shown, pointer } = useHeld(offers);
   const title = titleOf(target, words);
@@ -172,12 +178,20 @@ function Menu({ target, at, opener }: OpenMenu) {
     !context.config?.lab &&
     shown.every(({ kind }) => kind !== 'newMaster');
   return (
-    <div ref={box} className="node-menu target-menu" data-menu={target.kind} {...pointer}>
+    <Popover
+      {...attachmentOf(menu)}
+      label={title}
+      isDialog={target.kind === 'client'}
+      onClose={close}
+      className="node-menu target-menu"
+      data-menu={target.kind}
+      {...pointer}
+    >
       <p>
         <strong>{title}</strong>
       </p>
-      <MenuKeys name={title} node={opener} close={close}>
-        {target.kind === 'client' && <TrafficSlider leastCommandTime={3000} />}
+      {target.kind === 'client' && <TrafficSlider leastCommandTime={3000} />}
+      <Menu>
         {target.kind === 'key' && <KeyItems name={target.name} />}
         {shown.map((held) => {
           const offer = offers.find((each) => idOf(each) === idOf(held));
@@ -189,22 +203,22 @@ function Menu({ target, at, opener }: OpenMenu) {
               onPress={() => take(offer)}
             />
           ) : (
-            <button key={idOf(held)} type="button" disabled>
+            <MenuItem key={idOf(held)} onChoose={null}>
               {words.offers.names[held.kind](held)}
-            </button>
+            </MenuItem>
           );
         })}
         {target.kind === 'cut' && <Item text={words.menus.cancel} look="quiet" onPress={close} />}
         {!presenting && <PanelItems target={target} />}
-      </MenuKeys>
+      </Menu>
       {target.kind === 'world' && <p className="menu-hint for-mouse">{words.menus.dragHint}</p>}
       {target.kind === 'add' && <NoCluster context={context} />}
       {cannotJoin && <p className="menu-hint">{words.menus.cannotJoin}</p>}
-    </div>
+    </Popover>
   );
 }
 
 export function TargetMenu() {
   const menu = useMenu();
-  return menu && <Menu key={JSON.stringify(menu.target)} {...menu} />;
+  return menu && <OpenTargetMenu key={JSON.stringify(menu.target)} {...menu} />;
 }

@@ -115,7 +115,7 @@ export function Bar() {
               className="quiet"
               aria-label={gestures.add}
               title={gestures.add}
-              data-opens-menu
+              aria-haspopup="menu"
               onClick={toggleAddMenu}
             >
               +

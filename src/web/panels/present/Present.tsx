@@ -20,8 +20,8 @@ export function Present() {
     };
     const onKey = (event: KeyboardEvent) => {
       if (!isFree(event)) return;
-      // Escape closes these first.
-      if (event.key === 'Escape' && document.activeElement?.closest('.node-menu, .present-key')) return;
+      // Escape closes the key field first.
+      if (event.key === 'Escape' && document.activeElement?.closest('.present-key')) return;
       const press = presses[event.key];
       if (!press) return;
       event.preventDefault(); // no other handler should react

@@ -119,6 +119,12 @@ function follow(stores: RunStores, update: (latest: Latest, generation: number) 
   return () => stops.forEach((stop) => stop());
 }
 
+/** Closes the menu first, since closing it afterwards would clear the selection. */
+const selectMessage: typeof lookAt = (message) => {
+  closeMenu();
+  lookAt(message);
+};
+
 function Drawn({ view, looks, hasField, hasMenus, onLayout, onPress }: Props & { readonly view: StageView }) {
   const field = useRef(hasField);
   useEffect(() => void (field.current = hasField));
@@ -143,7 +149,7 @@ function Drawn({ view, looks, hasField, hasMenus, onLayout, onPress }: Props & {
         onLayout(layout);
         if (isRingLayout(layout)) setRing(stores, { ring: layout.fullRadius, deployment });
       },
-      ...(looks && { onMessage: lookAt }),
+      ...(looks && { onMessage: selectMessage }),
       ...(hasMenus && { menus: stageMenus(words, () => onPress(null)) }),
     });
     const stop = follow(stores, (latest, generation) => {

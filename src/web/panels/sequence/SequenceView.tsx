@@ -6,7 +6,7 @@ import { shardsOf } from '../../../scene/sequence/drawSequence';
 import type { Arrow } from '../../../scene/sequence/rows';
 import type { Excerpt } from '../../../scene/sequence/sequence';
 import { targetOfSelection } from '../../../story/state/targets';
-import { closeMenu, openMenu } from '../../store/menu';
+import { openMenu } from '../../store/menu';
 import { controls, homeOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { setDrawer } from '../../store/drawer';
@@ -104,7 +104,7 @@ export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: 
   }, [content, hues, sequence, shards, words, picked, theme]);
   return (
     <div className="sequence" aria-busy={sequence === null}>
-      <div ref={place} className="sequence-diagram" onPointerDownCapture={closeMenu} />
+      <div ref={place} className="sequence-diagram" />
       {!sequence?.rows.length && !sequence?.lanes.length && (
         <p className="muted">{words.sequence[sequence ? 'empty' : 'computing']}</p>
       )}

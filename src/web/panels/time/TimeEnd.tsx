@@ -1,7 +1,7 @@
 // The "More" button at the right end of the time bar. It keeps its room even while it is hidden, so that
 // nothing shifts.
 import { useLive, useStore } from '../../store';
-import { PopoverButton } from '../../ui/PopoverButton';
+import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { hasActed } from './acted';
 import { useBarSize } from './barSize';
 import { TimeMenu } from './TimeMenu';
@@ -22,6 +22,7 @@ export function TimeEnd() {
   return (
     <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
       <PopoverButton
+        isDialog
         {...(size === 'small' && { name: texts.moreOfTime })}
         label={branches > 1 && size !== 'small' ? texts.versions(branches) : texts.more}
       >

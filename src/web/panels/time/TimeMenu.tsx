@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';
 import type { Latest, StepBy } from '../../store';
-import { closePopover } from '../../ui/popover';
+import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { part } from '../../ui/part';
 import { LatestText } from '../../ui/live';
 import { useWords } from '../../ui/words';
@@ -27,17 +27,9 @@ interface ItemProps {
 }
 
 const Item = ({ name, help, onChoose }: ItemProps) => (
-  <li>
-    <button
-      type="button"
-      onClick={({ currentTarget }) => {
-        closePopover(currentTarget);
-        onChoose();
-      }}
-    >
-      {name} <small>{help}</small>
-    </button>
-  </li>
+  <MenuItem onChoose={onChoose}>
+    {name} <small>{help}</small>
+  </MenuItem>
 );
 
 function Undoings() {
@@ -55,11 +47,11 @@ function Undoings() {
 function Runs() {
   const texts = useWords().time;
   return (
-    <ul className="menu">
+    <Menu>
       <Item name={texts.restart} help={texts.restartHelp} onChoose={restart} />
       <Item name={texts.otherChances} help={texts.otherChancesHelp} onChoose={otherChances} />
       <Undoings />
-    </ul>
+    </Menu>
   );
 }
 

@@ -5,7 +5,7 @@ import type { FormEvent, ReactNode } from 'react';
 import type { TimeTexts } from '../../../i18n';
 import { controls, useStore } from '../../store';
 import type { Branch } from '../../../runs/timeline/branches';
-import { closePopover } from '../../ui/popover';
+import { usePopover } from '../../ui/menu/Popover';
 import { useWords } from '../../ui/words';
 import { branchName, treeOf } from './actionText';
 import type { Tree } from './actionText';
@@ -54,6 +54,7 @@ function Version({ branch, tree, texts }: VersionProps) {
   const words = useWords();
   const current = useStore((state) => state.branches.current === branch.id);
   const compared = useStore((state) => state.compared === branch.id);
+  const { close } = usePopover();
   const [naming, setNaming] = useState(false);
   const name = branchName({ words, texts }, tree, branch);
   if (naming) return <Naming branch={branch} texts={texts} done={() => setNaming(false)} />;
@@ -75,11 +76,7 @@ function Version({ branch, tree, texts }: VersionProps) {
             type="button"
             aria-label={texts.compareOf(name)}
             aria-disabled={compared}
-            onClick={({ currentTarget }) => {
-              if (compared) return;
-              closePopover(currentTarget);
-              compareWithCurrent(branch);
-            }}
+            onClick={() => compared || close(() => compareWithCurrent(branch))}
           >
             {compared ? texts.comparing : texts.compare}
           </button>

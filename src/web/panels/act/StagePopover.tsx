@@ -1,0 +1,40 @@
+// The popover of a context menu on the stage. It converts the stage's coordinates to those of the viewport.
+import type { Box } from '../../../scene/diagram/geometry';
+import type { Layout } from '../../../scene/diagram/layout';
+import { boxAt, spot } from '../../../scene/diagram/spot';
+import { focusNode } from '../../ui/focus';
+import { Popover } from '../../ui/menu/Popover';
+import type { Opener, PopoverProps } from '../../ui/menu/Popover';
+
+/** Converts a rectangle on the stage that a popover belongs to. A lesson's stage is scaled. */
+export function stageToViewport({ left, top, right, bottom }: Box, popover: HTMLElement): Box {
+  const stage = popover.closest<HTMLElement>('.stage-frame') ?? document.body;
+  const { x, y, width } = stage.getBoundingClientRect();
+  const scale = width / stage.offsetWidth;
+  return {
+    left: x + scale * left,
+    top: y + scale * top,
+    right: x + scale * right,
+    bottom: y + scale * bottom,
+  };
+}
+
+/** Returns the opener for a context menu. It is the whole diagram, since a click there decides which menu opens next. */
+export const diagramOpener = (focus: () => void): Opener => ({
+  contains: (target) => target.closest('.stage, .sequence-diagram') !== null,
+  focus,
+});
+
+interface Props extends Omit<PopoverProps, 'anchor' | 'opener' | 'side'> {
+  readonly layout: Layout;
+  readonly node: string;
+}
+
+/** A popover in the free room beside a node. */
+export function NodePopover({ layout, node, ...props }: Props) {
+  function freeRoom(popover: HTMLElement): Box {
+    const size = { width: popover.offsetWidth, height: popover.offsetHeight };
+    return stageToViewport(boxAt(spot(layout, node, size), size), popover);
+  }
+  return <Popover {...props} anchor={freeRoom} side="over" opener={diagramOpener(() => focusNode(node))} />;
+}
