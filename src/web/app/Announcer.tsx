@@ -1,4 +1,5 @@
-// Tells screen readers the new chapters of the story and what a fault has cost, politely and at most every few seconds.
+// An ARIA live region that reads new chapters of the story, and the cost of a fault, to screen readers.
+// Announcements are throttled.
 import { useEffect, useRef } from 'react';
 import { isAllServed } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
@@ -11,13 +12,16 @@ import { useStepScene } from '../store/stepScene';
 import { useCatchingUp } from '../ui/useCatchingUp';
 import { useWords } from '../ui/words';
 
-/** A lesson asks what the story would tell. */
+/** Whether announcements are off, because they would give away the answer to a lesson's question. */
 function isStepSilent(): boolean {
   const { isAsking, isStoryHidden } = useStepScene.getState();
   return isAsking || isStoryHidden;
 }
 
-/** The sentence about a good end, with its outage and its lost writes; or ''. */
+/**
+ * Returns the headline of a completed recovery, with its outage and lost writes. Returns '' at any other
+ * time.
+ */
 function useResult(): string {
   const known = useKnown();
   const words = useWords();
@@ -28,7 +32,7 @@ function useResult(): string {
   return `${headline}. ${line}`.replace(/[. ]+$/, '');
 }
 
-/** A figure that grows makes no new result. */
+/** Removes the numbers from a text, so that a growing count is not announced as a new result. */
 const withoutFigures = (text: string): string => text.replaceAll(/\b\d[\d.,]*/g, '');
 
 const EVERY_MS = 2500;

@@ -1,11 +1,12 @@
-// The edge between scene and panel. Dragging it or pressing arrow keys changes the panel's width.
+// The splitter between the scene and the side panel. Dragging it or pressing the arrow keys resizes the
+// panel.
 import { useRef } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { hasActed } from '../panels/time/acted';
 import { controls, panelOf, useStore } from '../store';
 import { useWords } from '../ui/words';
 
-/** Width of the panel, px. page.css makes sure that the scene keeps the room that it needs. */
+/** The default width of the panel. page.css makes sure that the scene keeps the room that it needs. */
 const USUAL = 380;
 const TERMINAL = 720; // 80 columns, the insets and a scroll bar
 const LEAST = 320;
@@ -17,7 +18,10 @@ const within = (width: number): number => Math.min(MOST, Math.max(LEAST, Math.ro
 const resize = (edge: HTMLElement | null, width: number): void =>
   edge?.closest<HTMLElement>('.page')?.style.setProperty('--chosen', `${width}px`);
 
-/** The width that a person has chosen, else the one that suits the panel. Two scenes have no room to spare. */
+/**
+ * Returns the panel's width in px: the user's choice, or else a default. The terminal's default is wider,
+ * except while two scenes are compared.
+ */
 export function usePanelWidth(): number {
   return useStore(({ settings, comparing }) => {
     const panel = comparing ? null : panelOf(settings);
@@ -28,7 +32,7 @@ export function usePanelWidth(): number {
 export function Edge() {
   const { labels } = useWords();
   const width = usePanelWidth();
-  // Like the time bar's menu, it is of no use yet.
+  // The first screen hides the splitter, like the time bar's menu, until it is useful.
   const isFirstScreen = useStore(
     (state) =>
       state.playing && !hasActed(state) && panelOf(state.settings) === 'story' && !state.settings.panelWidth,

@@ -1,4 +1,5 @@
-// The tour's first step from the HTML. It stays until the live step takes it away: see panels/learn/useFirstStep.ts.
+// Shows the tour's first step as it was prerendered into the HTML, until the live step replaces it. See
+// panels/learn/useFirstStep.ts.
 import { firstStep } from '../firstScreen/take';
 
 function adopt(place: HTMLElement | null): void {

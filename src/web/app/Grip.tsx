@@ -1,4 +1,4 @@
-// The handle of the panel on a phone, where the panel is a drawer.
+// The drag handle of the side panel on a phone, where the panel is a bottom drawer.
 import { useRef } from 'react';
 import { useWords } from '../ui/words';
 
@@ -7,7 +7,10 @@ interface GripProps {
   readonly onMove: (open: boolean) => void;
 }
 
-/** Opens or closes when it is pressed, or pulled far enough. */
+/**
+ * The button that toggles the drawer on a tap. A drag upwards opens the drawer, and a drag downwards closes
+ * it.
+ */
 export function Grip({ open, onMove }: GripProps) {
   const { labels } = useWords();
   const from = useRef(0);

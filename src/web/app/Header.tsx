@@ -1,4 +1,5 @@
-// The head of the page: the present world and its version, the tools, sharing, and a menu for everything else.
+// The playground's header: the current scenario and its Redis version, Learn, Present, Tools, Share, and a
+// menu for everything else.
 import { controls, useStore } from '../store';
 import { part } from '../ui/part';
 import { PopoverButton } from '../ui/menu/PopoverButton';

@@ -1,4 +1,4 @@
-// The notices below the header, and the last lines of the menu, which are about offline use.
+// The notices below the header (load errors, storage, a new version), and the menu entries for offline use.
 import { useState } from 'react';
 import { SINGLE_FILE_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
@@ -13,7 +13,10 @@ import { useIsOnline } from '../ui/online';
 import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';
 import { useWords } from '../ui/words';
 
-/** A notice does not interrupt a talk. An update stays in the menu when its notice is closed. */
+/**
+ * Shows the notices below the header. Those about storage and updates wait during a presentation or a load
+ * error. The menu still offers an update after its notice is closed.
+ */
 export function PageNotices() {
   const { offline, page } = useWords().labels;
   const hasUpdate = useOffline((state) => state.hasUpdate);

@@ -1,4 +1,4 @@
-// The open dialog. Each is loaded on demand.
+// Renders the dialog that is currently open. Each dialog is lazy loaded.
 import type { ComponentType } from 'react';
 import { useWide } from '../store/drawer';
 import { useDialogs } from '../ui/dialogs';
@@ -22,7 +22,9 @@ const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
   share: dialog('share', () => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
 };
 
-/** The story of some logs covers the run, so Share is about that story. */
+/**
+ * The Share dialog for pasted logs. Their story covers the run on screen, so the dialog shares that story.
+ */
 const storyShare = dialog('share', () =>
   import('../panels/share/StoryShare').then((share) => share.StoryShare),
 );

@@ -1,4 +1,4 @@
-// The tool in the place of the story. Each is loaded on demand.
+// Renders the open tool in the side panel, in place of the story. Each tool is lazy loaded.
 import type { ComponentType } from 'react';
 import type { Panel, Piece } from '../store';
 import { Missing } from '../ui/Missing';

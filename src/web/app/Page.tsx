@@ -1,4 +1,5 @@
-// The page: the playground with its head, scene, panel and time, or a lesson; and the open dialog.
+// The root component of index.html. It shows either the playground (header, scene, side panel, time bar) or
+// the lessons, and the open dialog.
 import { useEffect, useMemo } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/share/query';
@@ -40,7 +41,10 @@ const comparison = () => import('../panels/compare/Comparison');
 const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
 const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
 
-/** The address names the run, so it does not name the panel. */
+/**
+ * Handles the skip link by focusing the panel. Following the link would overwrite the URL's hash, which holds
+ * the run.
+ */
 function toPanel(event: MouseEvent): void {
   event.preventDefault();
   document.getElementById('panel')?.focus();
@@ -143,7 +147,10 @@ function CoursePage({ fallen }: Pick<Opened, 'fallen'>) {
   );
 }
 
-/** Present has no tools, so there a task is always shown as its lesson. */
+/**
+ * Whether the page shows the lessons instead of the playground. Present has no tools, so there a task is
+ * always shown as its lesson.
+ */
 function isTeaching({ settings, opened, presenting }: State): boolean {
   const panel = panelOf(settings);
   return panel === 'learn' || (homeOf(opened?.world) === 'lesson' && (panel === 'lesson' || presenting));

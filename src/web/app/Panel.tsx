@@ -1,4 +1,4 @@
-// The one panel beside the scene: the story, the settings, the details of the selection, or a tool.
+// The side panel beside the scene. It shows the story, the settings, the details of the selection, or a tool.
 import { useMenu } from '../store/menu';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -31,11 +31,17 @@ const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), nu
 
 interface TabsProps {
   readonly shown: PanelName;
-  /** In a case, the story would give the cause away, so its tab leads back to the lesson. */
+  /**
+   * The first tab. In a case to diagnose, the story would give the cause away, so this tab leads back to the
+   * lesson.
+   */
   readonly home: 'story' | 'lesson';
 }
 
-/** A lesson's task has its own means, and the lab's servers have the person's own files. */
+/**
+ * Whether the Settings tab is shown. It is not in a lesson's task, which has its own controls, in the lab,
+ * whose servers read the user's files, or beside an audit's verdict.
+ */
 const useHasSettings = (): boolean =>
   useStore(({ opened, run, verdict }) => homeOf(opened?.world) === 'story' && !run?.config.lab && !verdict);
 
@@ -88,7 +94,10 @@ function ToolHead({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsP
   );
 }
 
-/** A lesson and the list of lessons are pages of their own. */
+/**
+ * Returns what the side panel shows. It falls back to the story if Settings is unavailable, and for lessons,
+ * which are pages of their own.
+ */
 export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
   const chosen = useStore(({ settings }) => panelOf(settings));
   const hasSettings = useHasSettings();
@@ -97,7 +106,10 @@ export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
     : chosen;
 }
 
-/** A selected message or link is shown nowhere else, unless it has a menu. */
+/**
+ * Opens the Details tab when a message or link is selected, since nothing else shows it. A link's open menu
+ * is enough, though.
+ */
 function useDetailsOfPicked(): void {
   const picked = useStore(({ selection }) => readPicked(selection) && selection);
   useEffect(() => {

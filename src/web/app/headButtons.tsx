@@ -1,11 +1,12 @@
-// Buttons in the head of the page that are in the menu on a phone.
+// The header's buttons that open the catalogue and the Share dialog. On a phone, two of them move into the
+// menu.
 import { presetNamed } from '../../runs/share/presets';
 import { useStore } from '../store';
 import { useDialogs } from '../ui/dialogs';
 import { useIsServed } from '../ui/served';
 import { useWords } from '../ui/words';
 
-/** The button for all worlds, with the name of the present one. */
+/** The button that opens the catalogue of scenarios. Its label is the name of the current one. */
 export function WorldButton() {
   const { labels, scenarios, slotless } = useWords();
   const { open } = useDialogs();
@@ -33,7 +34,10 @@ export function WorldButton() {
   );
 }
 
-/** On a phone it lies over the logo and the version, in place of the world's button. */
+/**
+ * An invisible button that opens the catalogue on a phone. It lies over the logo and the version, since the
+ * scenario's button has no room there.
+ */
 export function VersionButton() {
   const { labels } = useWords();
   const { open } = useDialogs();

@@ -1,4 +1,5 @@
-// Composition root of the page: makes the parts, connects them and mounts them. Holds no logic of its own.
+// The entry point of index.html. It starts the services, opens the run that the URL names, and mounts the
+// page.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { followMarks } from '../store/marks';

@@ -1,4 +1,4 @@
-// The menus below the head of the page: the tools; and appearance, language, seed and explanations.
+// The contents of the header's two dropdown menus: Tools, and ••• with appearance, language, seed and help.
 import { useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { MAX_SEED, configAtStart } from '../../engine/config';
@@ -123,7 +123,7 @@ function View() {
   );
 }
 
-/** Opens the present world with another seed, or the present step of a lesson. */
+/** Reopens the current world, or the current step of a lesson, with another seed. */
 function openSeed(seed: number): void {
   const { run, opened } = useStore.getState();
   if (opened?.world.lesson && lessons.load) {
@@ -193,7 +193,10 @@ export function PageMenu() {
   );
 }
 
-/** What a lesson's menu has, too. */
+/**
+ * The settings and entries that the ••• menus of the playground and of a lesson share. `children` go between
+ * the two.
+ */
 export function CommonMenu({ children }: { readonly children?: ReactNode }) {
   const { labels } = useWords();
   const { open } = useDialogs();

@@ -1,5 +1,6 @@
-// The first steps of both pages: read the address, choose language and colours, connect the engine, open the first run.
-// Boundary: mounts nothing.
+// The startup of index.html and embed.html: parses the URL, chooses language and theme, starts the engine and
+// opens the first run.
+// Boundary: renders nothing.
 import { runToReturnTo } from '../panels/time/keeping';
 import { english, languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
@@ -22,20 +23,23 @@ import { resume } from './resume';
 
 export interface Opened {
   readonly first: Catalogue;
-  /** Invalid values in the address, which count as not given. */
+  /** The URL parameters with invalid values, for which the defaults are used. */
   readonly fallen: readonly QueryProblem[];
-  /** Why the run in the address was refused. Then no run is opened. */
+  /** The reason why the run in the URL was refused, or null. After a refusal, no run is open. */
   readonly refusal: ShareRefusal | null;
   readonly query: Query;
 }
 
-/** Makes a run of the hash of an address, without its #. */
+/** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
 export type Arrive = (hash: string, query: Query) => Promise<Arrival | ShareRefusal>;
 
 const engine = startEngine();
 engine.catch(() => undefined); // `begin` reports it
 
-/** Resolves as soon as there are texts to show; the engine follows. */
+/**
+ * Starts the page from a URL, and follows the browser's history from then on. Resolves as soon as the texts
+ * have loaded, without waiting for the engine. `panes` says whether the page may show two runs side by side.
+ */
 export async function openFrom(
   { search, hash }: Pick<Location, 'search' | 'hash'>,
   panes: 'one' | 'two' = 'two',
@@ -44,7 +48,7 @@ export async function openFrom(
   const query = parseQuery(search);
   isOtherAddress(); // it is known from now on
   addEventListener('popstate', () => {
-    // Without their names, two pasted clusters may have the same address.
+    // The URL omits real server names, so two pasted clusters may have the same one.
     if (isOtherAddress() || presentEntry()) void followAddress(panes);
   });
   const handed = takeHandedOver() ?? (panes === 'two' ? runToReturnTo() : null);
@@ -79,7 +83,10 @@ export async function openFrom(
   return { first, fallen: problemsOf(query, hash), refusal: null, query };
 }
 
-/** After a reload. The address has neither the names of a person's own cluster nor its verdict. */
+/**
+ * Restores the audit of a pasted cluster after a reload, since the URL holds neither its names nor its
+ * verdict. If a run was resumed, that run stays on screen.
+ */
 async function showYours(isInRun: boolean): Promise<void> {
   const { recall, showVerdict } = await import('../panels/yourCluster/controls');
   if (!recall() || isInRun) return;
@@ -87,25 +94,31 @@ async function showYours(isInRun: boolean): Promise<void> {
   controls.show('yours');
 }
 
-/** The list of lessons says that the address names none of them. */
+/** Shows the list of lessons if the URL names an unknown lesson. The list reports that. */
 function showLessons({ lesson }: Query): void {
   if (lesson !== null && lessons.load && !useStore.getState().opened?.world.lesson) controls.show('learn');
 }
 
-/** A page without a run has nothing to lose: its next try is a reload. */
+/**
+ * Reports that the engine could not be loaded, and reloads the page at the next retry. There is no run to
+ * lose yet.
+ */
 function beginAgain(): void {
   sayMissing('engine');
   atNextTry(() => location.reload());
 }
 
-/** Sets [data-theme] on the root for the stylesheets. It must be set before the stage reads its colours. */
+/**
+ * Keeps the root element's `data-theme` in step with the settings. Call it before the stage reads its
+ * colours.
+ */
 function followTheme(): void {
   const show = () => (document.documentElement.dataset['theme'] = useStore.getState().settings.theme);
   show();
   useStore.subscribe(show);
 }
 
-/** Opens the first run at once, so that what a person does while the engine is loading counts. */
+/** Opens the first run without waiting for the engine. What the user does meanwhile is queued. */
 export function begin(first: FirstRun): void {
   controls.start({ remote: buffered(engine), ...first });
   engine.then((remote) => reviveWhenLost(remote, startEngine), noEngine);

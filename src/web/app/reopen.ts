@@ -1,5 +1,5 @@
-// Shows another address in the same document, for a page that drives the scene in its frame.
-// Boundary: open.ts opens the first address.
+// Navigates an embedded figure to another URL without a reload, when its host page asks for that.
+// Boundary: open.ts opens the first URL.
 import { leadIn } from '../../runs/share/figureScript';
 import { presetNamed } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
@@ -12,7 +12,10 @@ import type { Arrive, Opened } from './open';
 
 type Address = Pick<Location, 'search' | 'hash'>;
 
-/** A change of time, speed or colours keeps the run. */
+/**
+ * Applies a new URL to the open page, and returns its new state. If only time, speed or appearance differ,
+ * the run is kept.
+ */
 export async function reopen(
   { search, hash }: Address,
   { first, refusal }: Opened,
@@ -34,7 +37,10 @@ export async function reopen(
   return { first, fallen: problemsOf(query, hash), refusal: null, query };
 }
 
-/** A slider's setting changes the transcript. */
+/**
+ * Returns a key for the run in a URL: its hash and its `setting` parameters, with which sliders change the
+ * transcript.
+ */
 const runIn = ({ search, hash }: Address): string =>
   JSON.stringify([hash.slice(1), new URLSearchParams(search).getAll('setting')]);
 
@@ -55,7 +61,7 @@ function usualStart(): number {
   return presetNamed(run?.preset ?? '')?.from ?? 0;
 }
 
-/** The engine has no run yet if the first address was refused. */
+/** Replaces the open run. If the first URL was refused, there is none yet, and this starts the first. */
 function show({ opening, ...pace }: FirstRun): void {
   const { opened, speed, director } = useStore.getState();
   if (opened === null) begin({ opening, ...pace, beside: null });

@@ -1,4 +1,4 @@
-// After a reload: opens the runs that were handed over, in the place of what the address names.
+// Restores the runs that the tab saved before a reload, in place of the run that the URL names.
 import { hasActed } from '../panels/time/acted';
 import { compareHash, openingOf } from '../panels/time/keeping';
 import { useStore } from '../store';
@@ -6,7 +6,10 @@ import type { HandedOver } from '../store/handOver';
 import { presentEntry, yoursEntries } from '../store/yoursEntry';
 import type { FirstRun } from '../ui/address';
 
-/** `named` is what the address names. False if that counts: the step of a lesson in which nothing was done begins again. */
+/**
+ * Opens the saved runs with `begin`, and returns true. Returns false for a lesson's step in which the user
+ * did nothing, so that the caller starts it afresh from the URL.
+ */
 export function resume(handed: HandedOver, named: FirstRun, begin: (first: FirstRun) => void): boolean {
   const { first, second, compared, setUp, isFree, speed, director, playing = false } = handed;
   const { lesson } = named.opening;

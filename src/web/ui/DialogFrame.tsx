@@ -1,4 +1,5 @@
-// The frame of every dialog: a native modal, closed by Escape, its button or a click beside it.
+// The modal dialog with a title that all dialogs use. It is a native <dialog>, closed by Escape, its button
+// or a click on the backdrop.
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useDialogs } from './dialogs';
@@ -9,7 +10,7 @@ interface Props {
   readonly wide?: boolean;
   readonly className?: string;
   readonly title: string;
-  /** For a dialog that is not one of dialogs.tsx. */
+  /** Replaces the usual close handler, for a dialog that dialogs.tsx does not manage. */
   readonly onClose?: () => void;
   readonly children: ReactNode;
 }

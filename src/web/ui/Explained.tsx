@@ -1,4 +1,4 @@
-// The explanation of one word, beside that word.
+// The popover that explains a glossary term beside its word. The run is paused while it is open.
 import { createPortal } from 'react-dom';
 import type { TermId } from '../../i18n';
 import { Meaning } from './Meaning';

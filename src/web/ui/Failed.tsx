@@ -1,4 +1,4 @@
-// One line in the place of something that has thrown, and the same for a button whose work has failed.
+// Error messages with a retry button, for a component that has thrown and for a button whose work has failed.
 import { useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
 import { DialogFrame } from './DialogFrame';
@@ -20,7 +20,7 @@ export function Failed({ retry }: FailedProps) {
   );
 }
 
-/** In the place of a dialog, so that it can be closed like one. */
+/** The error fallback for a dialog that has thrown. It is itself a dialog, so it can be closed as usual. */
 export function FailedDialog({ retry }: FailedProps) {
   return (
     <DialogFrame title={useWords().labels.page.failedTitle}>
@@ -32,13 +32,13 @@ export function FailedDialog({ retry }: FailedProps) {
 }
 
 export interface Attempts {
-  /** Does the work of a button, at once or in a promise. */
+  /** Runs a button's work, which may be async, and catches its error. */
   readonly attempt: (work: () => unknown) => void;
-  /** To be shown near the buttons. Null unless the last work has failed. */
+  /** The error message to show near the buttons, or null unless the last work has failed. */
   readonly failure: ReactNode;
 }
 
-/** Error boundaries do not hear of what throws in a handler or a promise. */
+/** Catches errors in event handlers and promises, which React's error boundaries miss, and offers a retry. */
 export function useAttempts(): Attempts {
   const [failed, setFailed] = useState<{ readonly work: () => unknown } | null>(null);
   const attempt = useCallback((work: () => unknown) => {

@@ -1,13 +1,14 @@
-// A folded part of a panel. The page remembers which ones are open. A folded part asks the run nothing.
+// A collapsible section of a panel. The settings remember whether it is open. Its content is not rendered
+// while it is collapsed, so it sends no queries.
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useStore } from '../store';
 
 interface Props {
-  /** The name under which the page remembers it. */
+  /** The key under which the settings remember whether the section is open. */
   readonly id: string;
   readonly name: ReactNode;
-  /** Open until a person folds it. */
+  /** Whether the section is open before the user has ever toggled it. */
   readonly open?: boolean;
   readonly children: () => ReactNode;
 }

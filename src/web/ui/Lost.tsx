@@ -1,4 +1,5 @@
-// What the page says when the engine's worker has ended by itself.
+// The notice shown when the engine's worker has ended unexpectedly. It says that the run goes on, or offers a
+// restart.
 import { controls } from '../store';
 import type { Problem } from '../store';
 import { revive } from '../store/reviving';

@@ -1,4 +1,4 @@
-// The meaning of a term, in the deployment on the screen and by the rules of the versions that run now.
+// Renders the definition of a glossary term, for the deployment and the Redis versions of the current run.
 import { versions } from '../../engine/versions';
 import { meaningsOf } from '../../i18n/meanings';
 import type { GlossaryEntry } from '../../i18n/reading';

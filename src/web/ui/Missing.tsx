@@ -1,5 +1,6 @@
-// One line in the place of something that could not be loaded. Every click is the next try (store/later.ts), also the one on the
-// button. If the site answers all the same, a reload helps: its files have been replaced, or this browser never asks twice for a module.
+// Error messages for code or texts that could not be lazy loaded. Any click retries (store/later.ts), so the
+// retry button needs no handler. If the site is reachable, a reload is offered instead: the site's files have
+// been replaced, or this browser never requests a failed module again.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { later, sayMissing, useStore } from '../store';
@@ -8,7 +9,10 @@ import { reloadWithRun } from '../store/handOver';
 import { useDialogs } from './dialogs';
 import { useWords } from './words';
 
-/** Shown as soon as the site answers: without a network, a reload would lose the page. */
+/**
+ * A Reload button that appears once the site answers, and `otherwise` until then. Without a network, a reload
+ * would lose the page.
+ */
 export function Reload({ otherwise = null }: { readonly otherwise?: ReactNode }) {
   const { labels } = useWords();
   const [answers, setAnswers] = useState(false);
@@ -32,7 +36,7 @@ export function Reload({ otherwise = null }: { readonly otherwise?: ReactNode })
 }
 
 interface MissingProps {
-  /** Not needed where the line stands in the very place of what is missing. */
+  /** The name of what could not be loaded. Omit it where the message takes the very place of that thing. */
   readonly piece?: Piece;
   readonly role?: 'alert' | 'none';
 }
@@ -47,7 +51,7 @@ export function Missing({ piece, role = 'alert' }: MissingProps) {
   );
 }
 
-/** Tells of a piece that has no place of its own. */
+/** Shows the store's load error as a notice, for things that have no place of their own on the page. */
 export function MissingNotice({ role = 'none' }: Pick<MissingProps, 'role'>) {
   const problem = useStore((state) => state.problem);
   if (problem?.kind !== 'missing') return null;
@@ -58,7 +62,10 @@ export function MissingNotice({ role = 'none' }: Pick<MissingProps, 'role'>) {
   );
 }
 
-/** In the place of a dialog: lets the run play on, so that the next click opens the dialog. A notice tells of it. */
+/**
+ * Stands in for a dialog that could not be loaded. It reports the error and closes the dialog, so that the
+ * run plays on and the next click can open it again.
+ */
 export function NoDialog({ piece }: { readonly piece: Piece }) {
   const { close } = useDialogs();
   useEffect(() => {

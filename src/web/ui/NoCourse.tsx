@@ -1,9 +1,9 @@
-// What stands in the place of lessons that could not be loaded.
+// The error page for lessons that could not be loaded.
 import { controls, useStore } from '../store';
 import { Missing } from './Missing';
 import { useWords } from './words';
 
-/** The run is still there, so there is a way back to it. */
+/** Says that the lessons could not be loaded. If a run is open, a button leads back to it. */
 export function NoCourse() {
   const { labels } = useWords();
   const hasRun = useStore(({ opened }) => opened !== null);

@@ -1,4 +1,4 @@
-// A line that tells of a problem, with a button that closes it.
+// A dismissible message, usually about a problem.
 import type { ReactNode } from 'react';
 import { focusPast } from './focus';
 import { useWords } from './words';
@@ -6,7 +6,7 @@ import { useWords } from './words';
 interface NoticeProps {
   readonly text: string;
   readonly onClose: () => void;
-  /** A button that helps. */
+  /** An optional button that fixes the problem. */
   readonly children?: ReactNode;
 }
 

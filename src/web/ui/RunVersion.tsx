@@ -1,13 +1,19 @@
-// The name of the version that a run's servers have now, or of several.
+// The label with the Redis or Valkey versions that a run's servers have now.
 import { versionNames } from '../../engine/versions';
 import { beside, useStateOf, useStore } from '../store';
 import type { State } from '../store';
 
-/** An empty lab has the version with which its servers will start. */
+/**
+ * Returns the names of the versions that the run's servers have. For a lab without servers, it is the version
+ * with which they will start.
+ */
 export const versionsOfRun = ({ run, nodes }: Pick<State, 'run' | 'nodes'>): string =>
   versionNames(nodes.length > 0 || !run ? nodes : [run.config]);
 
-/** Nothing while two worlds with different versions are compared: their names say which. */
+/**
+ * Shows the run's versions. Renders nothing while two worlds with different versions are compared, since
+ * their names say it.
+ */
 export function RunVersion() {
   const own = useStore(versionsOfRun);
   const other = useStateOf(beside, versionsOfRun);

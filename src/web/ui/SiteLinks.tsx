@@ -1,5 +1,6 @@
-// Links to the written pages. Some copies of the site have none, or no manual, and the service worker saves
-// neither manual nor articles.
+// Links to the site's written pages: articles, gallery, glossary, manual and search. A link is omitted if
+// this copy of the site lacks the page. The manual and the articles are also omitted offline, since the
+// service worker does not cache them.
 import { EDITOR_META, MANUAL_META } from '../../runs/share/siteFiles';
 import { sectionsIn } from '../../runs/share/sitePaths';
 import { metaContent } from '../offline/register';
@@ -34,7 +35,7 @@ function useSiteLinks() {
 
 const newTabSign = <span aria-hidden="true">↗</span>;
 
-/** All links, as items of a list. */
+/** Renders all links to the written pages as list items. */
 export function SiteLinks() {
   return useSiteLinks().map(
     ([label, address]) =>
@@ -48,7 +49,7 @@ export function SiteLinks() {
   );
 }
 
-/** The links to the manual and the search, as menu entries. The catalogue has the others. */
+/** Renders the links to the manual and the search as menu entries. The catalogue has the other links. */
 export function SiteMenuLinks() {
   return useSiteLinks()
     .slice(-2)

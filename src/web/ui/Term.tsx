@@ -1,4 +1,4 @@
-// Texts with terms as elements: each term is a button that explains it.
+// Renders text that contains glossary terms. Each term is a button that opens its explanation.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../i18n';
@@ -6,7 +6,7 @@ import { part } from './part';
 
 const Explained = part(() => import('./Explained').then((parts) => parts.Explained));
 
-/** A term as a button that explains it. */
+/** A glossary term, as a button that toggles a popover with its explanation. */
 export function TermButton({ id, children }: { readonly id: TermId; readonly children: ReactNode }) {
   const [opener, setOpener] = useState<HTMLElement | null>(null);
   return (
@@ -24,11 +24,14 @@ export function TermButton({ id, children }: { readonly id: TermId; readonly chi
   );
 }
 
-/** What follows a term without a space: a plural s, a Korean particle, punctuation. */
+/** Returns the characters that follow a term without a space: a plural s, a Korean particle, punctuation. */
 const endingIn = (next: Text[number] | undefined): string =>
   typeof next === 'string' ? (/^\S*/.exec(next)?.[0] ?? '') : '';
 
-/** A browser may break the line after any button, so a term is tied to its ending. */
+/**
+ * Renders a text with its glossary terms as buttons. Each term is wrapped together with its suffix, since a
+ * browser may break the line after any button.
+ */
 export function Words({ text }: { readonly text: Text }) {
   return text.map((part, index) => {
     if (typeof part === 'string')

@@ -1,4 +1,4 @@
-// Error messages: a refused action, an invalid value in the address, an engine that threw.
+// Error messages for a refused action or configuration, an invalid URL parameter, and a crashed engine.
 import { useState } from 'react';
 import { versionName } from '../../engine/versions';
 import type { QueryProblem } from '../../runs/share/query';

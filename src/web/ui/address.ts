@@ -1,4 +1,5 @@
-// What the address of the page says: the run, and how the page is shown. Boundary: opens nothing.
+// Interprets the page's URL: which run to open, and how to show the page.
+// Boundary: opens no run.
 import { otherWorld, versionOfWorld } from '../../runs/share/compared';
 import { firstPresets, preloaded, presetFor, versioned } from '../../runs/share/presets';
 import type { Query, QueryProblem } from '../../runs/share/query';
@@ -7,15 +8,15 @@ import { controls, later, whenMissing, useStore } from '../store';
 import { lessons } from './lessons';
 import type { Opening, Start } from '../store';
 
-/** Whether the hash of an address holds a run, and not the name of a place on the page. */
+/** Whether a URL's hash holds a shared run, and not the name of an anchor on the page. */
 export const isLink = (hash: string): boolean => /:|%(25)*3a|.{40}/i.test(hash);
 
-/** Whether the address asks for the run of `hashslot serve`. */
+/** Whether the URL asks for the run of `hashslot serve`. */
 const isLiveAddress = (): boolean => new URLSearchParams(location.search).has(LIVE) && !isLink(location.hash);
 
 const known = { address: '' };
 
-/** Whether the address names another run than when this was asked last. */
+/** Whether the URL's parameters or shared run have changed since the last call. Remembers the current URL. */
 export function isOtherAddress(): boolean {
   const { search, hash } = location;
   const before = known.address;
@@ -23,7 +24,10 @@ export function isOtherAddress(): boolean {
   return known.address !== before;
 }
 
-/** Shows the page as the address wants it. This changes no saved setting. */
+/**
+ * Applies the URL's theme, language, view, followed key and Present mode to the store. Saved settings do not
+ * change.
+ */
 export function dress({ theme, lang, present, lesson, follow, view }: Query): void {
   controls.followKey(follow);
   const { settings, opened } = useStore.getState();
@@ -35,7 +39,10 @@ export function dress({ theme, lang, present, lesson, follow, view }: Query): vo
   });
 }
 
-/** What is wrong with the query, once its run is open. A link or a lesson keeps its own version. */
+/**
+ * Returns the URL parameters to report as invalid or ignored. Call it once the run is open: a time may name
+ * one of its marks, and a link or a lesson keeps its own version.
+ */
 export function problemsOf({ problems: all, version }: Query, hash: string): readonly QueryProblem[] {
   const world = useStore.getState().opened?.world;
   const problems = all.filter(

@@ -1,5 +1,5 @@
-// Copies a text, if the browser allows it. It may refuse in a sandboxed frame, for an insecure origin, or because the
-// person does.
+// Writes text to the clipboard, and returns whether that worked. The browser may refuse in a sandboxed
+// iframe, on an insecure origin, or because the user has denied it.
 
 export async function copy(text: string): Promise<boolean> {
   try {
@@ -10,7 +10,10 @@ export async function copy(text: string): Promise<boolean> {
   }
 }
 
-/** For a text that is still being made. Safari allows writing only during the click, so it gets the promise. Null copies nothing. */
+/**
+ * Copies a text that is still being computed, and returns whether that worked. Call it during the click,
+ * since Safari allows writing only then. A null text copies nothing.
+ */
 export async function copyWhenMade(making: Promise<string | null>): Promise<boolean> {
   const blob = making.then((text) => {
     if (text === null) throw new Error('there is nothing to copy');

@@ -1,14 +1,14 @@
-// Instants and speeds as the bar shows them.
+// Formats virtual times and playback speeds for the time bar.
 import { speedText } from '../../i18n';
 
-/** 0:09.7 */
+/** Formats a time to a tenth of a second, such as "0:09.7". */
 export function clockText(us: number): string {
   const tenths = Math.floor(us / 100_000);
   const seconds = (tenths % 600) / 10;
   return `${Math.floor(tenths / 600)}:${seconds.toFixed(1).padStart(4, '0')}`;
 }
 
-/** With the digits that a clock leaves out: 0:09.682 114 */
+/** Formats a time to the microsecond, such as "0:09.682 114". */
 export function exactText(us: number): string {
   const digits = String(us % 1_000_000).padStart(6, '0');
   return `${clockText(us).slice(0, -2)}.${digits.slice(0, 3)} ${digits.slice(3)}`;
@@ -16,7 +16,10 @@ export function exactText(us: number): string {
 
 const SLOW_MOTION = 0.095;
 
-/** A speed that changes all the time is rounded; below a tenth it is called slow motion. */
+/**
+ * Formats a continuously changing speed, rounded down to a few steps. Below a tenth it returns the label
+ * `slowMotion`.
+ */
 export function paceText(speed: number, slowMotion: string): string {
   if (speed < SLOW_MOTION) return slowMotion;
   const rounds = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 50, 100];

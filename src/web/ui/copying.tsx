@@ -1,4 +1,5 @@
-// Copies a text and shows the result: a word if it worked, or the selected text in a field if the browser refused.
+// The state and feedback of Copy buttons: a confirmation if copying worked, or the text selected in a field
+// if the browser refused.
 import { useCallback, useState } from 'react';
 import { copy, copyWhenMade } from './clipboard';
 import { useAttempts } from './Failed';
@@ -6,10 +7,13 @@ import type { Attempts } from './Failed';
 import { useWords } from './words';
 
 export interface Copying extends Attempts {
-  /** The result of the last copy. */
+  /** The confirmation to show after the last copy, or null. */
   readonly done: string | null;
   readonly refused: string | null;
-  /** Call it during the click, with a promise if the text is not ready. */
+  /**
+   * Copies a text, and shows `done` if that worked. Call it during the click, with a promise if the text is
+   * not ready.
+   */
   readonly copyText: (text: string | Promise<string | null>, done: string) => Promise<void>;
   readonly say: (text: string | null) => void;
 }

@@ -1,4 +1,4 @@
-// Which dialog is open. The run is paused behind it.
+// The React context that holds which dialog is open. The run is paused while one is.
 import { createContext, useContext, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { usePause } from './pausing';
@@ -14,7 +14,7 @@ interface Dialogs {
 const Context = createContext<Dialogs>({ current: null, open: () => undefined, close: () => undefined });
 export const useDialogs = (): Dialogs => useContext(Context);
 
-/** `?class` is the address for teachers. */
+/** Returns the dialog to open at startup: the teachers' dialog if the URL has `?class`, or else none. */
 const first = (): DialogName | null => (new URLSearchParams(location.search).has('class') ? 'class' : null);
 
 export function DialogProvider({ children }: { readonly children: ReactNode }) {

@@ -1,4 +1,5 @@
-// Kill was pressed on the first screen, before the engine had arrived. Until that has killed n1, the page shows the build's picture.
+// Whether the user has pressed Kill on the prerendered first screen, and the engine has not yet killed n1.
+// Meanwhile the page shows the prerendered picture of that kill.
 import { useSyncExternalStore } from 'react';
 import { firstScreen, isPressedEarly, onEarlyPress } from '../firstScreen/take';
 import { useIsFirstRun } from '../store/firstRun';

@@ -1,9 +1,13 @@
-// Where the focus goes when the focused element disappears: to the node on the stage that it was about, or to a similar element.
+// Focus management. These functions give the focus a sensible place when the focused element is about to
+// disappear.
 export function focusNode(name: string): void {
   document.querySelector<SVGGElement>(`.hs-node[data-node="${name}"]`)?.focus();
 }
 
-/** From a notice that is about to close to the next notice, or to the stage. */
+/**
+ * Moves the focus from the button of a closing notice to a neighbouring notice, or else to a node on the
+ * stage.
+ */
 export function focusPast(closing: HTMLElement): void {
   const buttons = [...document.querySelectorAll<HTMLElement>('.notice .quiet')];
   const at = buttons.indexOf(closing);
@@ -11,7 +15,10 @@ export function focusPast(closing: HTMLElement): void {
   next?.focus();
 }
 
-/** After an action: by keyboard to the node that it was about, else to the stage. Space stops time from there. */
+/**
+ * Focuses the stage after an action, so that Space plays and pauses. For a keyboard user it focuses the node
+ * `name`, if the stage has it.
+ */
 export function focusStage(name = ''): void {
   const node = isByKeyboard() && document.querySelector<SVGGElement>(`.stage .hs-node[data-node="${name}"]`);
   (node || document.querySelector<HTMLElement>('.stage-frame'))?.focus({ preventScroll: true });
@@ -21,15 +28,21 @@ export function focusPlay(): void {
   document.querySelector<HTMLElement>('.transport .play')?.focus({ preventScroll: true });
 }
 
-/** The focus came by keyboard, so its place matters. */
+/** Whether the focused element shows a focus ring, which usually means that the user is on the keyboard. */
 export const isByKeyboard = (): boolean => document.activeElement?.matches(':focus-visible') === true;
 
-/** To the place of the story's next suggestions, which are then one Tab away. False if it is not shown. */
+/**
+ * Focuses the container of the story's suggested actions, which are then one Tab away. Returns false if it is
+ * not shown.
+ */
 export function focusNextSteps(): boolean {
   const steps = document.querySelector<HTMLElement>('.next-steps');
   steps?.focus({ preventScroll: true });
   return document.activeElement === steps;
 }
 
-/** A panel may take the focus only if a person has opened it, not if the page began with it. */
+/**
+ * Whether the user has opened a panel, as opposed to the page starting with it. Only then may the panel take
+ * the focus. The test is whether any element has the focus.
+ */
 export const isOpenedByHand = (): boolean => (document.activeElement ?? document.body) !== document.body;

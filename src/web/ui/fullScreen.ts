@@ -1,4 +1,5 @@
-// Full screen and back. A page around the frame may forbid it, and an iPhone has none; then nothing changes.
+// Enters or leaves full screen. Does nothing where that is unavailable: on an iPhone, or in an iframe whose
+// host page forbids it.
 
 export function toggleFullScreen(): void {
   if (!document.fullscreenEnabled) return;

@@ -1,4 +1,5 @@
-// Keys for the whole page. They work while no field, dialog or other control needs the key.
+// The page's global keyboard shortcuts. They work while no field, dialog, menu or other control needs the
+// key.
 import { useEffect } from 'react';
 import { controls, homeOf, panelOf, useLive, useStore } from '../store';
 import { readPicked } from '../../story/state/picked';
@@ -22,13 +23,19 @@ function toggleHeartbeats(): void {
   controls.set({ heartbeats: !useStore.getState().settings.heartbeats });
 }
 
-/** Whether Escape has something to end. In a frame it belongs to the page around it otherwise. */
+/**
+ * Whether Escape has something to close: the view as one process, a selection or a tool. Otherwise, an
+ * embedded figure leaves Escape to its host page.
+ */
 function isApart(): boolean {
   const { selection, as, settings, opened } = useStore.getState();
   return as !== null || selection !== null || panelOf(settings) !== homeOf(opened?.world);
 }
 
-/** Goes one step back: ends the view of one process, then the selection, then the tool. */
+/**
+ * Handles Escape. Each press closes one thing: first the view as one process, then the selection, then the
+ * tool.
+ */
 function stepBack(): void {
   const { selection, as, settings } = useStore.getState();
   if (as !== null) return controls.seeAs(null);
@@ -63,7 +70,10 @@ function passesThroughMenu(target: Element, key: string): boolean {
   return key === 'PageUp' || key === 'PageDown' || (key === ' ' && target.matches('.popover, [role="menu"]'));
 }
 
-/** Whether a key is free for the page. Single letters can be switched off, since speech input presses many of them. */
+/**
+ * Whether a key press may act as a page shortcut, because no control needs it. Single characters can be
+ * switched off in the settings, since speech input types many of them.
+ */
 export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey || defaultPrevented) return false;
   if (!(target instanceof Element)) return false;
@@ -74,7 +84,10 @@ export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented
   return key === ' ' || key.length > 1 || useStore.getState().settings.shortcuts;
 }
 
-/** `more` are the keys of one page only. Pass the same object each time, or the listener is set anew. */
+/**
+ * Listens for the global shortcuts, and for this page's `extraShortcuts`. Pass the same object on each
+ * render, or the listener is added anew.
+ */
 export function useKeys(more: Readonly<Record<string, Press>>): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

@@ -1,15 +1,19 @@
-// The way to lessons, for what may come upon one: an address, a link, a file. A figure in another page has none.
-// Boundary: src/web/panels/learn knows lessons; main.tsx says how it is loaded.
+// The lazy loader of lessons, for code that may find one in a URL, a link or a file. An embedded figure has
+// no lessons, and leaves the loader null.
+// Boundary: src/web/panels/learn implements the interface, and main.tsx sets the loader.
 import type { Query } from '../../runs/share/query';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { Opening } from '../store';
 
 interface Lessons {
-  /** The run with which the step of an address begins; null when there is none. `link` is the hash without its #. */
+  /**
+   * Returns the run with which the URL's lesson step begins, or null if there is none. `link` is the hash
+   * without its #.
+   */
   begin(query: Query, link: string): Promise<Opening | ShareRefusal | null>;
-  /** Goes to the step of another address. False when it names none. */
+  /** Goes to the lesson step that another URL names. Returns false if it names none. */
   follow(query: Query, link: string): Promise<boolean>;
-  /** Opens a text as a lesson. */
+  /** Opens the text of a lesson file. Returns why it was refused, or null. */
   open(text: string): Promise<ShareRefusal | null>;
 }
 

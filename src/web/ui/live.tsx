@@ -1,4 +1,5 @@
-// Text that changes all the time. It is written past React, from the stage's channel, and only when it differs.
+// Spans whose text changes many times a second. They subscribe to the run and write to the DOM directly,
+// without a React render, and only when the text differs.
 import { useEffect, useRef } from 'react';
 import type { Live, Latest } from '../store';
 import { useRunStores } from './runStores';
@@ -14,7 +15,7 @@ function write(element: HTMLElement | null, text: string): void {
   element.dataset['text'] = text; // a stylesheet can read this, but not the text
 }
 
-/** Once per frame: the clock, offsets. */
+/** A span that updates with every frame from the worker, for the clock and offsets. */
 export function LatestText({ read, className }: Props<Latest>) {
   const element = useRef<HTMLSpanElement>(null);
   const { frames } = useRunStores();
@@ -22,7 +23,7 @@ export function LatestText({ read, className }: Props<Latest>) {
   return <span ref={element} className={className} />;
 }
 
-/** At most five times a second: figures that people read. */
+/** A span that updates at most five times a second, for numbers that people need time to read. */
 export function LiveText({ read, className }: Props<Live>) {
   const element = useRef<HTMLSpanElement>(null);
   const { live } = useRunStores();

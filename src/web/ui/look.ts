@@ -1,4 +1,5 @@
-// Asks a question again while its panel is shown: at most so often, and not while nothing changes.
+// Polls the worker with a query about the run while a component is mounted. It skips a poll if the run has
+// not changed.
 import { useEffect, useState } from 'react';
 import { controls } from '../store';
 import type { AnswerTo, Question, RunStores } from '../store';
@@ -6,14 +7,17 @@ import { useRunStores } from './runStores';
 
 const USUALLY_MS = 250;
 
-/** Changes when the answer may have: with time, an action, another run. */
+/**
+ * Returns a key that changes whenever an answer may have changed: with the time, an action, or another run.
+ */
 function momentOf({ live, state }: RunStores): string {
   const { run, strip, isJumping } = state.getState();
   return `${run?.number} ${live.getState().at} ${strip.actions.length} ${isJumping}`;
 }
 
 /**
- * The latest answer; null while there is none. Questions are compared by content, so `question` may be a new object each time.
+ * Polls the run with a query, and returns the latest answer, or null while there is none. Queries are
+ * compared by content, so `question` may be a new object on each render. Null asks nothing.
  */
 export function useLook<Q extends Question>(question: Q | null, everyMs = USUALLY_MS): AnswerTo<Q> | null {
   const stores = useRunStores();
@@ -35,7 +39,8 @@ export function useLook<Q extends Question>(question: Q | null, everyMs = USUALL
       setSeen({ asked, answer });
     };
     if (asked === 'null') return;
-    // On its way to an instant the worker answers for an earlier one, also if the page stood there before.
+    // During a jump in time the worker answers for an earlier instant. So each jump causes a new query, even
+    // if it ends at the same time as before.
     const stop = stores.frames.subscribe(({ reset }) => void (jumps += Number(reset)));
     void look();
     const timer = setInterval(() => void look(), everyMs);

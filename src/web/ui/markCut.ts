@@ -1,9 +1,15 @@
-// Marks an element with `data-cut` while the edge of the panel hides a part of it. Use it as a ref.
+// Ref callbacks that set `data-cut` on elements while the side panel's edge clips them, for the style sheets.
 
-/** Not 1, since boxes have fractions of a pixel. */
+/**
+ * The visible share from which an element counts as unclipped. It is below 1, since boxes have fractions of a
+ * pixel.
+ */
 const WHOLE = 0.95;
 
-/** `covered`: so many px above the lower edge are hidden, too. */
+/**
+ * Keeps `data-cut` on an element while it is clipped, and returns the cleanup function. The panel's lowest
+ * `coveredPx` count as hidden, too.
+ */
 export function markCut(element: Element | null, covered = 0): (() => void) | undefined {
   if (!element) return undefined;
   const observer = new IntersectionObserver(
@@ -17,7 +23,10 @@ export function markCut(element: Element | null, covered = 0): (() => void) | un
   return () => observer.disconnect();
 }
 
-/** Marks each child, also later ones, when the edge or counters that stay in place hide a part of it. */
+/**
+ * Keeps `data-cut` on each child, including later ones, while the panel's edge or the sticky counters clip
+ * it. Returns the cleanup function.
+ */
 export function markCutChildren(parent: HTMLElement | null): (() => void) | undefined {
   const counters = parent?.closest('.panels')?.querySelector('.counters');
   if (!parent || !counters) return undefined;

@@ -1,4 +1,4 @@
-// Whether the browser has a network.
+// A hook that tracks whether the browser is online.
 import { useSyncExternalStore } from 'react';
 
 function watchNetwork(onChange: () => void): () => void {

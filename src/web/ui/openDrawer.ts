@@ -1,4 +1,5 @@
-// On a phone, a panel that needs the open drawer raises it. The story gets it back as it was.
+// Opens the phone's drawer while a panel that needs the room is mounted. Going back to the story restores the
+// drawer's former state.
 import { useEffect } from 'react';
 import { panelOf, useStore } from '../store';
 import { setDrawer, useDrawer } from '../store/drawer';

@@ -1,5 +1,6 @@
-// Tools, dialogs and lessons are loaded when they are first shown. If one cannot be loaded, a line in its place says so.
-// Boundary: store/later.ts decides when to try again.
+// Lazy loading of React components, such as tools, dialogs and lessons. If one cannot be loaded or throws, an
+// error message takes its place.
+// Boundary: store/later.ts decides when to retry.
 import { Component, createElement, useEffect, useState } from 'react';
 import type { ComponentType, FunctionComponent, ReactNode } from 'react';
 import { later } from '../store';
@@ -12,7 +13,10 @@ interface BoundaryProps {
   readonly Fallback?: ComponentType<FailedProps> | undefined;
 }
 
-/** If a part throws, a line in its place says so, and the rest of the page works. */
+/**
+ * Shows an error with a retry button in place of children that have thrown, so that the rest of the page
+ * keeps working.
+ */
 export class ErrorBoundary extends Component<BoundaryProps, { readonly failed: boolean }> {
   override state = { failed: false };
   static getDerivedStateFromError = () => ({ failed: true });
@@ -22,7 +26,10 @@ export class ErrorBoundary extends Component<BoundaryProps, { readonly failed: b
   }
 }
 
-/** The value that `load` brings, or null until then; and whether the last try failed. `load` must be the same function each time. */
+/**
+ * Loads a value lazily, with retries. Returns the value, which is `initial` until then, and whether the last
+ * try failed. `load` must be the same function on each render.
+ */
 export function useLater<T>(load: () => Promise<T>, known: T | null = null) {
   const [state, setState] = useState({ value: known, isMissing: false });
   useEffect(() => {
@@ -40,8 +47,9 @@ export function useLater<T>(load: () => Promise<T>, known: T | null = null) {
 }
 
 /**
- * `const Why = part(() => import(…).then((parts) => parts.Why))` is a component like any other. `missing` is shown when it could
- * not be loaded, and `Fallback` when it throws.
+ * Returns a component that loads its code when it is first rendered, like React.lazy. It shows `missing` if
+ * loading failed, and `Fallback` if the component throws.
+ * Example: `const Why = lazyComponent(() => import(…).then((module) => module.Why))`
  */
 export function part<P extends object = object>(
   load: () => Promise<ComponentType<P>>,

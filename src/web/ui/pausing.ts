@@ -1,14 +1,14 @@
-// Pauses the run while a dialog is open, and plays on afterwards if it was playing.
+// Pauses the run while a dialog or an explanation is open, and resumes it afterwards if it was playing.
 import { useEffect } from 'react';
 import { controls, useStore } from '../store';
 
 let isHeld = false;
 let wasLive = false;
 
-/** Whether the run plays, or would without the dialog. */
+/** Whether the run is playing, or is paused only by an open dialog. */
 export const isPlaying = (): boolean => isHeld || useStore.getState().playing;
 
-/** Whether the page stays with the present of a served run, or would without the dialog. */
+/** Whether the page follows a served run live, or would if no dialog were open. */
 export const isFollowing = (): boolean => (isHeld ? wasLive : useStore.getState().isLive);
 
 export function usePause(wanted: boolean): void {

@@ -1,4 +1,5 @@
-// Which of two runs a panel belongs to: the page's own, or the one beside it.
+// The React context that says which run a panel shows: the page's own, or the one that is compared with it.
+// The hooks read that run's stores.
 import { createContext, useContext } from 'react';
 import { front, useLiveOf, useStateOf } from '../store';
 import type { Live, RunStores, State } from '../store';

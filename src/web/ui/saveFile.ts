@@ -1,7 +1,7 @@
-// Saves a file that was made on the page.
+// Offers a file that was generated on the page as a download.
 import { codesOf } from '../../runs/transcript/bytes';
 
-/** `bytes` is a byte string: each character becomes one byte. */
+/** Downloads a byte string as a file. Each character of `bytes` becomes one byte. */
 export function saveFile(name: string, type: string, bytes: string): void {
   saveBlob(name, new Blob([codesOf(bytes)], { type }));
 }

@@ -1,4 +1,5 @@
-// Whether the page shows the run of `hashslot serve`, or one with real programs. Boundary: panels/served has what is shown then.
+// Hooks for the status of runs that come from `hashslot serve` or from a shared link.
+// Boundary: panels/served renders the notices about them.
 import { CLIENTS } from '../../engine/names';
 import { useStore } from '../store';
 import { useFollowing } from '../store/servedState';
@@ -9,17 +10,20 @@ import { useWords } from './words';
 
 export const useIsServed = (): boolean => useStore(({ opened }) => opened?.world.served !== undefined);
 
-/** The page shows a served run that takes no more actions. */
+/** Whether the page shows a served run that has ended, and takes no more actions. */
 export function useIsOver(): boolean {
   const isOver = useFollowing(({ over }) => over !== null);
   return useIsServed() && isOver;
 }
 
-/** m:ss */
+/** Formats a time as minutes and seconds, such as "1:05". */
 export const minutes = (us: number): string =>
   `${Math.floor(us / 60_000_000)}:${`${Math.floor(us / 1_000_000) % 60}`.padStart(2, '0')}`;
 
-/** While the tab is on its way to the servers' present: what `say` makes of both instants. */
+/**
+ * Returns a text while the page lags behind the served run that it follows, or else null. `format` gets the
+ * page's time and the servers' time.
+ */
 export function useBehind(say: (at: string, now: string) => string): string | null {
   const served = useStore(({ opened, isLive }) => (isLive ? opened?.world.served : undefined));
   return useRunLive(({ at }) =>
@@ -27,7 +31,10 @@ export function useBehind(say: (at: string, now: string) => string): string | nu
   );
 }
 
-/** How far a shared run is, while it is computed up to its instant. A transcript is read first. */
+/**
+ * Returns a progress text while a shared transcript is being read, or a shared run is being replayed up to
+ * its time. Returns null otherwise.
+ */
 export function useComputing(): string | null {
   const { line, reading } = useWords().served.catchingUp;
   const percent = useStore(({ shared }) => shared?.percent);

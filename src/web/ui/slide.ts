@@ -1,13 +1,17 @@
-// Whether pictures get the large letters of a slide. A phone that presents has no room for them.
+// Slide mode, in which pictures have large text. It is on in Present, unless the viewport is too narrow, as
+// on a phone.
 import { useSyncExternalStore } from 'react';
 import { useStore } from '../store';
 
-/** present.css and embed.css have the same widths. A deck scales its slides up, from about 960 px. */
+/**
+ * The media query for a viewport that is wide enough for slide mode. present.css and embed.css use the same
+ * widths. An iframe needs less, since a slide deck scales its slides up from about 960 px.
+ */
 const wide = matchMedia(`(min-width: ${window.parent === window ? 1000 : 800}px)`);
 
 export const isSlide = (): boolean => useStore.getState().presenting && wide.matches;
 
-/** Returns a function that stops listening. */
+/** Calls `listener` whenever slide mode may have changed. Returns a function that unsubscribes. */
 export function onSlideChange(listener: () => void): () => void {
   wide.addEventListener('change', listener);
   const stop = useStore.subscribe((now, before) => now.presenting !== before.presenting && listener());

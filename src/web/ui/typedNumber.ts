@@ -1,6 +1,9 @@
-// A number as people type it into a field: with commas between thousands, with blanks around it, or full-width.
+// Parses a number as people type it into a field.
 
-/** NaN for anything else, also for nothing. */
+/**
+ * Parses a typed number, which may have thousands separators, surrounding spaces or full-width digits.
+ * Returns NaN for an empty or invalid text.
+ */
 export function typedNumber(text: string): number {
   const plain = text.normalize('NFKC').trim();
   const digits = /^[+-]?\d{1,3}(?:,\d{3})+(?:\.\d+)?$/.test(plain) ? plain.replaceAll(',', '') : plain;

@@ -1,4 +1,5 @@
-// Whether a shared run is still being computed up to its instant. Until then it is not paused, although it does not play.
+// Whether a shared run is still being replayed up to the time in its link. Meanwhile it counts as neither
+// playing nor paused.
 import { useRunState } from './runStores';
 
 export const useCatchingUp = (): boolean =>

@@ -1,8 +1,10 @@
-// Lets a panel use Escape for a step back of its own, before the page takes one.
+// Lets a panel handle Escape before the page's own shortcut does.
 import { useEffect } from 'react';
 import { isFree } from './keys';
 
-/** Null: the panel has no such step now. */
+/**
+ * Calls `onEscape` when Escape is pressed, in place of the page's shortcut. Null leaves the key to the page.
+ */
 export function useEscape(step: (() => void) | null): void {
   useEffect(() => {
     if (!step) return;

@@ -1,4 +1,5 @@
-// What a panel needs to say of a node the same as the stage does.
+// Gives a panel the context from which a node's status is computed, so that it describes the node as the
+// stage does.
 import { useMemo } from 'react';
 import { statusContextOf } from '../../scene/diagram/status';
 import type { StatusContext } from '../../scene/diagram/status';

@@ -1,4 +1,4 @@
-// The language of the page.
+// Internationalization: the React context with the texts in the page's language.
 import { createContext, useContext, useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { DEFAULT_VERSION } from '../../engine/versions';
@@ -15,7 +15,10 @@ export function useWords(): Catalogue {
   return words;
 }
 
-/** Follows the chosen language. The first catalogue is there from the start, so the page always has words. */
+/**
+ * Provides the texts in the chosen language, and lazy loads others when the choice changes. `first` is
+ * already loaded, so the page always has texts.
+ */
 export function LanguageProvider({
   first,
   children,

@@ -1,5 +1,5 @@
-// What readers of a figure may do, where its author says so: the next action stands beside its node, and a click on another node
-// shows the actions on that one.
+// The buttons for the actions that the author of an embedded figure allows. The next action is shown beside
+// its node, and a click on another node shows that node's actions.
 import { useMemo } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';
 import { useRunState } from '../../ui/runStores';
@@ -12,7 +12,7 @@ import { useOfferContext } from './useOfferContext';
 
 interface Props {
   readonly layout: Layout;
-  /** As in a transcript. */
+  /** The allowed actions, written as transcript lines. */
   readonly lines: readonly string[];
   readonly pressed: string | null;
 }
@@ -33,7 +33,7 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   const context = useOfferContext();
   const now = possible(allowed, context).filter(({ action }) => action.type !== 'add'); // that is the "+"
   const atPressed = now.filter(({ node }) => pressed !== null && node === pressed);
-  // No click on a node leads to an action without one, so those are always shown.
+  // An action without a node cannot be reached by a click on one, so it is always shown.
   const shown = atPressed.length > 0 ? atPressed : now.filter(({ node }, i) => i === 0 || node === null);
   const place = shown[0]?.node ?? context.nodes[0]?.name;
   if (shown.length === 0 || place === undefined) return null;

@@ -1,4 +1,5 @@
-// A box beside a node of the scene. diagram/spot.ts finds its place.
+// Positions an HTML box beside a node of the scene, and hides it if there is no room. diagram/spot.ts finds
+// the position.
 import { useLayoutEffect, useRef } from 'react';
 import type { HTMLAttributes } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';

@@ -1,4 +1,4 @@
-// The commands that an offer sends, each as a quiet line of code. Of many, only some are shown.
+// Shows the Redis commands that an offer would send, as lines of code. A long list is cut short and counted.
 import { lineOf } from './carryOut';
 import type { Offer } from '../../../story/offers/offer';
 import { cliIn } from '../../../story/offers/typed';

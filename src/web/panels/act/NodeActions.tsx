@@ -1,4 +1,5 @@
-// Actions right at their node: its menu after a click on it, else the page's suggestion.
+// Shows actions on the stage, beside their node: the context menu of a clicked node, or else one suggested
+// button.
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { growthIn } from '../../../story/offers/growth';
@@ -44,7 +45,10 @@ function AtNode(props: AtNodeProps) {
   return <Beside {...props} place={place} className="prompt" />;
 }
 
-/** A card under load has no room for a button: evicted keys leave at its foot. */
+/**
+ * Returns the layout with every card marked as occupied. A card under load has no room for a button, since
+ * evicted keys leave at its bottom.
+ */
 const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Places, 'shown'> => ({
   ...layout,
   shown: [
@@ -61,7 +65,10 @@ function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undef
   return nextSteps(context).find((each) => !isUndoing(each, context));
 }
 
-/** Without a layout there is no ring, and it stands in a corner. */
+/**
+ * The button for the suggested action, beside its node. Sequence has no layout, so there the button is in a
+ * corner.
+ */
 export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
@@ -92,9 +99,12 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
 
 interface Props {
   readonly layout: Layout;
-  /** Without the story and its suggestions, the next step of an added server stands at that server. */
+  /**
+   * Whether the page has the story panel with its suggestions. If not, the next step of an added server is
+   * shown at that server.
+   */
   readonly hasStory: boolean;
-  /** The node whose menu is open. */
+  /** The node whose menu is open, or null. */
   readonly pressed: string | null;
   readonly close: () => void;
 }

@@ -1,4 +1,5 @@
-// The menu beside a node: its name, its state in one line, and the most wanted actions. The details have the rest.
+// The context menu of a server or sentinel: its name, its state, and its most useful actions. The Details tab
+// has the other actions.
 import { MENU_ENTRIES, nodeMenuOffers } from '../../../story/offers/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
@@ -23,12 +24,15 @@ import { mostWanted, offersFor } from '../../../story/offers/offers';
 import { offerText } from '../../../story/offers/offerText';
 import { useOfferContext } from './useOfferContext';
 
-/** On a stage narrower than this (px), the menu is one row at the bottom, with room for so many entries. */
+/** On a stage narrower than this, the menu is a row at the bottom, and has fewer entries. */
 const narrow = 560;
 const ROW_MARGIN_PX = 6;
 export const entriesFor = (width: number): number => (width < 350 ? 2 : width < narrow ? 3 : MENU_ENTRIES);
 
-/** The scene's text about it: "master", "dead", "copies everything: 40 %". */
+/**
+ * Returns the node's state or role in the stage's words, such as "master", "dead" or "copies everything: 40
+ * %".
+ */
 function lineAbout(node: NodeView, world: StatusContext, texts: StageTexts): string {
   if (isSentinel(node))
     return texts.sentinel?.state(node, watchOf(node, world))[0] ?? texts.sentinel?.role(node) ?? '';
@@ -37,7 +41,7 @@ function lineAbout(node: NodeView, world: StatusContext, texts: StageTexts): str
   return state ?? texts.role(node, standingOf(node, world));
 }
 
-/** The node stays selected only if the details show it. */
+/** Carries out an offer with `send`, then deselects the node unless the Details tab shows it. */
 function act(offer: Offer, send: (offer: Offer) => void): void {
   send(offer);
   if (panelOf(useStore.getState().settings) !== 'details') controls.select(null);
@@ -46,12 +50,15 @@ function act(offer: Offer, send: (offer: Offer) => void): void {
 interface EntryProps {
   readonly offer: Offer;
   readonly node: NodeView;
-  /** What the menu would list now. */
+  /** The offers that the menu would list now, were it not frozen under the pointer. */
   readonly valid: readonly Offer[];
   readonly onPress: (offer: Offer) => void;
 }
 
-/** An entry that no longer makes sense keeps its place under the pointer, and does nothing. */
+/**
+ * The menu entry for one offer. If the offer no longer applies, the entry is disabled and keeps its place
+ * under the pointer.
+ */
 function Entry({ offer, node, valid, onPress }: EntryProps) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
@@ -72,7 +79,7 @@ interface Props {
   readonly layout: Layout;
   readonly node: NodeView;
   readonly close: () => void;
-  /** It is in the playground, and agrees with the story. */
+  /** Whether the page has the story panel. The menu then agrees with the story's suggestions. */
   readonly hasStory?: boolean;
 }
 

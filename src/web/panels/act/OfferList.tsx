@@ -1,4 +1,5 @@
-// The offers for one node that its menu lacks, or for the whole world: in groups, each with the commands that it sends.
+// The action buttons in the Details tab, in collapsible groups, each with the commands that it sends. They
+// are for one node, without those in its context menu, or for the whole world.
 import { useStepScene } from '../../store/stepScene';
 import { useRunState } from '../../ui/runStores';
 import { entriesFor } from './NodeMenu';
@@ -21,7 +22,7 @@ import { isZoneName } from '../../../engine/names';
 
 const keyOf = ({ who, whom, amount }: Offer): string => `${who} ${whom} ${amount}`;
 
-/** Offers of one kind: one button, with a choice if there are several. */
+/** A list item for the offers of one kind: one button, and a select box if there are several. */
 function Row({ offers, context }: { readonly offers: readonly Offer[]; readonly context: OfferContext }) {
   const { offers: texts } = useWords();
   const [wanted, choose] = useState('');
@@ -62,13 +63,13 @@ function kindsOf(offers: readonly Offer[]): readonly (readonly Offer[])[] {
   return [...kinds.values()];
 }
 
-/** The groups that most people need are open. */
+/** Whether a group is expanded at first. Those that most users need are. */
 const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 'role';
 
 const wantsPassword = ({ process, relations }: NodeView): boolean =>
   process === 'up' && relations.hasPassword && !relations.takesCommands;
 
-/** What the node's menu has, if the stage has that node. */
+/** Returns the offers in a node's context menu, or none if that menu cannot be opened now. */
 function useMenuOffers(node: NodeView | null, context: OfferContext): readonly Offer[] {
   const preset = useRunState(({ run }) => run?.preset ?? null);
   const isHidden = useStepScene((step) => step.isStoryHidden);
@@ -78,7 +79,7 @@ function useMenuOffers(node: NodeView | null, context: OfferContext): readonly O
   return nodeMenuOffers(node, context, preset, entriesFor(stage.clientWidth));
 }
 
-/** The offers for a node, or for the whole world if none is given. */
+/** Lists the offers for a node, or for the whole world if no node is given. */
 export function Offers({ node = null }: { readonly node?: NodeView | null }) {
   const { offers: texts } = useWords();
   const context = useOfferContext();

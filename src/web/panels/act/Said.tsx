@@ -1,5 +1,6 @@
-// The commands that buttons have sent, with their answers, and the output of redis-cli --cluster as it comes.
-// Boundary: asks the run for these lines; engine/insight/said.ts makes them.
+// The command log in the Details tab: the commands that buttons have sent, their replies, and the live output
+// of redis-cli --cluster.
+// Boundary: queries the run for these lines, which engine/insight/said.ts makes.
 import { useEffect, useRef, useState } from 'react';
 import type { SlotlessLabels } from '../../../i18n';
 import { stamp } from '../../../i18n';
@@ -22,7 +23,7 @@ const ALL = 1_000_000;
 const LOOK_EVERY_MS = 200;
 const COPIED_MS = 2000;
 
-/** The line as a terminal would show it. */
+/** Formats a line of the command log as a terminal would show it. */
 function textOf(line: SaidLine, { ended }: Texts): string {
   switch (line.type) {
     case 'sent':
@@ -59,7 +60,10 @@ function CopyButton({ texts, server }: { readonly texts: Texts; readonly server:
   );
 }
 
-/** Keeps the newest line in sight, unless a person has scrolled up. */
+/**
+ * Keeps a log scrolled to its newest line, unless the user has scrolled up. Returns the ref and the scroll
+ * handler for its element.
+ */
 function useNewest(lines: readonly SaidLine[]) {
   const frame = useRef<HTMLDivElement>(null);
   const follows = useRef(true);
@@ -94,7 +98,9 @@ function Line({ line, before, texts }: LineProps) {
   );
 }
 
-/** With a `server`, only what concerns it. Shows nothing before the first command. */
+/**
+ * Shows the command log, or only the lines that concern `server`. Renders nothing before the first command.
+ */
 export function Said({ server = null }: { readonly server?: string | null }) {
   const { slotless } = useWords();
   const page = useLook({ kind: 'said', count: SHOWN }, LOOK_EVERY_MS);

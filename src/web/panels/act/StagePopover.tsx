@@ -6,7 +6,10 @@ import { focusNode } from '../../ui/focus';
 import { Popover } from '../../ui/menu/Popover';
 import type { Opener, PopoverProps } from '../../ui/menu/Popover';
 
-/** Converts a rectangle on the stage that a popover belongs to. A lesson's stage is scaled. */
+/**
+ * Converts a rectangle from stage coordinates to viewport coordinates. The stage is the one around `popover`,
+ * and is scaled in a lesson.
+ */
 export function stageToViewport({ left, top, right, bottom }: Box, popover: HTMLElement): Box {
   const stage = popover.closest<HTMLElement>('.stage-frame') ?? document.body;
   const { x, y, width } = stage.getBoundingClientRect();

@@ -1,4 +1,4 @@
-// The form for a write with WAIT: how many replicas must have it, and how long to wait at most.
+// The form that sends a write followed by WAIT. Its fields are the number of replicas and the timeout.
 import { useState } from 'react';
 import type { ServerView } from '../../store';
 import { useWords } from '../../ui/words';

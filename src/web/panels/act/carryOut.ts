@@ -1,4 +1,4 @@
-// Carries out an offer, and prints its commands as a person would type them.
+// Performs the actions of an offer and moves the focus afterwards. Also formats an action as a command line.
 import type { Action } from '../../../engine/record';
 import { quoteArgument } from '../../../runs/rediscli';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth';
@@ -9,7 +9,10 @@ import type { Offer } from '../../../story/offers/offer';
 
 const takesTime: readonly Offer['kind'][] = ['newReplica', 'newSentinels', 'makeCluster', 'scaleIn'];
 
-/** Then its node or the stage gets the focus. A step of growing or shrinking leads on instead. */
+/**
+ * Performs an offer's actions, then focuses its node or the stage. After a change of load or membership, the
+ * keyboard goes on to the story's next suggestions instead.
+ */
 export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
   if ('kind' in offer && (isAboutLoad(offer) || takesTime.includes(offer.kind)))
     return changeLoad(offer, focusNextSteps);
@@ -20,14 +23,20 @@ export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
   focusStage('who' in offer ? offer.who : undefined);
 }
 
-/** Its effect shows only while time passes. */
+/**
+ * Performs an offer and starts playback, because its effect shows only while time passes. An offer that makes
+ * a cluster also opens the Shards view.
+ */
 export function changeLoad({ actions }: Offer, leadOn?: () => void): void {
   if (actions.some(makesCluster)) controls.showView('shards');
   takeStep(actions, leadOn);
   controls.play();
 }
 
-/** After a key, the focus stays, unless `leadOn` moves it. After a click, it goes to the stage. */
+/**
+ * Performs actions, and moves the focus. After a click it goes to the stage. After a key press it stays,
+ * unless `focusNext` moves it.
+ */
 export function takeStep(actions: readonly Action[], leadOn?: () => void): void {
   const isTyped = isByKeyboard();
   for (const action of actions) controls.perform(action);
@@ -35,7 +44,10 @@ export function takeStep(actions: readonly Action[], leadOn?: () => void): void 
   else focusStage();
 }
 
-/** The command that a server or redis-cli gets. An action on a process itself is no command. */
+/**
+ * Formats an action as the command line that a server or redis-cli gets. Returns null for actions that are no
+ * commands, such as a kill.
+ */
 export function lineOf(action: Action, cli: string): string | null {
   if (action.type === 'command') return `${action.id}> ${action.argv.map(quoteArgument).join(' ')}`;
   if (action.type !== 'operate') return null;

@@ -1,4 +1,5 @@
-// Carries out a gesture, and keeps what the stage says about it: a refusal, the replica that was moved, a line for screen readers.
+// Turns a finished drag of slots or of a replica into actions. Its store holds the result for the stage to
+// show: a refusal, a cancellation, or the moved replica.
 import { createStore } from 'zustand';
 import type { GestureRefusal } from '../../../i18n/gestures';
 import { clamped, isSameBoundary, moveOf, moveOfHalf } from '../../../story/offers/boundaries';
@@ -14,10 +15,10 @@ import { carryOut, takeStep } from './carryOut';
 export interface MovedReplica {
   readonly offer: Offer;
   readonly line: string;
-  /** Its master before the gesture. */
+  /** The replica's master before the gesture. */
   readonly former: string | null;
   readonly undoing: ReturnType<typeof undoingOf>;
-  /** The run, and the instant (µs) of the last frame before the gesture. */
+  /** The number of the run. `at` is the time of the last frame before the gesture, in µs. */
   readonly run: number;
   readonly at: number;
 }
@@ -40,7 +41,10 @@ export const whyFixed = ({ before, after }: Boundary, context: OfferContext): Ge
 const actionOf = (move: SlotMove, context: OfferContext) =>
   (useAtomicMoves.getState().isChosen && atomicMoveOf(move, context)) || reshardOf(move, context);
 
-/** `now` are the boundaries at the end of the drag: the ring may have changed meanwhile. */
+/**
+ * Reshards by moving the boundary between two masters by `by` slots, or reports why it cannot.
+ * `currentBoundaries` are those at the end of the drag: if they no longer allow the move, it is cancelled.
+ */
 export function moveBoundary(
   boundary: Boundary,
   by: number,

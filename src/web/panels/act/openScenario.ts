@@ -1,4 +1,4 @@
-// Opens a scenario of the catalogue. It plays, but on a slide it waits for the first press.
+// Opens a scenario of the catalogue and plays it. In Present it stays paused until the first press.
 import type { PresetName } from '../../../i18n';
 import { controls, panelOf, useStore } from '../../store';
 

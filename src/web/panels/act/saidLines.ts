@@ -1,10 +1,14 @@
-// Which of the sent and answered lines the details show, and how much of each. Boundary: no texts.
+// Filters and shortens the lines of the command log in the Details tab.
+// Boundary: has no texts.
 import { OPERATOR } from '../../../i18n/wire';
 import { headOfCommand, headOfReply } from '../../../runs/rediscli/head';
 import type { Reply } from '../../../runs/rediscli';
 import type { SaidLine } from '../../store';
 
-/** The commands that a server was sent or has answered, and those of redis-cli --cluster, which talks to all. */
+/**
+ * Keeps the commands that `server` was sent or has answered, with their output, and those of redis-cli
+ * --cluster, which talks to all servers. Null keeps every line.
+ */
 export function linesAt(server: string | null, lines: readonly SaidLine[]): readonly SaidLine[] {
   if (server === null) return lines;
   const commands: SaidLine[][] = [];
@@ -19,11 +23,14 @@ export function linesAt(server: string | null, lines: readonly SaidLine[]): read
   return commands.filter((command) => command.some(concerns)).flat();
 }
 
-/** Null if the line before names that server, or this one is no answer. */
+/**
+ * Returns the server to name beside a reply. Returns null if the line is no reply, or if the previous line
+ * already names that server.
+ */
 export const answererOf = (line: SaidLine, before: SaidLine | undefined): string | null =>
   line.type === 'answered' && !(before?.type === 'sent' && before.to === line.by) ? line.by : null;
 
-/** INFO ALL fits. */
+/** Commands and replies above this size are shortened. The reply to INFO ALL fits. */
 const MOST_BYTES = 20_000;
 
 const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
@@ -35,7 +42,10 @@ function sizeOf(reply: Reply): number {
   return parts.length + sum(parts.map(sizeOf));
 }
 
-/** The line itself, unless it is so large that printing it would stop the page. */
+/**
+ * Cuts a command or reply that is so large that rendering it would freeze the page. Returns any other line
+ * itself.
+ */
 export function shortened(line: SaidLine): SaidLine {
   if (line.type === 'sent' && sum(line.argv.map(({ length }) => length)) > MOST_BYTES)
     return { ...line, argv: headOfCommand(line.argv) };

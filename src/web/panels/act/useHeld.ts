@@ -1,4 +1,4 @@
-// Keeps a value as it was when the pointer came, so that a menu does not change under it.
+// Freezes a value while the pointer hovers over an element, so that a menu's entries do not move under it.
 import { useState } from 'react';
 
 export function useHeld<T>(now: T) {

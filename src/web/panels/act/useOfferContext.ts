@@ -1,5 +1,5 @@
-// The world from which a panel makes offers, with the one that it is compared with. It stays the same object until
-// something changes on which offers depend.
+// Gives a panel the state from which offers are computed, including that of a compared run. The object is
+// memoized until something changes on which offers depend.
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { trafficOf } from '../../../story/state/facts';

@@ -1,4 +1,5 @@
-// A mouse drag across empty space draws a line, and marks what it would cut off. A menu at its end confirms the cut.
+// The gesture that partitions the network. A mouse drag across empty space draws a line and circles the
+// processes that it would cut off. A menu at the line's end confirms the cut.
 import { useEffect, useRef, useState } from 'react';
 import { isClientName, isTrafficName } from '../../../engine/names';
 import { distance, pathThrough } from '../../../scene/diagram/geometry';
@@ -17,9 +18,9 @@ interface Drawn {
   readonly isDropped: boolean;
 }
 
-/** A shorter line is a slip of the hand, px. */
+/** A line shorter than this is taken for an accident, and cuts nothing. */
 const SHORTEST = 40;
-/** So near to a node, a drag moves that node, px. */
+/** A drag that starts this close to a node moves that node instead of drawing a line. */
 const REACH = 12;
 
 function grabLine(stage: HTMLElement, from: Point, show: (drawn: Drawn | null) => void): Grab | null {
@@ -48,7 +49,7 @@ export function CutLine({ layout }: { readonly layout: Layout }) {
   const [drawn, show] = useState<Drawn | null>(null);
   const isAsking = useMenu((menu) => menu?.target.kind === 'cut');
   const [stage, setStage] = useState<HTMLElement | null>();
-  // Another view has another element.
+  // Each view has its own stage element, so look it up again when the layout changes.
   useEffect(() => setStage(layer.current?.parentElement?.querySelector<HTMLElement>('.stage')), [layout]);
   useEffect(() => {
     if (!stage) return;

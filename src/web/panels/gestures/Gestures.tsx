@@ -1,4 +1,5 @@
-// The layer above the stage on which slots and replicas are dragged. It takes no clicks: view/dragging.ts listens on the stage.
+// The drag-and-drop overlay of the stage: the handles of slot boundaries, and previews of dragged slots and
+// replicas. It takes no pointer events, since view/dragging.ts listens on the stage itself.
 import { useEffect, useId, useMemo, useRef } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { boundariesOf, isSameBoundary } from '../../../story/offers/boundaries';
@@ -15,7 +16,7 @@ import { BoundaryPreview, Centre, HalfPreview, Pin, ReplicaPreview } from './Pre
 import { moveBoundary, outcome, tell, whyFixed } from '../act/gesturing';
 import { cancel, useDrag } from './useDrag';
 
-/** With more boundaries, only those of the selection are tab stops. */
+/** The most boundaries that get a keyboard handle. If there are more, only those of the selection get one. */
 const mostHandles = 8;
 const REFUSAL_MS = 5000;
 
@@ -28,7 +29,10 @@ function selectedIn(boundaries: readonly Boundary[], selection: string | null): 
   return boundaries.filter(isSelected).slice(0, mostHandles);
 }
 
-/** A refusal stands for a while where the preview was. */
+/**
+ * Shows for a few seconds why a gesture was refused, in the preview's place. A cancellation is announced to
+ * screen readers only.
+ */
 function Outcome({ layout, isDragging }: { readonly layout: Layout; readonly isDragging: boolean }) {
   const texts = useWords().gestures;
   const { refusal, isCancelled } = useZustand(outcome);

@@ -1,4 +1,5 @@
-// The "+" and the drags of the stage, where they are allowed. A slide has only the cut, and a "+" of its own.
+// Renders the controls that change the world from the stage, as far as they are allowed: the "+" button,
+// dragging slots and replicas, and drawing a cut. Present has only the cut here, since its bar has a "+".
 import { CutLine } from './CutLine';
 import { toggleAddMenu } from '../../store/menu';
 import { addButtonOn } from '../../../scene/diagram/layout';
@@ -32,9 +33,9 @@ function AddServer({ layout, hasMenus }: Omit<Props, 'acts'>) {
 
 interface Props {
   readonly layout: Layout;
-  /** The "+" asks what to add, and a drag across empty space draws a cut. */
+  /** Whether the stage has menus. Then "+" asks what to add, and a drag across empty space draws a cut. */
   readonly hasMenus?: boolean;
-  /** What people may do: anything, nothing, or some lines of a transcript. */
+  /** What the user may do: anything (true), nothing (false), or the actions in these transcript lines. */
   readonly acts: boolean | readonly string[];
 }
 

@@ -1,4 +1,5 @@
-// The handle of a boundary: a slider whose value is the number of slots that it has moved upwards.
+// The keyboard handle of the boundary between two masters' slots. It is an ARIA slider whose value is the
+// number of slots by which the boundary has moved towards higher slots.
 import type { KeyboardEvent } from 'react';
 import { clamped, moveOf } from '../../../story/offers/boundaries';
 import type { Boundary } from '../../../story/offers/boundaries';
@@ -6,7 +7,10 @@ import { SLOTS } from '../../../scene/diagram/geometry';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';
 
-/** On the bar, a boundary always has a small grip, unless that would cover a narrower piece. */
+/**
+ * On the slot bar, a boundary shows a permanent grip if the ranges on both sides are at least this wide. It
+ * would cover a narrower one.
+ */
 const GRIP_FROM_PX = 20;
 const PAGE = 256;
 const steps: Readonly<Record<string, number>> = {
@@ -23,10 +27,10 @@ const steps: Readonly<Record<string, number>> = {
 interface Props {
   readonly boundary: Boundary;
   readonly band: SlotBand;
-  /** Null while it is not being moved. */
+  /** The number of slots by which the boundary is moved, or null while it is not being moved. */
   readonly by: number | null;
   readonly isShown: boolean;
-  /** Id of the element that explains the keys. */
+  /** The id of the element that explains the keys. */
   readonly help: string;
   readonly onMove: (by: number) => void;
   readonly onEnd: (isConfirmed: boolean) => void;

@@ -1,4 +1,5 @@
-// What a drag would do: drawn on the slots or between the nodes, and said at the client's place, where no finger hides it.
+// Previews what a drag would do if it were dropped now. Shapes are drawn on the slots and nodes. The caption
+// is at the client's position or below the slot bar, where no finger hides it.
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
@@ -53,7 +54,7 @@ export function Centre({ layout, children }: { readonly layout: Layout; readonly
   );
 }
 
-/** The followed key's pin once more, above the preview: it shows whether the key will move. */
+/** Redraws the followed key's pin above the preview, so that the user sees whether the key will move. */
 export function Pin({ band }: { readonly band: SlotBand }) {
   const slot = useStore(({ draftKeys, keyView }) => pinnedSlot({ draftKeys, key: keyView }));
   if (slot === null) return null;
@@ -101,7 +102,9 @@ export function BoundaryPreview({ drag: { boundary, by }, layout, band, context 
   );
 }
 
-/** All rings around targets are one path, however many there are. */
+/**
+ * Returns one SVG path with a ring around each named node, so that many drop targets need only one element.
+ */
 const ringsAround = (names: readonly string[], { seats }: Layout): string =>
   names
     .flatMap((name) => seats.get(name) ?? [])

@@ -1,6 +1,7 @@
-// A box in a free corner of the stage, at its foot, or below it: how far a reshard or a moved replica has come, or what an atomic migration
-// has moved, and on request the commands that were sent. It stays until it is closed, or until the next action after its end.
-// A change of traffic does not count. An interrupted reshard comes back when it can be finished.
+// The progress box of a reshard, a moved replica or an atomic slot migration. It can also list the commands
+// that were sent.
+// The box stays until it is closed, or until the first action after the operation's end, not counting changes
+// of traffic. An interrupted reshard reappears when it can be finished.
 import { useEffect, useMemo, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
@@ -35,7 +36,7 @@ const OPERATOR = 'op';
 interface BoxProps {
   readonly layout: Layout;
   readonly text: string;
-  /** What a screen reader announces. It changes less often than `text`. */
+  /** The text that a screen reader announces. It changes less often than `text`. */
   readonly spoken: string;
   readonly notes: readonly (string | false | null)[];
   readonly commands: ReactNode;
@@ -44,7 +45,7 @@ interface BoxProps {
   readonly children?: ReactNode;
 }
 
-/** A line wraps between its words, never at the hyphen of an option. */
+/** Renders a command line that wraps only between words, never at the hyphen of an option. */
 const Command = ({ line }: { readonly line: string }) => (
   <code>{line.split(/(\s+)/).map((word, at) => (at % 2 === 0 ? <span key={at}>{word}</span> : word))}</code>
 );
@@ -198,7 +199,10 @@ function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved
   );
 }
 
-/** The world beside the page's own takes no orders, so it shows only how a move has ended. */
+/**
+ * Shows the progress box of the latest move of slots or of a replica, if any. A compared run takes no
+ * commands, so it shows only how a move has ended.
+ */
 export function Progress({ layout }: { readonly layout: Layout }) {
   const isOwn = useRunStores() === front;
   const presenting = useStore((state) => state.presenting);

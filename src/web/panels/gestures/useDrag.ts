@@ -1,4 +1,5 @@
-// The drag that is going on, and the boundary under the mouse.
+// Tracks the current drag on the stage, and the slot boundary under the mouse. A drag moves a boundary, half
+// of a slot range, or a replica.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { clamped, halfAt, isSameBoundary } from '../../../story/offers/boundaries';
@@ -18,7 +19,7 @@ import { moveBoundary, moveHalf, moveReplica, tell } from '../act/gesturing';
 export interface BoundaryDrag {
   readonly kind: 'boundary';
   readonly boundary: Boundary;
-  /** Slots, upwards. */
+  /** The distance moved, in slots. It is positive towards higher slots. */
   readonly by: number;
   readonly isTyped?: boolean;
 }
@@ -44,13 +45,16 @@ interface Seen {
   readonly band: SlotBand | null;
   readonly context: OfferContext;
   readonly boundaries: readonly Boundary[];
-  /** Those with a handle. A finger grabs no other, or a crowded ring could not be touched without a drag. */
+  /**
+   * The boundaries that have a handle. A finger can grab only these, or every touch on a crowded ring would
+   * start a drag.
+   */
   readonly handles: readonly Boundary[];
 }
 
-/** How near to a boundary or a small node a press has to be, px. */
+/** The hit radius around a boundary or a small node, for each kind of pointer. */
 const reach = { mouse: 12, finger: 22 };
-/** Back within so many px of its place, a boundary has not moved. */
+/** A boundary that is dragged less than this snaps back to where it was. */
 const snap = 2;
 
 function seatNear(at: Point, { seats }: Layout, least: number): string | null {
@@ -58,7 +62,7 @@ function seatNear(at: Point, { seats }: Layout, least: number): string | null {
   return near.toSorted((a, b) => distance(at, a) - distance(at, b))[0]?.name ?? null;
 }
 
-/** A drop anywhere on a node's card counts. */
+/** Returns the name of the node at a drop point, or null. A drop anywhere on a node's card counts. */
 const targetAt = (at: Point, layout: Layout): string | null =>
   layout.nodeTargets?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
   seatNear(at, layout, reach.finger);
@@ -82,7 +86,7 @@ function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | 
   };
 }
 
-/** Slots on their way to an empty master. */
+/** Starts dragging half of a slot range towards a master without slots. */
 function grabHalf(half: Half, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
   const overAt = (at: Point) => targetAt(at, seen().layout);
   return {
@@ -124,7 +128,10 @@ export function cancel(show: (drag: null) => void): void {
   tell({ isCancelled: true });
 }
 
-/** `overlay` is an element beside the stage. */
+/**
+ * Listens for drags on the stage, of which `overlay` must be a sibling. Returns the current drag, its setter,
+ * and the slot of the hovered boundary.
+ */
 export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
   const [drag, show] = useState<Drag | null>(null);
   const [hovered, setHovered] = useState<number | null>(null);
@@ -157,7 +164,7 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
     };
     return listenToDrags(stage, listener);
   }, [overlay]);
-  // Its slider has gone, and with it the keys that would end the drag.
+  // Cancel a keyboard drag whose handle has gone, since no key could end it any more.
   if (
     drag?.kind === 'boundary' &&
     drag.isTyped &&

@@ -1,20 +1,24 @@
-// The place of the box with the progress. It sets `data-place`, and gestures.css does the rest.
+// Chooses where the progress box goes: a free corner of the stage, its bottom, or below it. It sets
+// `data-place`, and gestures.css does the positioning.
 import { useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';
 import { freeCorner } from '../../../scene/diagram/spot';
 import type { Places } from '../../../scene/diagram/spot';
 
-/** On a stage narrower than this (px), no corner is free. */
+/** A stage narrower than this has no free corner. */
 const narrow = 700;
-/** Its usual size in a corner, px. */
+/** The usual size of the box in a corner, in px. */
 const room = { width: 250, height: 100 };
 
-/** The height that is free below everything that is drawn, px. */
+/** Returns the free height below everything that is drawn, in px. */
 const footOf = ({ height, nodeTargets = [], shown = [] }: Layout & Pick<Places, 'shown'>): number =>
   height - Math.max(0, ...[...nodeTargets, ...shown].map(({ box }) => box.bottom));
 
-/** It keeps its place while nodes move, and looks for another when its `notes` change its height. */
+/**
+ * Places the progress box, and returns the ref for its element. The box stays put while nodes move, and is
+ * placed again when `notes` change its height.
+ */
 export function usePlace(layout: Layout, notes: string): RefObject<HTMLElement | null> {
   const box = useRef<HTMLElement>(null);
   const width = layout.width;

@@ -1,4 +1,5 @@
-// The Settings tab: a few settings of the whole world. Each changes the running world, or opens a second one beside it.
+// The Settings tab, with a few settings of the whole world. A change is either applied to the running world,
+// or opened in a second world beside it.
 import { useId, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import type { Action } from '../../../engine/record';
@@ -23,7 +24,10 @@ import { useOfferContext } from '../act/useOfferContext';
 import { openBeside } from '../compare/openBeside';
 import { settingText } from './settingText';
 
-/** Those of one running master, and of the sentinels. */
+/**
+ * Returns the current values of the settings, read from one server (a running master, if possible) and from
+ * the sentinels. Returns null until they have arrived.
+ */
 function usePresent({ servers, sentinels, config }: OfferContext): SettingValues | null {
   const stores = useRunStores();
   const running = servers.filter(isUp);
@@ -39,7 +43,10 @@ function usePresent({ servers, sentinels, config }: OfferContext): SettingValues
   };
 }
 
-/** An earlier change of the same setting would undo the difference. */
+/**
+ * Opens a copy of the run beside it, which has had the changed setting from the start. The copy omits actions
+ * that changed this setting, since they would undo the difference.
+ */
 function compare(name: SettingName, values: SettingValues): void {
   const { run } = useStore.getState();
   const opened = controls.opened();

@@ -1,4 +1,5 @@
-// The menu of a thing on the stage, or of a lane in Sequence. It opens where the person has pressed.
+// The context menu of a client, link, key, slot range, disk, zone, cut or the background, and of a lane in
+// Sequence. It opens at the clicked point. The "+" button's menu is here, too.
 import { hasSeat, isClientName } from '../../../engine/names';
 import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/key/text';
@@ -124,7 +125,7 @@ function KeyItems({ name }: { readonly name: string }) {
   );
 }
 
-/** The ways from a menu to the panel, which a slide does not have. */
+/** The menu entries that open the terminal or the Details tab. Present has no side panel, and omits them. */
 function PanelItems({ target }: { readonly target: Target }) {
   const { offers, menus } = useWords();
   function showDetails(): void {
@@ -146,7 +147,9 @@ function PanelItems({ target }: { readonly target: Target }) {
 
 const idOf = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${whom} ${amount}`;
 
-/** A new member takes its steps only while time passes. */
+/**
+ * Carries out an offer, and starts playback in Present or if a client or member needs time to take its steps.
+ */
 function take(offer: Offer): void {
   carryOut(offer);
   if (

@@ -1,10 +1,10 @@
-// The value of a setting in plain words. Pure.
+// Formats the value of a setting in plain words, for the Settings tab. Pure.
 import type { Catalogue } from '../../../i18n';
 import type { SettingName, SettingValues } from '../../../i18n/menus';
 import { bytesIn } from '../../../story/state/memorySize';
 
 const KB = 1024;
-/** Up to this time for a command, a server counts as real, µs. */
+/** A server that needs at most this long for a command is described as having real speed. */
 const REAL_US = 10;
 
 export function settingText(name: SettingName, values: SettingValues, words: Catalogue): string {
