@@ -43,43 +43,45 @@ export function Announcer() {
   const words = useWords();
   const texts = words.chapters;
   const chapters = useChapters();
-  const never = useComing(chapters)?.never;
+  const obstacle = useComing(chapters)?.never;
   const isCatchingUp = useCatchingUp();
   const result = useResult();
   const region = useRef<HTMLDivElement>(null);
-  const announced = useRef<{ before: readonly Chapter[]; result: string; said: number; timer: number }>({
-    before: [],
+  const announced = useRef<{ chapters: readonly Chapter[]; result: string; lastAt: number; timer: number }>({
+    chapters: [],
     result: '',
-    said: 0,
+    lastAt: 0,
     timer: 0,
   });
-  const hindered = never ? texts.never[never.why](never).title : '';
+  const obstacleTitle = obstacle ? texts.never[obstacle.why](obstacle).title : '';
   useEffect(() => {
-    announced.current.before = [];
+    announced.current.chapters = [];
     announced.current.result = '';
     region.current?.replaceChildren();
   }, [run]);
   useEffect(() => {
     if (isCatchingUp) return;
     const state = announced.current;
-    const isRewound = chapters.length < state.before.length;
+    const isRewound = chapters.length < state.chapters.length;
     if (isRewound) region.current?.replaceChildren();
-    const say = (): void => {
-      const known = new Set(state.before.map(({ key }) => key));
-      const fresh = chapters.filter(({ key, summary }) => !known.has(key) && summary.type !== 'did');
-      state.before = chapters;
-      const titles = fresh.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, words).title);
-      const news = withoutFigures(result) === state.result ? '' : result;
+    const announce = (): void => {
+      const announcedKeys = new Set(state.chapters.map(({ key }) => key));
+      const newChapters = chapters.filter(
+        ({ key, summary }) => !announcedKeys.has(key) && summary.type !== 'did',
+      );
+      state.chapters = chapters;
+      const titles = newChapters.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, words).title);
+      const newResult = withoutFigures(result) === state.result ? '' : result;
       state.result = withoutFigures(result);
-      const sentences = [...titles.filter((title) => !news.startsWith(title)), hindered, news];
+      const sentences = [...titles.filter((title) => !newResult.startsWith(title)), obstacleTitle, newResult];
       const text = sentences.filter((sentence) => sentence !== '').join('. ');
       if (!region.current || text === '' || isStepSilent()) return;
-      state.said = performance.now();
+      state.lastAt = performance.now();
       region.current.textContent = `${text}.`;
     };
     clearTimeout(state.timer);
-    state.timer = window.setTimeout(say, Math.max(0, state.said + EVERY_MS - performance.now()));
+    state.timer = window.setTimeout(announce, Math.max(0, state.lastAt + EVERY_MS - performance.now()));
     return () => clearTimeout(state.timer);
-  }, [chapters, words, hindered, result, isCatchingUp]);
+  }, [chapters, words, obstacleTitle, result, isCatchingUp]);
   return <div ref={region} className="unseen announcer" role="status" aria-live="polite" />;
 }

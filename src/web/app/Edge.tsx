@@ -38,7 +38,7 @@ export function Edge() {
       state.playing && !hasActed(state) && panelOf(state.settings) === 'story' && !state.settings.panelWidth,
   );
   const edge = useRef<HTMLDivElement>(null);
-  const pulled = useRef<number | null>(null);
+  const draggedWidth = useRef<number | null>(null);
   const choose = (chosen: number) => controls.set({ panelWidth: within(chosen) });
   const onKeyDown = (event: KeyboardEvent) => {
     const steps = { ArrowLeft: STEP, ArrowRight: -STEP, Home: LEAST - width, End: MOST - width }[event.key];
@@ -46,14 +46,14 @@ export function Edge() {
     event.preventDefault(); // the same keys move time
     choose(width + steps);
   };
-  const pull = ({ clientX }: PointerEvent) => {
-    if (pulled.current === null) return;
-    pulled.current = within(innerWidth - clientX);
-    resize(edge.current, pulled.current);
+  const onDrag = ({ clientX }: PointerEvent) => {
+    if (draggedWidth.current === null) return;
+    draggedWidth.current = within(innerWidth - clientX);
+    resize(edge.current, draggedWidth.current);
   };
-  const letGo = () => {
-    if (pulled.current !== null && pulled.current !== width) choose(pulled.current);
-    pulled.current = null;
+  const endDrag = () => {
+    if (draggedWidth.current !== null && draggedWidth.current !== width) choose(draggedWidth.current);
+    draggedWidth.current = null;
   };
   if (isFirstScreen) return null;
   return (
@@ -72,11 +72,11 @@ export function Edge() {
       onDoubleClick={() => controls.set({ panelWidth: null })}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        pulled.current = width;
+        draggedWidth.current = width;
       }}
-      onPointerMove={pull}
-      onPointerUp={letGo}
-      onPointerCancel={letGo}
+      onPointerMove={onDrag}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
     />
   );
 }

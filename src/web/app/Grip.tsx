@@ -13,7 +13,7 @@ interface GripProps {
  */
 export function Grip({ open, onMove }: GripProps) {
   const { labels } = useWords();
-  const from = useRef(0);
+  const startY = useRef(0);
   return (
     <button
       type="button"
@@ -23,14 +23,15 @@ export function Grip({ open, onMove }: GripProps) {
       aria-controls="panel"
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        from.current = event.clientY;
+        startY.current = event.clientY;
       }}
       onClick={({ clientY, detail }) => {
-        const way = detail === 0 ? 0 : clientY - from.current; // a press by keyboard has no direction
-        onMove(Math.abs(way) < FAR ? !open : way < 0);
+        const distanceY = detail === 0 ? 0 : clientY - startY.current; // a press by keyboard has no direction
+        onMove(Math.abs(distanceY) < FAR ? !open : distanceY < 0);
       }}
     />
   );
 }
 
+/** A shorter movement counts as a tap. */
 const FAR = 12;

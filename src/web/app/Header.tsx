@@ -8,11 +8,11 @@ import { Share, VersionButton, WorldButton } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
 
-const BackToLesson = part(() => import('../panels/learn').then((parts) => parts.BackToLesson), null);
+const BackToLesson = part(() => import('../panels/learn').then((module) => module.BackToLesson), null);
 
 export function Header() {
   const { labels } = useWords();
-  const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   return (
     <header className="header">
       <h1 className="logo">
@@ -22,7 +22,7 @@ export function Header() {
       <RunVersion />
       <VersionButton />
       <div className="header-end">
-        {isOfLesson ? (
+        {isInLesson ? (
           <BackToLesson />
         ) : (
           <button type="button" className="plain" onClick={() => controls.show('learn')}>

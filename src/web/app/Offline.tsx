@@ -20,14 +20,14 @@ import { useWords } from '../ui/words';
 export function PageNotices() {
   const { offline, page } = useWords().labels;
   const hasUpdate = useOffline((state) => state.hasUpdate);
-  const isBusy = useStore(({ presenting, problem }) => presenting || problem?.kind === 'missing');
+  const isSuppressed = useStore(({ presenting, problem }) => presenting || problem?.kind === 'missing');
   const hasDialog = useDialogs().current !== null;
   const [isClosed, setClosed] = useState(false);
   return (
     <div className="page-notices" aria-live="polite">
       {!hasDialog && <MissingNotice />}
-      {!isBusy && <StorageNotice />}
-      {hasUpdate && !isClosed && !isBusy && (
+      {!isSuppressed && <StorageNotice />}
+      {hasUpdate && !isClosed && !isSuppressed && (
         <Notice text={offline.update} onClose={() => setClosed(true)}>
           <button type="button" onClick={reloadWithRun}>
             {page.reload}
@@ -38,6 +38,7 @@ export function PageNotices() {
   );
 }
 
+/** The end of the ••• menu: the single-file download, a pending update, and the offline status. */
 export function OfflineMenu() {
   const { offline, page } = useWords().labels;
   const { status, hasUpdate } = useOffline();

@@ -17,8 +17,8 @@ const parts: Readonly<Record<DialogName, ReturnType<typeof part>>> = {
   about: dialog('about', () => explanations().then((help) => help.AboutDialog)),
   worlds: dialog('worlds', () => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
   form: dialog('form', () => import('../panels/worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
-  class: dialog('class', () => import('../panels/learn/class').then((parts) => parts.HandedDialog)),
-  handIn: dialog('handIn', () => import('../panels/learn/class').then((parts) => parts.HandInDialog)),
+  class: dialog('class', () => import('../panels/learn/class').then((module) => module.HandedDialog)),
+  handIn: dialog('handIn', () => import('../panels/learn/class').then((module) => module.HandInDialog)),
   share: dialog('share', () => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
 };
 
@@ -31,7 +31,7 @@ const storyShare = dialog('share', () =>
 
 export function OpenDialog() {
   const { current } = useDialogs();
-  const isStory = useWide();
-  const Part = current === 'share' && isStory ? storyShare : current && parts[current];
-  return Part && <Part key={current} />;
+  const showsLogStory = useWide();
+  const Dialog = current === 'share' && showsLogStory ? storyShare : current && parts[current];
+  return Dialog && <Dialog key={current} />;
 }

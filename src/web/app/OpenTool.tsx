@@ -5,24 +5,28 @@ import { Missing } from '../ui/Missing';
 import { useOpenDrawer } from '../ui/openDrawer';
 import { part } from '../ui/part';
 
+/** A panel that opens as a tool, in place of the story. */
 export type InPlace = Exclude<Panel, 'story' | 'settings' | 'details' | 'learn' | 'lesson'>;
 
 const named = (piece: Piece, load: () => Promise<ComponentType>) => part(load, <Missing piece={piece} />);
 
 const tools: Readonly<Record<InPlace, ReturnType<typeof part>>> = {
   terminal: named('terminal', () =>
-    import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool),
+    import('../panels/terminal/TerminalTool').then((module) => module.TerminalTool),
   ),
-  writes: named('writes', () => import('../panels/writes/WritesTool').then((parts) => parts.WritesTool)),
-  figures: named('figures', () => import('../panels/charts/ChartsTool').then((parts) => parts.ChartsTool)),
-  compare: named('compare', () => import('../panels/compare/CompareTool').then((parts) => parts.CompareTool)),
-  yours: named('yours', () => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTool)),
+  writes: named('writes', () => import('../panels/writes/WritesTool').then((module) => module.WritesTool)),
+  figures: named('figures', () => import('../panels/charts/ChartsTool').then((module) => module.ChartsTool)),
+  compare: named('compare', () =>
+    import('../panels/compare/CompareTool').then((module) => module.CompareTool),
+  ),
+  yours: named('yours', () => import('../panels/yourCluster/YoursTool').then((module) => module.YoursTool)),
 };
 
 export function OpenTool({ tool }: { readonly tool: InPlace }) {
   useOpenDrawer(['writes', 'figures'].includes(tool)); // the other tools need the ring
-  const Part = tools[tool];
-  return <Part />;
+  const Tool = tools[tool];
+  return <Tool />;
 }
 
-export const Task = part(() => import('../panels/learn').then((parts) => parts.Task), null);
+/** The box with a lesson's task, shown while the user solves it in the playground. */
+export const Task = part(() => import('../panels/learn').then((module) => module.Task), null);

@@ -35,11 +35,11 @@ import { LanguageProvider, useWords } from '../ui/words';
 import { scenarioNamed } from '../../runs/share/scenarios';
 import { shownView } from '../store/views';
 
-const ServedNotices = part(() => import('../panels/served').then((parts) => parts.ServedNotices), null);
-const Course = part(() => import('../panels/learn').then((parts) => parts.Course), <NoCourse />);
+const ServedNotices = part(() => import('../panels/served').then((module) => module.ServedNotices), null);
+const Course = part(() => import('../panels/learn').then((module) => module.Course), <NoCourse />);
 const comparison = () => import('../panels/compare/Comparison');
-const FrontName = part(() => comparison().then((parts) => parts.FrontName), null);
-const OtherScene = part(() => comparison().then((parts) => parts.OtherScene));
+const FrontName = part(() => comparison().then((module) => module.FrontName), null);
+const OtherScene = part(() => comparison().then((module) => module.OtherScene));
 
 /**
  * Handles the skip link by focusing the panel. Following the link would overwrite the URL's hash, which holds
@@ -50,6 +50,7 @@ function toPanel(event: MouseEvent): void {
   document.getElementById('panel')?.focus();
 }
 
+/** The notices about a run of `hashslot serve`, if the page shows one or was asked for one. */
 function ServedRow() {
   const isStandIn = useStore(({ opened }) => opened?.world.isStandIn === true);
   const isWatching = useIsServed() || isStandIn; // the notice also says that no servers run here
@@ -157,11 +158,11 @@ function isTeaching({ settings, opened, presenting }: State): boolean {
 }
 
 function Shown({ fallen, query }: Opened) {
-  const teaches = useStore((state) => (state.opened ? isTeaching(state) : query.lesson !== null));
+  const showsLessons = useStore((state) => (state.opened ? isTeaching(state) : query.lesson !== null));
   useEffect(keepRuns, []);
   return (
     <>
-      {teaches ? <CoursePage fallen={fallen} /> : <Playground fallen={fallen} />}
+      {showsLessons ? <CoursePage fallen={fallen} /> : <Playground fallen={fallen} />}
       <AddressSync />
       <DropTarget />
     </>

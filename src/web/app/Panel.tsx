@@ -19,15 +19,15 @@ import { Guide, useIsGuideDisplaced } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
 import { useWords } from '../ui/words';
 
-const Details = part(() => import('../panels/details').then((parts) => parts.Details));
-const Settings = part(() => import('../panels/menus/Settings').then((parts) => parts.Settings));
+const Details = part(() => import('../panels/details').then((module) => module.Details));
+const Settings = part(() => import('../panels/menus/Settings').then((module) => module.Settings));
 const YoursTabs = part(
-  () => import('../panels/yourCluster/YoursTool').then((parts) => parts.YoursTabs),
+  () => import('../panels/yourCluster/YoursTool').then((module) => module.YoursTabs),
   null,
 );
 const comparison = () => import('../panels/compare/Comparison');
-const MetricsOfBoth = part(() => comparison().then((parts) => parts.MetricsOfBoth), null);
-const WhoseStory = part(() => comparison().then((parts) => parts.WhoseStory), null);
+const MetricsOfBoth = part(() => comparison().then((module) => module.MetricsOfBoth), null);
+const WhoseStory = part(() => comparison().then((module) => module.WhoseStory), null);
 
 interface TabsProps {
   readonly shown: PanelName;
@@ -134,14 +134,14 @@ export function Panel() {
   const comparing = useStore((state) => state.comparing);
   const open = useDrawer();
   const stores = useChosenRun();
-  const isGuided = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict);
-  const isInStory = (useIsGuideDisplaced() || !isGuided) && shown === 'story';
+  const hasGuide = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict);
+  const isGuideInStory = (useIsGuideDisplaced() || !hasGuide) && shown === 'story';
   useDetailsOfPicked();
   const aside = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (shown === 'story') return; // it chooses its own place
+    if (shown === 'story') return; // the story sets its own scroll position
     // On a phone the whole drawer scrolls.
-    for (const part of [aside.current, aside.current?.querySelector('.panel')]) part?.scrollTo(0, 0);
+    for (const element of [aside.current, aside.current?.querySelector('.panel')]) element?.scrollTo(0, 0);
   }, [shown]);
   const isTool = shown !== 'story' && shown !== 'settings' && shown !== 'details';
   return (
@@ -166,14 +166,16 @@ export function Panel() {
           <>
             {comparing && <WhoseStory />}
             <RunStoresContext value={stores}>
-              <ErrorBoundary>{shown === 'story' && <Story>{isInStory && <Guide />}</Story>}</ErrorBoundary>
+              <ErrorBoundary>
+                {shown === 'story' && <Story>{isGuideInStory && <Guide />}</Story>}
+              </ErrorBoundary>
               {shown === 'settings' && <Settings />}
               {shown === 'details' && <Details />}
             </RunStoresContext>
           </>
         )}
       </div>
-      {isGuided && !isInStory && shown !== 'yours' && <FixedGuide hasStep={shown !== 'story'} />}
+      {hasGuide && !isGuideInStory && shown !== 'yours' && <FixedGuide hasStep={shown !== 'story'} />}
       {inLesson && <Task />}
       <KeptRun />
       {comparing ? shown !== 'compare' && <MetricsOfBoth /> : shown !== 'yours' && <Counters />}

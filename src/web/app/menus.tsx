@@ -145,10 +145,10 @@ function Seed() {
   const seed = useStore((state) => state.run?.seed ?? 0);
   const [typed, setTyped] = useState<string | null>(null);
   const seedTyped = typed === null ? seed : typedNumber(typed);
-  const good = Number.isInteger(seedTyped) && seedTyped >= 0 && seedTyped <= MAX_SEED;
+  const isValid = Number.isInteger(seedTyped) && seedTyped >= 0 && seedTyped <= MAX_SEED;
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (!good || typed === null) return;
+    if (!isValid || typed === null) return;
     close();
     setTyped(null);
     openSeed(seedTyped);
@@ -161,13 +161,13 @@ function Seed() {
           inputMode="numeric"
           autoComplete="off"
           value={typed ?? seed}
-          aria-invalid={!good}
+          aria-invalid={!isValid}
           onChange={(event) => setTyped(event.target.value.trim())}
         />
       </label>
-      {!good && <p className="refused">0 – {MAX_SEED}</p>}
+      {!isValid && <p className="refused">0 – {MAX_SEED}</p>}
       {typed !== null && (
-        <button type="submit" disabled={!good}>
+        <button type="submit" disabled={!isValid}>
           {labels.page.setSeed}
         </button>
       )}
@@ -180,7 +180,7 @@ const explanations = ['legend', 'about', 'keys'] as const;
 export function PageMenu() {
   return (
     <>
-      {/* For phones, whose head has no room for these buttons. */}
+      {/* For phones, whose header has no room for these buttons. */}
       <div className="narrow-head">
         <WorldButton />
         <ToolsMenu />

@@ -21,6 +21,7 @@ import type { FirstRun } from '../ui/address';
 import { lessons } from '../ui/lessons';
 import { resume } from './resume';
 
+/** What the page needs from startup for its first render. `first` is the catalogue of texts. */
 export interface Opened {
   readonly first: Catalogue;
   /** The URL parameters with invalid values, for which the defaults are used. */
@@ -46,16 +47,16 @@ export async function openFrom(
   arriveAt: Arrive = arrive,
 ): Promise<Opened> {
   const query = parseQuery(search);
-  isOtherAddress(); // it is known from now on
+  isOtherAddress(); // remembers the current URL
   addEventListener('popstate', () => {
     // The URL omits real server names, so two pasted clusters may have the same one.
     if (isOtherAddress() || presentEntry()) void followAddress(panes);
   });
-  const handed = takeHandedOver() ?? (panes === 'two' ? runToReturnTo() : null);
+  const savedRuns = takeHandedOver() ?? (panes === 'two' ? runToReturnTo() : null);
   let isResumed = false;
-  const beginOrResume = (named: FirstRun): void => {
-    isResumed = handed !== null && resume(handed, named, begin);
-    if (!isResumed) begin(named);
+  const beginOrResume = (fromUrl: FirstRun): void => {
+    isResumed = savedRuns !== null && resume(savedRuns, fromUrl, begin);
+    if (!isResumed) begin(fromUrl);
   };
   const arrival = isLink(hash) ? arriveAt(hash.slice(1), query) : null;
   const started = arrival
@@ -87,9 +88,9 @@ export async function openFrom(
  * Restores the audit of a pasted cluster after a reload, since the URL holds neither its names nor its
  * verdict. If a run was resumed, that run stays on screen.
  */
-async function showYours(isInRun: boolean): Promise<void> {
+async function showYours(isRunResumed: boolean): Promise<void> {
   const { recall, showVerdict } = await import('../panels/yourCluster/controls');
-  if (!recall() || isInRun) return;
+  if (!recall() || isRunResumed) return;
   showVerdict();
   controls.show('yours');
 }
@@ -125,7 +126,7 @@ export function begin(first: FirstRun): void {
 }
 
 function noEngine(reason: unknown): void {
-  const isMissing = reason instanceof TypeError; // what browsers say of a script that did not arrive
+  const isMissing = reason instanceof TypeError; // browsers throw this when a script fails to load
   const text = reason instanceof Error ? reason.message : String(reason);
   if (isMissing) beginAgain();
   else useStore.setState({ problem: { kind: 'engine', text } });

@@ -47,6 +47,7 @@ const runIn = ({ search, hash }: Address): string =>
 const isSameWorld = (a: Query, b: Query): boolean =>
   (['scenario', 'deployment', 'version', 'seed', 'preload'] as const).every((field) => a[field] === b[field]);
 
+/** Applies a new URL's speed and time to the open run. */
 function keep(before: Query, { t, speed }: Query): void {
   if (speed !== before.speed) {
     if (speed === null) controls.director(true);

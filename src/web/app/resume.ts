@@ -10,9 +10,9 @@ import type { FirstRun } from '../ui/address';
  * Opens the saved runs with `begin`, and returns true. Returns false for a lesson's step in which the user
  * did nothing, so that the caller starts it afresh from the URL.
  */
-export function resume(handed: HandedOver, named: FirstRun, begin: (first: FirstRun) => void): boolean {
-  const { first, second, compared, setUp, isFree, speed, director, playing = false } = handed;
-  const { lesson } = named.opening;
+export function resume(savedRuns: HandedOver, fromUrl: FirstRun, begin: (first: FirstRun) => void): boolean {
+  const { first, second, compared, setUp, isFree, speed, director, playing = false } = savedRuns;
+  const { lesson } = fromUrl.opening;
   if (lesson && !hasActed({ branches: { given: first.given, all: first.branches } })) return false;
   const opening = { ...openingOf(first), setUp, lesson: lesson && { ...lesson, isFree } };
   const entry = presentEntry();

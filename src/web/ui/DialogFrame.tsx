@@ -18,20 +18,20 @@ interface Props {
 export function DialogFrame({ title, wide = false, className = '', onClose, children }: Props) {
   const { labels } = useWords();
   const { close } = useDialogs();
-  const frame = useRef<HTMLDialogElement>(null);
+  const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
-    frame.current?.showModal();
+    dialog.current?.showModal();
   }, []);
-  const leave = () => frame.current?.close(); // returns the focus
+  const leave = () => dialog.current?.close(); // returns the focus
   return (
     // The dialog's content fills it, so a click that reaches the dialog itself was on its backdrop.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- Esc does the same for the keyboard
     <dialog
-      ref={frame}
+      ref={dialog}
       className={`${wide ? 'dialog dialog-wide' : 'dialog'} ${className}`}
       aria-labelledby="dialog-title"
       onClose={onClose ?? close}
-      onClick={(event) => event.target === frame.current && leave()}
+      onClick={(event) => event.target === dialog.current && leave()}
     >
       <div className="dialog-content">
         <header className="dialog-header">

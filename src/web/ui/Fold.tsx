@@ -16,20 +16,20 @@ interface Props {
 export function Fold({ id, name, open = false, children }: Props) {
   const panels = useStore((state) => state.settings.panels);
   const isOpen = panels[id] ?? open;
-  const part = useId();
+  const contentId = useId();
   return (
     <section className="fold" data-fold={id}>
       <h3>
         <button
           type="button"
           aria-expanded={isOpen}
-          aria-controls={part}
+          aria-controls={contentId}
           onClick={() => controls.set({ panels: { ...panels, [id]: !isOpen } })}
         >
           {name}
         </button>
       </h3>
-      <div id={part} hidden={!isOpen}>
+      <div id={contentId} hidden={!isOpen}>
         {isOpen && children()}
       </div>
     </section>

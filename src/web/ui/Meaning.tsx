@@ -5,12 +5,12 @@ import type { GlossaryEntry } from '../../i18n/reading';
 import { useStore } from '../store';
 
 export function Meaning({ entry }: { readonly entry: GlossaryEntry }) {
-  const named = useStore(({ run, nodes }) =>
+  const joinedVersions = useStore(({ run, nodes }) =>
     [...new Set((nodes.length > 0 || !run ? nodes : [run.config]).map(({ version }) => version))].join(' '),
   );
   const deployment = useStore(({ run }) => run?.config.deployment ?? 'cluster');
-  const present = versions.filter((version) => named.includes(version));
-  return meaningsOf(entry, deployment, present).map((text) => (
+  const runningVersions = versions.filter((version) => joinedVersions.includes(version));
+  return meaningsOf(entry, deployment, runningVersions).map((text) => (
     <span key={text} className="meaning">
       {text}
     </span>

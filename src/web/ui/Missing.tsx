@@ -15,19 +15,19 @@ import { useWords } from './words';
  */
 export function Reload({ otherwise = null }: { readonly otherwise?: ReactNode }) {
   const { labels } = useWords();
-  const [answers, setAnswers] = useState(false);
+  const [isReachable, setReachable] = useState(false);
   useEffect(() => {
-    let wanted = true;
+    let isMounted = true;
     const ask = async () => {
       const { ok } = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
       if (!ok) throw new Error('the site does not answer');
     };
-    void later(ask, () => wanted).then(() => setAnswers(true));
+    void later(ask, () => isMounted).then(() => setReachable(true));
     return () => {
-      wanted = false;
+      isMounted = false;
     };
   }, []);
-  if (!answers) return otherwise;
+  if (!isReachable) return otherwise;
   return (
     <button type="button" onClick={reloadWithRun}>
       {labels.page.reload}

@@ -11,8 +11,8 @@ import { useWords } from './words';
 
 function useIsReachable(): boolean {
   const isOnline = useIsOnline();
-  const isSaved = useOffline(({ status }) => status === 'ready');
-  return isOnline || !isSaved;
+  const isCached = useOffline(({ status }) => status === 'ready');
+  return isOnline || !isCached;
 }
 
 export const useHasArticles = (): boolean => useIsReachable() && metaContent(EDITOR_META) !== undefined;
@@ -23,13 +23,13 @@ function useSiteLinks() {
   const isReachable = useIsReachable();
   const manual = metaContent(MANUAL_META);
   const { articles, figures, glossary, learn } = sectionsIn(language);
-  const isWhole = metaContent(EDITOR_META) !== undefined;
+  const isFullSite = metaContent(EDITOR_META) !== undefined;
   return [
-    [labels.page.articles, isWhole && isReachable && articles],
-    [labels.page.gallery, isWhole && figures],
-    [labels.page.glossary, isWhole && glossary],
+    [labels.page.articles, isFullSite && isReachable && articles],
+    [labels.page.gallery, isFullSite && figures],
+    [labels.page.glossary, isFullSite && glossary],
     [labels.page.manual, isReachable && manual],
-    [labels.page.search, isWhole && `${learn}#search`],
+    [labels.page.search, isFullSite && `${learn}#search`],
   ] as const;
 }
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../i18n';
 import { part } from './part';
 
-const Explained = part(() => import('./Explained').then((parts) => parts.Explained));
+const Explained = part(() => import('./Explained').then((module) => module.Explained));
 
 /** A glossary term, as a button that toggles a popover with its explanation. */
 export function TermButton({ id, children }: { readonly id: TermId; readonly children: ReactNode }) {
@@ -33,12 +33,12 @@ const endingIn = (next: Text[number] | undefined): string =>
  * browser may break the line after any button.
  */
 export function Words({ text }: { readonly text: Text }) {
-  return text.map((part, index) => {
-    if (typeof part === 'string')
-      return typeof text[index - 1] === 'object' ? part.slice(endingIn(part).length) : part;
+  return text.map((segment, index) => {
+    if (typeof segment === 'string')
+      return typeof text[index - 1] === 'object' ? segment.slice(endingIn(segment).length) : segment;
     return (
       <span key={index} className="whole-word">
-        <TermButton id={part.term}>{part.word}</TermButton>
+        <TermButton id={segment.term}>{segment.word}</TermButton>
         {endingIn(text[index + 1])}
       </span>
     );

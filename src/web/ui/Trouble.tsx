@@ -9,6 +9,7 @@ import { Notice } from './Notice';
 import { useRunState } from './runStores';
 import { useWords } from './words';
 
+/** The crash report of the engine, with buttons to copy it and to start again. */
 function Panic({ report }: { readonly report: string }) {
   const { trouble } = useWords();
   const [copied, setCopied] = useState(false);
@@ -36,6 +37,7 @@ function Panic({ report }: { readonly report: string }) {
   );
 }
 
+/** Shows the run's current problem, if any: a refusal, a crash, or a worker that is lost or cannot start. */
 export function Problem() {
   const { trouble } = useWords();
   const problem = useRunState((state) => state.problem);
@@ -64,6 +66,7 @@ export function Problem() {
   }
 }
 
+/** Shows a dismissible notice for each URL parameter that was invalid or ignored. */
 export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { trouble } = useWords();
   const [closed, setClosed] = useState<readonly string[]>([]);

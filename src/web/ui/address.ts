@@ -55,13 +55,16 @@ export function problemsOf({ problems: all, version }: Query, hash: string): rea
   return [...others, { field: 'version', value: version, allowed: '', ignored: version }];
 }
 
+/** Connects to `hashslot serve`, and returns its run, or null if there is none. */
 export async function servedRun(): Promise<Opening | null> {
   const { servedOpening } = await later(() => import('../store/served'), whenMissing('part'));
   return servedOpening();
 }
 
+/** The run to open at startup, with its playback settings and an optional second run to compare. */
 export type FirstRun = Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
 
+/** Returns the run that the URL's parameters name: a lesson's step, the served run, or a scenario. */
 export async function startOf(query: Query, panes: 'one' | 'two'): Promise<FirstRun> {
   const { scenario, deployment, compare, seed, speed, autoplay, t } = query;
   if (query.lesson !== null && lessons.load) {

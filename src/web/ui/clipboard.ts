@@ -14,8 +14,8 @@ export async function copy(text: string): Promise<boolean> {
  * Copies a text that is still being computed, and returns whether that worked. Call it during the click,
  * since Safari allows writing only then. A null text copies nothing.
  */
-export async function copyWhenMade(making: Promise<string | null>): Promise<boolean> {
-  const blob = making.then((text) => {
+export async function copyWhenMade(pendingText: Promise<string | null>): Promise<boolean> {
+  const blob = pendingText.then((text) => {
     if (text === null) throw new Error('there is nothing to copy');
     return new Blob([text], { type: 'text/plain' });
   });
@@ -24,7 +24,7 @@ export async function copyWhenMade(making: Promise<string | null>): Promise<bool
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     return true;
   } catch {
-    const text = await making;
+    const text = await pendingText;
     return text !== null && copy(text);
   }
 }

@@ -32,6 +32,7 @@ export function useCopying(): Copying {
   return { done, refused, copyText, say, ...useAttempts() };
 }
 
+/** Shows the result of a copy: a confirmation, an error, or the text to copy by hand. */
 export function Outcome({ copying }: { readonly copying: Copying }) {
   const texts = useWords().share;
   const { done, refused, failure } = copying;

@@ -88,7 +88,7 @@ export function isFree({ target, key, ctrlKey, metaKey, altKey, defaultPrevented
  * Listens for the global shortcuts, and for this page's `extraShortcuts`. Pass the same object on each
  * render, or the listener is added anew.
  */
-export function useKeys(more: Readonly<Record<string, Press>>): void {
+export function useKeys(extraShortcuts: Readonly<Record<string, Press>>): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (!isFree(event)) return;
@@ -99,12 +99,12 @@ export function useKeys(more: Readonly<Record<string, Press>>): void {
         controls.toggle();
         return;
       }
-      const press = more[key] ?? presses[key];
+      const press = extraShortcuts[key] ?? presses[key];
       if (!press || (key === 'Escape' && !isApart())) return;
-      event.preventDefault(); // it is used
+      event.preventDefault(); // so that it is not forwarded to a host page
       press();
     };
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
-  }, [more]);
+  }, [extraShortcuts]);
 }

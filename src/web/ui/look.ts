@@ -21,34 +21,34 @@ function momentOf({ live, state }: RunStores): string {
  */
 export function useLook<Q extends Question>(question: Q | null, everyMs = USUALLY_MS): AnswerTo<Q> | null {
   const stores = useRunStores();
-  const asked = JSON.stringify(question);
-  const [seen, setSeen] = useState<{ asked: string; answer: AnswerTo<Q> | null } | null>(null);
+  const questionJson = JSON.stringify(question);
+  const [latest, setLatest] = useState<{ questionJson: string; answer: AnswerTo<Q> | null } | null>(null);
   useEffect(() => {
-    let wanted = true;
-    let asking = false;
-    let moment = '';
+    let isActive = true;
+    let isPending = false;
+    let answeredKey = '';
     let jumps = 0;
-    const look = async () => {
-      const now = `${jumps} ${momentOf(stores)}`;
-      if (asking || now === moment) return;
-      asking = true;
-      const answer = await controls.look(stores, JSON.parse(asked) as Q);
-      asking = false;
-      if (!wanted) return;
-      moment = now;
-      setSeen({ asked, answer });
+    const poll = async () => {
+      const runKey = `${jumps} ${momentOf(stores)}`;
+      if (isPending || runKey === answeredKey) return;
+      isPending = true;
+      const answer = await controls.look(stores, JSON.parse(questionJson) as Q);
+      isPending = false;
+      if (!isActive) return;
+      answeredKey = runKey;
+      setLatest({ questionJson, answer });
     };
-    if (asked === 'null') return;
+    if (questionJson === 'null') return;
     // During a jump in time the worker answers for an earlier instant. So each jump causes a new query, even
     // if it ends at the same time as before.
     const stop = stores.frames.subscribe(({ reset }) => void (jumps += Number(reset)));
-    void look();
-    const timer = setInterval(() => void look(), everyMs);
+    void poll();
+    const timer = setInterval(() => void poll(), everyMs);
     return () => {
-      wanted = false;
+      isActive = false;
       stop();
       clearInterval(timer);
     };
-  }, [stores, asked, everyMs]);
-  return seen?.asked === asked ? seen.answer : null;
+  }, [stores, questionJson, everyMs]);
+  return latest?.questionJson === questionJson ? latest.answer : null;
 }

@@ -10,14 +10,14 @@ const WHOLE = 0.95;
  * Keeps `data-cut` on an element while it is clipped, and returns the cleanup function. The panel's lowest
  * `coveredPx` count as hidden, too.
  */
-export function markCut(element: Element | null, covered = 0): (() => void) | undefined {
+export function markCut(element: Element | null, coveredPx = 0): (() => void) | undefined {
   if (!element) return undefined;
   const observer = new IntersectionObserver(
     (entries) => {
       for (const { intersectionRatio } of entries)
         element.toggleAttribute('data-cut', intersectionRatio < WHOLE);
     },
-    { root: element.closest('.panels'), rootMargin: `0px 0px ${-covered}px`, threshold: WHOLE },
+    { root: element.closest('.panels'), rootMargin: `0px 0px ${-coveredPx}px`, threshold: WHOLE },
   );
   observer.observe(element);
   return () => observer.disconnect();
@@ -34,8 +34,8 @@ export function markCutChildren(parent: HTMLElement | null): (() => void) | unde
   const watch = (children: Iterable<Element> = parent.children): void => {
     for (const stop of stops) stop?.();
     const scrolls = parent.closest('.panel') !== null;
-    const covered = scrolls && getComputedStyle(counters).position === 'sticky' ? counters.clientHeight : 0;
-    stops = [...children].map((child) => markCut(child, covered));
+    const coveredPx = scrolls && getComputedStyle(counters).position === 'sticky' ? counters.clientHeight : 0;
+    stops = [...children].map((child) => markCut(child, coveredPx));
   };
   const added = new MutationObserver(() => watch());
   const resized = new ResizeObserver(() => watch());

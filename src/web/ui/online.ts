@@ -2,9 +2,9 @@
 import { useSyncExternalStore } from 'react';
 
 function watchNetwork(onChange: () => void): () => void {
-  const signs = ['online', 'offline'];
-  for (const sign of signs) addEventListener(sign, onChange);
-  return () => signs.forEach((sign) => removeEventListener(sign, onChange));
+  const eventTypes = ['online', 'offline'];
+  for (const type of eventTypes) addEventListener(type, onChange);
+  return () => eventTypes.forEach((type) => removeEventListener(type, onChange));
 }
 
 export const useIsOnline = (): boolean => useSyncExternalStore(watchNetwork, () => navigator.onLine);

@@ -30,17 +30,17 @@ export class ErrorBoundary extends Component<BoundaryProps, { readonly failed: b
  * Loads a value lazily, with retries. Returns the value, which is `initial` until then, and whether the last
  * try failed. `load` must be the same function on each render.
  */
-export function useLater<T>(load: () => Promise<T>, known: T | null = null) {
-  const [state, setState] = useState({ value: known, isMissing: false });
+export function useLater<T>(load: () => Promise<T>, initial: T | null = null) {
+  const [state, setState] = useState({ value: initial, isMissing: false });
   useEffect(() => {
-    let wanted = true;
+    let isActive = true;
     const failed = () => {
-      if (wanted) setState(({ value }) => ({ value, isMissing: true }));
-      return wanted;
+      if (isActive) setState(({ value }) => ({ value, isMissing: true }));
+      return isActive;
     };
-    void later(load, failed).then((value) => wanted && setState({ value, isMissing: false }));
+    void later(load, failed).then((value) => isActive && setState({ value, isMissing: false }));
     return () => {
-      wanted = false;
+      isActive = false;
     };
   }, [load]);
   return state;
@@ -56,10 +56,10 @@ export function part<P extends object = object>(
   missing: ReactNode = <Missing />,
   Fallback?: BoundaryProps['Fallback'],
 ): FunctionComponent<P> {
-  let known: ComponentType<P> | null = null;
-  const remember = () => load().then((loaded) => (known = loaded));
-  return function Part(props: P) {
-    const { value, isMissing } = useLater(remember, known);
+  let cached: ComponentType<P> | null = null;
+  const remember = () => load().then((loaded) => (cached = loaded));
+  return function LazyComponent(props: P) {
+    const { value, isMissing } = useLater(remember, cached);
     return (
       <ErrorBoundary Fallback={Fallback}>
         {value ? createElement(value, props) : isMissing && missing}

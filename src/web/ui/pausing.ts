@@ -11,9 +11,10 @@ export const isPlaying = (): boolean => isHeld || useStore.getState().playing;
 /** Whether the page follows a served run live, or would if no dialog were open. */
 export const isFollowing = (): boolean => (isHeld ? wasLive : useStore.getState().isLive);
 
-export function usePause(wanted: boolean): void {
+/** Keeps the run paused while `shouldPause` is true, then resumes it if it was playing. */
+export function usePause(shouldPause: boolean): void {
   useEffect(() => {
-    if (!wanted || isHeld || !useStore.getState().playing) return;
+    if (!shouldPause || isHeld || !useStore.getState().playing) return;
     isHeld = true;
     wasLive = useStore.getState().isLive;
     controls.pause();
@@ -22,5 +23,5 @@ export function usePause(wanted: boolean): void {
       if (wasLive && useStore.getState().opened?.world.served) controls.goLive();
       else controls.play();
     };
-  }, [wanted]);
+  }, [shouldPause]);
 }

@@ -24,10 +24,10 @@ export const minutes = (us: number): string =>
  * Returns a text while the page lags behind the served run that it follows, or else null. `format` gets the
  * page's time and the servers' time.
  */
-export function useBehind(say: (at: string, now: string) => string): string | null {
+export function useBehind(format: (at: string, now: string) => string): string | null {
   const served = useStore(({ opened, isLive }) => (isLive ? opened?.world.served : undefined));
   return useRunLive(({ at }) =>
-    served && served.now - at > BEHIND_US ? say(minutes(at), minutes(served.now)) : null,
+    served && served.now - at > BEHIND_US ? format(minutes(at), minutes(served.now)) : null,
   );
 }
 
@@ -40,11 +40,12 @@ export function useComputing(): string | null {
   const percent = useStore(({ shared }) => shared?.percent);
   const isCatchingUp = useCatchingUp();
   const goal = useStore(({ opened }) => opened?.world.from ?? 0);
-  const howFar = useRunLive(({ at }) =>
+  const progressText = useRunLive(({ at }) =>
     isCatchingUp && at < goal ? line(minutes(at), minutes(goal)) : null,
   );
-  return percent === undefined ? howFar : reading(percent);
+  return percent === undefined ? progressText : reading(percent);
 }
 
+/** Whether the run has real client programs, which have connected to `hashslot serve`. */
 export const useHasPrograms = (): boolean =>
   useRunState(({ run }) => run?.processes.includes(CLIENTS) === true);

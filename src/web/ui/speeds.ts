@@ -1,4 +1,5 @@
 // The playback speeds that the user can choose, in virtual seconds per real second.
+/** The speeds in the time bar's select box. */
 export const listedSpeeds: readonly number[] = [0.01, 0.1, 0.5, 1, 10];
 
 /** The speeds through which the < and > keys step. */

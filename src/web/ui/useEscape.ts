@@ -5,15 +5,15 @@ import { isFree } from './keys';
 /**
  * Calls `onEscape` when Escape is pressed, in place of the page's shortcut. Null leaves the key to the page.
  */
-export function useEscape(step: (() => void) | null): void {
+export function useEscape(onEscape: (() => void) | null): void {
   useEffect(() => {
-    if (!step) return;
+    if (!onEscape) return;
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape' || !isFree(event)) return;
       event.preventDefault(); // so the page ignores it
-      step();
+      onEscape();
     };
     document.addEventListener('keydown', onKey, true);
     return () => document.removeEventListener('keydown', onKey, true);
-  }, [step]);
+  }, [onEscape]);
 }

@@ -9,6 +9,7 @@ import { later, sayMissing, useStore } from '../store';
 
 const CatalogueContext = createContext<Catalogue | null>(null);
 
+/** Returns the catalogue of texts in the page's language. */
 export function useWords(): Catalogue {
   const words = useContext(CatalogueContext);
   if (!words) throw new Error('a panel is outside <LanguageProvider>');
@@ -31,11 +32,11 @@ export function LanguageProvider({
   const language = languageFor(chosen, navigator.languages);
   useEffect(() => {
     if (language === words.language) return;
-    let wanted = true;
+    let isActive = true;
     const load = () => loadCatalogue(language);
-    void later(load, () => wanted && sayMissing('language')).then((loaded) => wanted && setWords(loaded));
+    void later(load, () => isActive && sayMissing('language')).then((loaded) => isActive && setWords(loaded));
     return () => {
-      wanted = false;
+      isActive = false;
     };
   }, [language, words]);
   useEffect(() => {
@@ -43,6 +44,6 @@ export function LanguageProvider({
     document.title = words.labels.page.title;
   }, [words]);
   const version = useStore(({ run }) => run?.config.version ?? DEFAULT_VERSION);
-  const named = useMemo(() => withProgramsOf(version, words), [version, words]);
-  return <CatalogueContext value={named}>{children}</CatalogueContext>;
+  const withProgramNames = useMemo(() => withProgramsOf(version, words), [version, words]);
+  return <CatalogueContext value={withProgramNames}>{children}</CatalogueContext>;
 }

@@ -31,10 +31,11 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   );
   const words = useWords();
   const context = useOfferContext();
-  const now = possible(allowed, context).filter(({ action }) => action.type !== 'add'); // that is the "+"
-  const atPressed = now.filter(({ node }) => pressed !== null && node === pressed);
+  const available = possible(allowed, context).filter(({ action }) => action.type !== 'add'); // the "+" button does that
+  const atPressed = available.filter(({ node }) => pressed !== null && node === pressed);
   // An action without a node cannot be reached by a click on one, so it is always shown.
-  const shown = atPressed.length > 0 ? atPressed : now.filter(({ node }, i) => i === 0 || node === null);
+  const shown =
+    atPressed.length > 0 ? atPressed : available.filter(({ node }, i) => i === 0 || node === null);
   const place = shown[0]?.node ?? context.nodes[0]?.name;
   if (shown.length === 0 || place === undefined) return null;
   return (

@@ -32,6 +32,7 @@ interface AtNodeProps {
   readonly children: ReactNode;
 }
 
+/** Positions the suggested button. Until the first action, it prefers the prerendered button's place. */
 function AtNode(props: AtNodeProps) {
   const isFirstRun = useIsFirstRun();
   const isUntouched = useStore(({ strip }) => strip.actions.length === 0);
@@ -57,6 +58,7 @@ const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Pl
   ],
 });
 
+/** Returns the next step to suggest in an embedded figure, which has no story to suggest it. */
 function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undefined {
   if (growthIn(context)?.step) return nextOffers(context, null)[0];
   if (isSettling && hasPool(context.config)) return undefined;
@@ -74,8 +76,8 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const context = useOfferContext();
   const notes = useStore((state) => state.notes);
   const preset = useStore(({ run }) => run?.preset ?? null);
-  const isAsked = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson says itself what to do
-  const isJudged = useStore(({ verdict }) => verdict !== null); // somebody's own servers, before they choose to play
+  const isInLesson = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson gives its own instructions
+  const showsVerdict = useStore(({ verdict }) => verdict !== null); // an audit of pasted servers, before the user plays with them
   const view = useStore((state) => state.keyView);
   const isPresenting = useStore((state) => state.presenting); // a slide has a button of its own
   const isOver = useIsOver();
@@ -83,7 +85,7 @@ export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; r
   const step = hasStory ? undefined : stepInFigure(context, isSettling);
   const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
   const isResharding = context.servers.some(({ movesSlotsTo }) => movesSlotsTo !== null); // its progress needs the room
-  if (!offer || isResharding || isAsked || isJudged || isOver || isPresenting) return null;
+  if (!offer || isResharding || isInLesson || showsVerdict || isOver || isPresenting) return null;
   const button = (
     <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
       {offerText(offer, context, texts)}

@@ -27,6 +27,7 @@ import { useOfferContext } from './useOfferContext';
 /** On a stage narrower than this, the menu is a row at the bottom, and has fewer entries. */
 const narrow = 560;
 const ROW_MARGIN_PX = 6;
+/** Returns how many offers a node's menu lists on a stage of this width, in px. */
 export const entriesFor = (width: number): number => (width < 350 ? 2 : width < narrow ? 3 : MENU_ENTRIES);
 
 /**
@@ -64,13 +65,13 @@ function Entry({ offer, node, valid, onPress }: EntryProps) {
   const context = useOfferContext();
   const isSame = ({ kind, who, whom }: Offer) =>
     kind === offer.kind && who === offer.who && whom === offer.whom;
-  const fresh = valid.find(isSame) ?? offersFor(node, context).find(isSame);
+  const current = valid.find(isSame) ?? offersFor(node, context).find(isSame);
   return (
     <MenuItem
       className={isGrave(offer) ? 'danger' : undefined}
-      onChoose={fresh ? () => onPress(fresh) : null}
+      onChoose={current ? () => onPress(current) : null}
     >
-      {fresh ? offerText(fresh, context, texts) : texts.names[offer.kind](offer)}
+      {current ? offerText(current, context, texts) : texts.names[offer.kind](offer)}
     </MenuItem>
   );
 }
@@ -96,11 +97,11 @@ export function NodeMenu({ layout, node, close, hasStory }: Props) {
   const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
   const line = lineAbout(node, useStatusContext(), stageTexts);
   const hasDetails = useStore((state) => !state.presenting);
-  const isBroad = layout.width < narrow;
-  const [isChoosing, choose] = useState(false);
+  const isRow = layout.width < narrow;
+  const [isChoosingMaster, choose] = useState(false);
   const masters = newMastersOf(node, context);
   const wanted = useWanted({ layout, node, close, hasStory });
-  const send = isChoosing ? (offer: Offer) => moveReplica(offer, context) : carryOut;
+  const send = isChoosingMaster ? (offer: Offer) => moveReplica(offer, context) : carryOut;
   const hasChoice = masters.some(
     ({ kind, whom }) => !wanted.some((one) => one.kind === kind && one.whom === whom),
   );
@@ -116,30 +117,30 @@ export function NodeMenu({ layout, node, close, hasStory }: Props) {
       label={texts.menu(node.name)}
       onClose={close}
       className="node-menu"
-      style={isBroad ? { width: layout.width - 2 * ROW_MARGIN_PX } : undefined}
-      data-broad={isBroad}
-      data-choosing={isChoosing}
+      style={isRow ? { width: layout.width - 2 * ROW_MARGIN_PX } : undefined}
+      data-broad={isRow}
+      data-choosing={isChoosingMaster}
       {...pointer}
     >
       <p>
         <strong>{node.name}</strong> {line}
       </p>
-      <Menu key={`${isChoosing}`}>
-        {(isChoosing ? shown.masters : shown.wanted).map((offer) => (
+      <Menu key={`${isChoosingMaster}`}>
+        {(isChoosingMaster ? shown.masters : shown.wanted).map((offer) => (
           <Entry
-            key={isChoosing ? offer.whom : `${offer.kind} ${offer.who}`}
+            key={isChoosingMaster ? offer.whom : `${offer.kind} ${offer.who}`}
             offer={offer}
             node={node}
-            valid={isChoosing ? masters : wanted}
-            onPress={(fresh) => act(fresh, send)}
+            valid={isChoosingMaster ? masters : wanted}
+            onPress={(current) => act(current, send)}
           />
         ))}
-        {!isChoosing && shown.hasChoice && (
+        {!isChoosingMaster && shown.hasChoice && (
           <MenuItem keepsOpen onChoose={() => choose(true)}>
             {gestures.chooseMaster(node.name)}
           </MenuItem>
         )}
-        {!isChoosing && hasDetails && (
+        {!isChoosingMaster && hasDetails && (
           <MenuItem className="quiet" onChoose={showAll}>
             {texts.more}
           </MenuItem>

@@ -25,8 +25,8 @@ const keyOf = ({ who, whom, amount }: Offer): string => `${who} ${whom} ${amount
 /** A list item for the offers of one kind: one button, and a select box if there are several. */
 function Row({ offers, context }: { readonly offers: readonly Offer[]; readonly context: OfferContext }) {
   const { offers: texts } = useWords();
-  const [wanted, choose] = useState('');
-  const offer = offers.find((each) => keyOf(each) === wanted) ?? offers[0];
+  const [chosenKey, choose] = useState('');
+  const offer = offers.find((each) => keyOf(each) === chosenKey) ?? offers[0];
   if (!offer) return null;
   const name = texts.names[offer.kind](offer);
   return (
@@ -66,6 +66,7 @@ function kindsOf(offers: readonly Offer[]): readonly (readonly Offer[])[] {
 /** Whether a group is expanded at first. Those that most users need are. */
 const isOpen = (group: OfferGroup): boolean => group === 'process' || group === 'role';
 
+/** Whether a running node refuses commands because it needs a password. */
 const wantsPassword = ({ process, relations }: NodeView): boolean =>
   process === 'up' && relations.hasPassword && !relations.takesCommands;
 
@@ -94,13 +95,13 @@ export function Offers({ node = null }: { readonly node?: NodeView | null }) {
       <details key={group} className="offers" open={!node || isOpen(group)}>
         <summary>{texts.groups[group]}</summary>
         <ul>
-          {kinds.map((some) =>
-            some[0]?.kind === 'wait' && node && isServer(node) ? (
+          {kinds.map((sameKind) =>
+            sameKind[0]?.kind === 'wait' && node && isServer(node) ? (
               <li key="wait" data-offer="wait">
                 <WaitForm node={node} />
               </li>
             ) : (
-              <Row key={`${some[0]?.kind} ${some[0]?.who}`} offers={some} context={context} />
+              <Row key={`${sameKind[0]?.kind} ${sameKind[0]?.who}`} offers={sameKind} context={context} />
             ),
           )}
         </ul>

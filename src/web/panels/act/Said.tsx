@@ -65,18 +65,18 @@ function CopyButton({ texts, server }: { readonly texts: Texts; readonly server:
  * handler for its element.
  */
 function useNewest(lines: readonly SaidLine[]) {
-  const frame = useRef<HTMLDivElement>(null);
-  const follows = useRef(true);
+  const logRef = useRef<HTMLDivElement>(null);
+  const isAtBottom = useRef(true);
   const last = lines.at(-1)?.n;
   useEffect(() => {
-    const { current } = frame;
-    if (current && follows.current) current.scrollTop = current.scrollHeight;
+    const { current } = logRef;
+    if (current && isAtBottom.current) current.scrollTop = current.scrollHeight;
   }, [last, lines.length]);
   const onScroll = () => {
-    const { current } = frame;
-    if (current) follows.current = current.scrollHeight - current.scrollTop - current.clientHeight < 24;
+    const { current } = logRef;
+    if (current) isAtBottom.current = current.scrollHeight - current.scrollTop - current.clientHeight < 24;
   };
-  return { frame, onScroll };
+  return { logRef, onScroll };
 }
 
 interface LineProps {
@@ -87,11 +87,11 @@ interface LineProps {
 
 function Line({ line, before, texts }: LineProps) {
   const shown = shortened(line);
-  const by = answererOf(line, before);
+  const answeredBy = answererOf(line, before);
   return (
     <p data-line={line.type} data-ok={line.type === 'ended' ? line.ok : null}>
       {line.type === 'sent' && <time>{stamp(line.at)}</time>}
-      {by !== null && <small>{texts.answeredBy(by)}</small>}
+      {answeredBy !== null && <small>{texts.answeredBy(answeredBy)}</small>}
       <code>{textOf(shown, texts) || ' '}</code>
       {shown !== line && <small>{texts.shortened}</small>}
     </p>
@@ -105,7 +105,7 @@ export function Said({ server = null }: { readonly server?: string | null }) {
   const { slotless } = useWords();
   const page = useLook({ kind: 'said', count: SHOWN }, LOOK_EVERY_MS);
   const lines = linesAt(server, page?.lines ?? []);
-  const { frame, onScroll } = useNewest(lines);
+  const { logRef, onScroll } = useNewest(lines);
   if (!page || lines.length === 0) return null;
   const texts = slotless.labels.said;
   return (
@@ -125,7 +125,7 @@ export function Said({ server = null }: { readonly server?: string | null }) {
         aria-label={texts.title}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls what has the focus
         tabIndex={0}
-        ref={frame}
+        ref={logRef}
         onScroll={onScroll}
       >
         {page.all > SHOWN && <p className="muted">{texts.older}</p>}

@@ -12,20 +12,20 @@ type Field = keyof typeof ranges;
 const fields: readonly Field[] = ['replicas', 'timeout'];
 
 function isRight(field: Field, text: string): boolean {
-  const [least, most] = ranges[field];
+  const [min, max] = ranges[field];
   const number = typedNumber(text);
-  return Number.isInteger(number) && number >= least && number <= most;
+  return Number.isInteger(number) && number >= min && number <= max;
 }
 
 export function WaitForm({ node }: { readonly node: ServerView }) {
   const { offers: texts } = useWords();
-  const [given, setGiven] = useState<Readonly<Record<Field, string>>>({ replicas: '1', timeout: '1000' });
-  const [wrong, setWrong] = useState<Field | null>(null);
-  const actions = waitFor(node, String(typedNumber(given.replicas)), String(typedNumber(given.timeout)));
+  const [values, setValues] = useState<Readonly<Record<Field, string>>>({ replicas: '1', timeout: '1000' });
+  const [invalidField, setInvalidField] = useState<Field | null>(null);
+  const actions = waitFor(node, String(typedNumber(values.replicas)), String(typedNumber(values.timeout)));
   const send = () => {
-    const refused = fields.find((field) => !isRight(field, given[field])) ?? null;
-    setWrong(refused);
-    if (refused === null) carryOut({ actions });
+    const firstInvalid = fields.find((field) => !isRight(field, values[field])) ?? null;
+    setInvalidField(firstInvalid);
+    if (firstInvalid === null) carryOut({ actions });
   };
   return (
     <form
@@ -43,16 +43,16 @@ export function WaitForm({ node }: { readonly node: ServerView }) {
           <input
             inputMode="numeric"
             autoComplete="off"
-            value={given[field]}
-            aria-invalid={wrong === field}
-            aria-describedby={wrong === field ? 'wait-refused' : undefined}
-            onChange={(event) => setGiven({ ...given, [field]: event.target.value })}
+            value={values[field]}
+            aria-invalid={invalidField === field}
+            aria-describedby={invalidField === field ? 'wait-refused' : undefined}
+            onChange={(event) => setValues({ ...values, [field]: event.target.value })}
           />
         </label>
       ))}
-      {wrong !== null && (
+      {invalidField !== null && (
         <p id="wait-refused" className="refused" role="alert">
-          {texts.wait.range(ranges[wrong][0], ranges[wrong][1])}
+          {texts.wait.range(ranges[invalidField][0], ranges[invalidField][1])}
         </p>
       )}
       <Lines of={{ actions }} />

@@ -7,6 +7,7 @@ import { focusNextSteps, focusNode, focusStage, isByKeyboard } from '../../ui/fo
 import { isAboutLoad, isIn } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
 
+/** The kinds of offer that take several steps in virtual time, and so start playback. */
 const takesTime: readonly Offer['kind'][] = ['newReplica', 'newSentinels', 'makeCluster', 'scaleIn'];
 
 /**
@@ -27,9 +28,9 @@ export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
  * Performs an offer and starts playback, because its effect shows only while time passes. An offer that makes
  * a cluster also opens the Shards view.
  */
-export function changeLoad({ actions }: Offer, leadOn?: () => void): void {
+export function changeLoad({ actions }: Offer, focusNext?: () => void): void {
   if (actions.some(makesCluster)) controls.showView('shards');
-  takeStep(actions, leadOn);
+  takeStep(actions, focusNext);
   controls.play();
 }
 
@@ -37,10 +38,10 @@ export function changeLoad({ actions }: Offer, leadOn?: () => void): void {
  * Performs actions, and moves the focus. After a click it goes to the stage. After a key press it stays,
  * unless `focusNext` moves it.
  */
-export function takeStep(actions: readonly Action[], leadOn?: () => void): void {
-  const isTyped = isByKeyboard();
+export function takeStep(actions: readonly Action[], focusNext?: () => void): void {
+  const byKeyboard = isByKeyboard();
   for (const action of actions) controls.perform(action);
-  if (isTyped) leadOn?.();
+  if (byKeyboard) focusNext?.();
   else focusStage();
 }
 

@@ -12,6 +12,7 @@ import { frames } from '../../store';
 import { useAtomicMoves } from '../../store/atomicMoves';
 import { carryOut, takeStep } from './carryOut';
 
+/** A replica that the user has just given another master. `line` is the command that was sent. */
 export interface MovedReplica {
   readonly offer: Offer;
   readonly line: string;
@@ -33,8 +34,10 @@ const nothing: Outcome = { refusal: null, replica: null, isCancelled: false };
 
 export const outcome = createStore<Outcome>(() => nothing);
 
-export const tell = (news: Partial<Outcome> = {}): void => outcome.setState({ ...nothing, ...news });
+/** Replaces the last gesture's result. Without an argument, it clears the result. */
+export const tell = (result: Partial<Outcome> = {}): void => outcome.setState({ ...nothing, ...result });
 
+/** Returns why a slot boundary cannot be moved now, or null if it can. */
 export const whyFixed = ({ before, after }: Boundary, context: OfferContext): GestureRefusal | null =>
   whyNoMove([before.owner, after.owner], context);
 
@@ -48,17 +51,20 @@ const actionOf = (move: SlotMove, context: OfferContext) =>
 export function moveBoundary(
   boundary: Boundary,
   by: number,
-  now: readonly Boundary[],
+  currentBoundaries: readonly Boundary[],
   context: OfferContext,
 ): void {
   if (by === 0) return tell({ isCancelled: true });
   const refusal = whyFixed(boundary, context);
   if (refusal) return tell({ refusal });
-  const isCancelled = !now.some((each) => isSameBoundary(each, boundary) && clamped(each, by) === by);
+  const isCancelled = !currentBoundaries.some(
+    (each) => isSameBoundary(each, boundary) && clamped(each, by) === by,
+  );
   tell({ isCancelled });
   if (!isCancelled) takeStep([actionOf(moveOf(boundary, by), context)]);
 }
 
+/** Reshards half of a slot range to the master `to`, or reports why it cannot. */
 export function moveHalf(half: Half, to: string | null, context: OfferContext): void {
   const refusal = whyNoFill(half.from, to, context);
   if (refusal || to === null) return tell({ refusal });
@@ -68,6 +74,7 @@ export function moveHalf(half: Half, to: string | null, context: OfferContext): 
   if (!isCancelled) takeStep([actionOf(moveOfHalf(half, to), context)]);
 }
 
+/** Carries out an offer that gives a replica another master, and records it for the progress box. */
 export function moveReplica(offer: Offer, context: OfferContext): void {
   const { run = 0, at = 0 } = frames.current() ?? {};
   const line = offer.actions.map((action) => typedLine(action, context)).join('\n');

@@ -4,7 +4,7 @@ import { controls, panelOf, useStore } from '../../store';
 
 export function openScenario(name: PresetName): void {
   const { settings, presenting } = useStore.getState();
-  controls.followKey(null); // its value stays behind
+  controls.followKey(null); // the new world does not have that key
   if (panelOf(settings) !== 'terminal') controls.show('story');
   controls.openPreset(name);
   if (presenting) controls.pause();

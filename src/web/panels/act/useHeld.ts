@@ -1,10 +1,11 @@
 // Freezes a value while the pointer hovers over an element, so that a menu's entries do not move under it.
 import { useState } from 'react';
 
-export function useHeld<T>(now: T) {
-  const [held, hold] = useState<T | null>(null);
+/** Returns the value to show, and the pointer handlers to spread on the element that freezes it. */
+export function useHeld<T>(current: T) {
+  const [frozen, setFrozen] = useState<T | null>(null);
   return {
-    shown: held ?? now,
-    pointer: { onPointerEnter: () => hold(now), onPointerLeave: () => hold(null) },
+    shown: frozen ?? current,
+    pointer: { onPointerEnter: () => setFrozen(current), onPointerLeave: () => setFrozen(null) },
   };
 }

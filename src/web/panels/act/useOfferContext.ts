@@ -28,12 +28,12 @@ export function useOfferContext(): OfferContext {
   const stores = useRunStores();
   const isBeside = stores === beside;
   const comparing = useStore((state) => state.comparing);
-  const mine = useContextOf(stores);
+  const ownContext = useContextOf(stores);
   const context = useContextOf(isBeside ? front : beside);
   return useMemo(() => {
     const [own, other] = isBeside ? (['B', 'A'] as const) : (['A', 'B'] as const);
-    if (!comparing) return mine;
+    if (!comparing) return ownContext;
     const version = controls.clusterIn(isBeside ? front : beside)?.version;
-    return { ...mine, compared: { own, other, context, ...(version && { version }) } };
-  }, [mine, context, comparing, isBeside]);
+    return { ...ownContext, compared: { own, other, context, ...(version && { version }) } };
+  }, [ownContext, context, comparing, isBeside]);
 }

@@ -23,7 +23,7 @@ const SHORTEST = 40;
 /** A drag that starts this close to a node moves that node instead of drawing a line. */
 const REACH = 12;
 
-function grabLine(stage: HTMLElement, from: Point, show: (drawn: Drawn | null) => void): Grab | null {
+function grabLine(stage: HTMLElement, from: Point, setLine: (line: Drawn | null) => void): Grab | null {
   const clients = (useStore.getState().run?.processes ?? []).filter(
     (name) => isClientName(name) || isTrafficName(name),
   );
@@ -33,21 +33,21 @@ function grabLine(stage: HTMLElement, from: Point, show: (drawn: Drawn | null) =
   return {
     move(to) {
       closeMenu();
-      show({ ends: [from, to], side: sideOf(to), isDropped: false });
+      setLine({ ends: [from, to], side: sideOf(to), isDropped: false });
     },
     drop(to) {
       const side = sideOf(to);
-      show({ ends: [from, to], side, isDropped: true });
+      setLine({ ends: [from, to], side, isDropped: true });
       if (side.length > 0) openMenu({ kind: 'cut', names: side.map(({ name }) => name) }, to);
     },
-    cancel: () => show(null),
+    cancel: () => setLine(null),
   };
 }
 
 export function CutLine({ layout }: { readonly layout: Layout }) {
   const layer = useRef<SVGSVGElement>(null);
-  const [drawn, show] = useState<Drawn | null>(null);
-  const isAsking = useMenu((menu) => menu?.target.kind === 'cut');
+  const [line, setLine] = useState<Drawn | null>(null);
+  const isMenuOpen = useMenu((menu) => menu?.target.kind === 'cut');
   const [stage, setStage] = useState<HTMLElement | null>();
   // Each view has its own stage element, so look it up again when the layout changes.
   useEffect(() => setStage(layer.current?.parentElement?.querySelector<HTMLElement>('.stage')), [layout]);
@@ -57,11 +57,11 @@ export function CutLine({ layout }: { readonly layout: Layout }) {
       grab: (at, isFinger, target) =>
         isFinger || stage.hasAttribute('data-grab') || target.closest('[role="button"]')
           ? null
-          : grabLine(stage, at, show),
+          : grabLine(stage, at, setLine),
       hover: () => undefined,
     });
   }, [stage]);
-  const shown = drawn?.isDropped && !isAsking ? null : drawn;
+  const shown = line?.isDropped && !isMenuOpen ? null : line;
   return (
     <svg ref={layer} className="cut-line" aria-hidden="true">
       {shown && <path d={pathThrough(shown.ends)} />}

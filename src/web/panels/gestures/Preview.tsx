@@ -33,6 +33,7 @@ interface Props<D> {
   readonly context: OfferContext;
 }
 
+/** The caption of a drag: below the slot bar if the view has one, or else in the centre of the ring. */
 export function Centre({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const { x = layout.width * 0.7, y = layout.height / 2, ringInner = 0, client = 0 } = layout.geometry ?? {};
   const { bar } = layout;
@@ -161,7 +162,7 @@ export function ReplicaPreview({
   const offer = offers.find(({ whom }) => whom === over);
   const target = context.nodes.find((each) => each.name === over && each !== node);
   const { why, node: about, other } = whyNoDrop(node, target, context);
-  const bare = offer && leftBare(node, context);
+  const masterWithoutReplica = offer && leftBare(node, context);
   const undoing = offer && undoingOf(offer, context);
   return (
     <>
@@ -177,7 +178,7 @@ export function ReplicaPreview({
         ) : (
           words.gestures.refusals[why](about, other)
         )}
-        {bare && <span>{words.gestures.leavesBare(bare)}</span>}
+        {masterWithoutReplica && <span>{words.gestures.leavesBare(masterWithoutReplica)}</span>}
         {undoing && <span>{words.gestures.undoing[undoing]}</span>}
       </Centre>
     </>

@@ -54,13 +54,13 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   const { gestures: texts, labels } = useWords();
   const [announced, announce] = useState('');
   const [isOpen, open] = useState(false);
-  const said = notes.filter((note) => typeof note === 'string');
-  const whole = [spoken, ...said].join(' ');
-  const box = usePlace(layout, onStop && !layout.hasFooter ? '' : said.join());
+  const shownNotes = notes.filter((note) => typeof note === 'string');
+  const announcement = [spoken, ...shownNotes].join(' ');
+  const box = usePlace(layout, onStop && !layout.hasFooter ? '' : shownNotes.join());
   useEffect(() => {
-    const timer = setTimeout(announce, 100, whole); // a live region announces only changes
+    const timer = setTimeout(announce, 100, announcement); // a live region announces only changes
     return () => clearTimeout(timer);
-  }, [whole]);
+  }, [announcement]);
   const press = () => {
     (onStop ?? onClose)();
     if (!isByKeyboard() || !focusNextSteps()) focusStage();
@@ -82,7 +82,7 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
         </button>
       </header>
       {children}
-      {said.map((note) => (
+      {shownNotes.map((note) => (
         <p key={note}>{note}</p>
       ))}
       {isOpen && (
@@ -102,22 +102,22 @@ type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
 
 interface ReshardProps {
   readonly layout: Layout;
-  readonly seen: Reshard;
-  readonly isNews: boolean;
-  readonly isOwn: boolean;
+  readonly reshard: Reshard;
+  readonly isLatest: boolean;
+  readonly isOwnRun: boolean;
 }
 
-function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
+function ReshardBox({ layout, reshard, isLatest, isOwnRun }: ReshardProps) {
   const texts = useWords().gestures;
   const context = useOfferContext();
   const playing = useStore((state) => state.playing);
   const [isClosed, close] = useState(false);
-  const rest = isOwn && !isClosed ? restOfMove(seen, context) : null;
-  const finish = rest ? reshardOf(rest, context) : isOwn && !isClosed && restOfRebalance(seen, context);
-  const { state, slots, total } = seen;
+  const rest = isOwnRun && !isClosed ? restOfMove(reshard, context) : null;
+  const finish = rest ? reshardOf(rest, context) : isOwnRun && !isClosed && restOfRebalance(reshard, context);
+  const { state, slots, total } = reshard;
   const isRunning = state === 'running';
-  if ((isClosed && !isRunning) || (!isNews && !finish)) return null;
-  const { slot, lines } = reshardCommands(seen, context, texts);
+  if ((isClosed && !isRunning) || (!isLatest && !finish)) return null;
+  const { slot, lines } = reshardCommands(reshard, context, texts);
   const commands = (
     <>
       {slot !== null && <p>{texts.byHand(slot)}</p>}
@@ -129,9 +129,9 @@ function ReshardBox({ layout, seen, isNews, isOwn }: ReshardProps) {
   return (
     <Box
       layout={layout}
-      text={reshardText(seen, texts)}
-      spoken={isRunning ? reshardText({ ...seen, slots: 0, keys: 0 }, texts) : reshardText(seen, texts)}
-      notes={[isRunning && !playing && pausedText(seen, texts), ...reshardNotes(seen, context, texts)]}
+      text={reshardText(reshard, texts)}
+      spoken={isRunning ? reshardText({ ...reshard, slots: 0, keys: 0 }, texts) : reshardText(reshard, texts)}
+      notes={[isRunning && !playing && pausedText(reshard, texts), ...reshardNotes(reshard, context, texts)]}
       commands={commands}
       onStop={isRunning ? () => controls.kill(OPERATOR) : null}
       onClose={() => close(true)}
@@ -204,7 +204,7 @@ function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved
  * commands, so it shows only how a move has ended.
  */
 export function Progress({ layout }: { readonly layout: Layout }) {
-  const isOwn = useRunStores() === front;
+  const isOwnRun = useRunStores() === front;
   const presenting = useStore((state) => state.presenting);
   const replica = useZustand(outcome, (state) => state.replica);
   const run = useRunState((state) => state.run?.number);
@@ -214,21 +214,27 @@ export function Progress({ layout }: { readonly layout: Layout }) {
   const last = useRunLive(({ at }) =>
     actions.findLast((each) => each.at <= at && each.action.type !== 'workload'),
   );
-  const isOperated = actions.some(({ action }) => action.type === 'operate');
-  const seen = useLook(isOperated ? { kind: 'reshard', withFixes: true } : null);
+  const hasRunOperator = actions.some(({ action }) => action.type === 'operate');
+  const reshard = useLook(hasRunOperator ? { kind: 'reshard', withFixes: true } : null);
   const migrated = useMemo(() => migratedIn(notes), [notes]);
   const isLast = (moved: MovedReplica): boolean =>
     moved.run === run && JSON.stringify(last?.action) === JSON.stringify(moved.offer.actions.at(-1));
-  const isNews = ({ endedAt }: Reshard | Migrated): boolean =>
-    endedAt === null ? isOwn : !last || last.at <= endedAt;
+  const isLatest = ({ endedAt }: Reshard | Migrated): boolean =>
+    endedAt === null ? isOwnRun : !last || last.at <= endedAt;
   if (presenting) return null;
-  if (isOwn && replica && isLast(replica))
+  if (isOwnRun && replica && isLast(replica))
     return <ReplicaBox key={replica.line} layout={layout} moved={replica} />;
-  const isAwaited = seen && isInterrupted(seen) && (!migrated || migrated.n < seen.n);
-  if (seen && (isNews(seen) || isAwaited))
+  const awaitsFinish = reshard && isInterrupted(reshard) && (!migrated || migrated.n < reshard.n);
+  if (reshard && (isLatest(reshard) || awaitsFinish))
     return (
-      <ReshardBox key={`${run} ${seen.n}`} layout={layout} seen={seen} isNews={isNews(seen)} isOwn={isOwn} />
+      <ReshardBox
+        key={`${run} ${reshard.n}`}
+        layout={layout}
+        reshard={reshard}
+        isLatest={isLatest(reshard)}
+        isOwnRun={isOwnRun}
+      />
     );
-  if (!migrated || !isNews(migrated)) return null;
+  if (!migrated || !isLatest(migrated)) return null;
   return <MigratedBox key={`${run} ${migrated.n}`} layout={layout} migrated={migrated} />;
 }

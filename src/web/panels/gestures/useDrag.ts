@@ -40,6 +40,7 @@ export interface HalfDrag {
 
 export type Drag = BoundaryDrag | HalfDrag | ReplicaDrag;
 
+/** What a drag needs to know about the stage. It is read anew on each pointer move. */
 interface Seen {
   readonly layout: Layout;
   readonly band: SlotBand | null;
@@ -57,8 +58,8 @@ const reach = { mouse: 12, finger: 22 };
 /** A boundary that is dragged less than this snaps back to where it was. */
 const snap = 2;
 
-function seatNear(at: Point, { seats }: Layout, least: number): string | null {
-  const near = [...seats.values()].filter((seat) => distance(at, seat) <= Math.max(seat.r, least));
+function seatNear(at: Point, { seats }: Layout, minRadius: number): string | null {
+  const near = [...seats.values()].filter((seat) => distance(at, seat) <= Math.max(seat.r, minRadius));
   return near.toSorted((a, b) => distance(at, a) - distance(at, b))[0]?.name ?? null;
 }
 
@@ -67,10 +68,10 @@ const targetAt = (at: Point, layout: Layout): string | null =>
   layout.nodeTargets?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
   seatNear(at, layout, reach.finger);
 
-function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
+function grabBoundary(boundary: Boundary, getInput: () => Seen, show: (drag: Drag | null) => void): Grab {
   let by = 0;
   function slotsTo(point: Point): number {
-    const { band } = seen();
+    const { band } = getInput();
     if (!band) return 0;
     by += band.slotsTo(point, boundary.at + by);
     return Math.abs(by) * band.slotWidth < snap ? 0 : clamped(boundary, by);
@@ -78,7 +79,7 @@ function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | 
   return {
     move: (to) => show({ kind: 'boundary', boundary, by: slotsTo(to) }),
     drop(at) {
-      const { boundaries, context } = seen();
+      const { boundaries, context } = getInput();
       show(null);
       moveBoundary(boundary, slotsTo(at), boundaries, context);
     },
@@ -87,13 +88,13 @@ function grabBoundary(boundary: Boundary, seen: () => Seen, show: (drag: Drag | 
 }
 
 /** Starts dragging half of a slot range towards a master without slots. */
-function grabHalf(half: Half, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
-  const overAt = (at: Point) => targetAt(at, seen().layout);
+function grabHalf(half: Half, getInput: () => Seen, show: (drag: Drag | null) => void): Grab {
+  const overAt = (at: Point) => targetAt(at, getInput().layout);
   return {
     move: (at) => show({ kind: 'half', half, at, over: overAt(at) }),
     drop(at) {
       show(null);
-      moveHalf(half, overAt(at), seen().context);
+      moveHalf(half, overAt(at), getInput().context);
     },
     cancel: () => cancel(show),
   };
@@ -104,12 +105,12 @@ function halfNear(at: Point, { band, context }: Seen, near: number): Half | null
   return slot === null || emptyMastersIn(context).length === 0 ? null : halfAt(slot, context.ring);
 }
 
-function grabReplica(name: string, seen: () => Seen, show: (drag: Drag | null) => void): Grab {
-  const overAt = (at: Point) => targetAt(at, seen().layout);
+function grabReplica(name: string, getInput: () => Seen, show: (drag: Drag | null) => void): Grab {
+  const overAt = (at: Point) => targetAt(at, getInput().layout);
   return {
     move: (at) => show({ kind: 'replica', node: name, at, over: overAt(at) }),
     drop(at) {
-      const { context } = seen();
+      const { context } = getInput();
       const over = overAt(at);
       const node = serverNamed(context, name);
       if (!node || over === name) return cancel(show);
@@ -123,6 +124,7 @@ function grabReplica(name: string, seen: () => Seen, show: (drag: Drag | null) =
   };
 }
 
+/** Ends a drag without effect, and announces that. */
 export function cancel(show: (drag: null) => void): void {
   show(null);
   tell({ isCancelled: true });
@@ -132,32 +134,32 @@ export function cancel(show: (drag: null) => void): void {
  * Listens for drags on the stage, of which `overlay` must be a sibling. Returns the current drag, its setter,
  * and the slot of the hovered boundary.
  */
-export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
+export function useDrag(overlay: RefObject<Element | null>, input: Seen) {
   const [drag, show] = useState<Drag | null>(null);
   const [hovered, setHovered] = useState<number | null>(null);
-  const latest = useRef(now);
-  useLayoutEffect(() => void (latest.current = now));
+  const latest = useRef(input);
+  useLayoutEffect(() => void (latest.current = input));
   useEffect(() => {
     const stage = overlay.current?.parentElement?.querySelector<HTMLElement>('.stage');
     if (!stage) return;
-    const seen = () => latest.current;
+    const getInput = () => latest.current;
     const listener: DragListener = {
       grab(at, isFinger) {
-        const { layout, band, context, boundaries, handles } = seen();
+        const { layout, band, context, boundaries, handles } = getInput();
         const near = reach[isFinger ? 'finger' : 'mouse'];
         const boundary = band ? boundaryNear(at, isFinger ? handles : boundaries, band, near) : null;
-        if (boundary) return grabBoundary(boundary, seen, show);
-        const half = halfNear(at, seen(), near);
-        if (half) return grabHalf(half, seen, show);
+        if (boundary) return grabBoundary(boundary, getInput, show);
+        const half = halfNear(at, getInput(), near);
+        if (half) return grabHalf(half, getInput, show);
         const node = serverNamed(context, seatNear(at, layout, near));
-        return node && isMovable(node) ? grabReplica(node.name, seen, show) : null;
+        return node && isMovable(node) ? grabReplica(node.name, getInput, show) : null;
       },
       hover(at) {
-        const { band, boundaries } = seen();
+        const { band, boundaries } = getInput();
         const boundary = at && band ? boundaryNear(at, boundaries, band, reach.mouse) : null;
         stage.toggleAttribute(
           'data-grab',
-          boundary !== null || (at !== null && halfNear(at, seen(), reach.mouse) !== null),
+          boundary !== null || (at !== null && halfNear(at, getInput(), reach.mouse) !== null),
         );
         setHovered(boundary?.at ?? null);
       },
@@ -168,7 +170,7 @@ export function useDrag(overlay: RefObject<Element | null>, now: Seen) {
   if (
     drag?.kind === 'boundary' &&
     drag.isTyped &&
-    !now.handles.some((each) => isSameBoundary(each, drag.boundary))
+    !input.handles.some((each) => isSameBoundary(each, drag.boundary))
   )
     show(null);
   return { drag, show, hovered };

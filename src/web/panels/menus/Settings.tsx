@@ -32,10 +32,10 @@ function usePresent({ servers, sentinels, config }: OfferContext): SettingValues
   const stores = useRunStores();
   const running = servers.filter(isUp);
   const server = running.find(isMaster) ?? running[0] ?? servers[0];
-  const seen = useLook(server ? { kind: 'settings', name: server.name } : null);
-  if (!seen || !server || !config) return null;
+  const answer = useLook(server ? { kind: 'settings', name: server.name } : null);
+  if (!answer || !server || !config) return null;
   return {
-    ...Object.fromEntries(seen.rows.map(({ parameter, value }) => [parameter, value])),
+    ...Object.fromEntries(answer.rows.map(({ parameter, value }) => [parameter, value])),
     'down-after-milliseconds': `${config['down-after-milliseconds']}`,
     ...Object.fromEntries(standingSettings(controls.pastActions(stores), true)),
     quorum: `${(sentinels.find(isUp) ?? config).quorum}`,
@@ -64,21 +64,23 @@ function compare(name: SettingName, values: SettingValues): void {
 
 interface RowProps {
   readonly name: SettingName;
-  readonly present: SettingValues;
+  readonly currentValues: SettingValues;
   readonly context: OfferContext;
 }
 
-function Row({ name, present, context }: RowProps) {
+function Row({ name, currentValues, context }: RowProps) {
   const words = useWords();
   const texts = words.menus.settings;
   const id = useId();
   const [chosen, choose] = useState<SettingValues | null>(null);
   const choices = choicesOf(name, context);
   const parameters = Object.keys(choices[0] ?? {});
-  const own = Object.fromEntries(parameters.map((parameter) => [parameter, present[parameter] ?? '']));
+  const current = Object.fromEntries(
+    parameters.map((parameter) => [parameter, currentValues[parameter] ?? '']),
+  );
   const textOf = (values: SettingValues): string => settingText(name, values, words);
-  const options = new Map([...choices, own, chosen ?? own].map((values) => [textOf(values), values]));
-  const pending = chosen && textOf(chosen) !== textOf(own) ? chosen : null;
+  const options = new Map([...choices, current, chosen ?? current].map((values) => [textOf(values), values]));
+  const pending = chosen && textOf(chosen) !== textOf(current) ? chosen : null;
   function apply(values: SettingValues): void {
     for (const action of settingActions(name, values, context)) controls.perform(action);
     controls.play();
@@ -90,7 +92,7 @@ function Row({ name, present, context }: RowProps) {
       <label htmlFor={id}>{texts.names[name]}</label>
       <select
         id={id}
-        value={textOf(pending ?? own)}
+        value={textOf(pending ?? current)}
         onChange={({ target }) => choose(options.get(target.value) ?? null)}
       >
         {[...options.keys()].map((text) => (
@@ -98,12 +100,12 @@ function Row({ name, present, context }: RowProps) {
         ))}
       </select>
       {name !== 'speed' && <code>{parameters.join(', ')}</code>}
-      {name === 'memory' && (pending ?? own)['maxmemory'] !== '0' && context.config?.['value-size'] === 0 && (
-        <p>{texts.memoryHint}</p>
-      )}
+      {name === 'memory' &&
+        (pending ?? current)['maxmemory'] !== '0' &&
+        context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
       {pending && (
         <div ref={bringIntoView}>
-          <p role="status">{texts.notApplied(textOf(own))}</p>
+          <p role="status">{texts.notApplied(textOf(current))}</p>
           <button type="button" className="primary" onClick={() => apply(pending)}>
             {maySettingLoseData(context) ? words.offers.costly(texts.fromNow) : texts.fromNow}
           </button>
@@ -122,13 +124,15 @@ function bringIntoView(element: HTMLElement | null): void {
 
 export function Settings() {
   const context = useOfferContext();
-  const present = usePresent(context);
+  const currentValues = usePresent(context);
   const run = useRunState((state) => state.run?.number);
   useOpenDrawer();
   return (
     <ul className="world-settings">
-      {present &&
-        settingsIn(context).map((name) => <Row key={`${run} ${name}`} {...{ name, present, context }} />)}
+      {currentValues &&
+        settingsIn(context).map((name) => (
+          <Row key={`${run} ${name}`} {...{ name, currentValues, context }} />
+        ))}
     </ul>
   );
 }

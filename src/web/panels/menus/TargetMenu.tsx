@@ -92,11 +92,11 @@ function attachmentOf({ target, at, opener }: OpenMenu): Pick<PopoverProps, 'anc
 /** An entry that gives the focus to the stage, since its action may remove the thing that was clicked. */
 function Item({
   text,
-  look,
+  className,
   onPress,
 }: {
   readonly text: string;
-  readonly look?: string;
+  readonly className?: string;
   onPress(this: void): void;
 }) {
   function press(): void {
@@ -104,7 +104,7 @@ function Item({
     onPress();
   }
   return (
-    <MenuItem className={look} onChoose={press}>
+    <MenuItem className={className} onChoose={press}>
       {text}
     </MenuItem>
   );
@@ -139,7 +139,7 @@ function PanelItems({ target }: { readonly target: Target }) {
         <Item text={menus.typeAs} onPress={() => continueInTerminal({ client: target.name })} />
       )}
       {!['add', 'cut', 'key', 'zone'].includes(target.kind) && (
-        <Item text={offers.more} look="quiet" onPress={showDetails} />
+        <Item text={offers.more} className="quiet" onPress={showDetails} />
       )}
     </>
   );
@@ -160,6 +160,7 @@ function take(offer: Offer): void {
     controls.play();
 }
 
+/** Explains why this world cannot become a cluster, if that is so. */
 function NoCluster({ context }: { readonly context: MenuContext }) {
   const words = useWords();
   const refusal = growthIn(context)?.noCluster;
@@ -196,22 +197,22 @@ function OpenTargetMenu(menu: OpenMenu) {
       {target.kind === 'client' && <TrafficSlider leastCommandTime={3000} />}
       <Menu>
         {target.kind === 'key' && <KeyItems name={target.name} />}
-        {shown.map((held) => {
-          const offer = offers.find((each) => idOf(each) === idOf(held));
+        {shown.map((shownOffer) => {
+          const offer = offers.find((each) => idOf(each) === idOf(shownOffer));
           return offer ? (
             <Item
-              key={idOf(held)}
+              key={idOf(shownOffer)}
               text={offerText(offer, context, words.offers)}
-              look={isGrave(offer) ? 'danger' : ''}
+              className={isGrave(offer) ? 'danger' : ''}
               onPress={() => take(offer)}
             />
           ) : (
-            <MenuItem key={idOf(held)} onChoose={null}>
-              {words.offers.names[held.kind](held)}
+            <MenuItem key={idOf(shownOffer)} onChoose={null}>
+              {words.offers.names[shownOffer.kind](shownOffer)}
             </MenuItem>
           );
         })}
-        {target.kind === 'cut' && <Item text={words.menus.cancel} look="quiet" onPress={close} />}
+        {target.kind === 'cut' && <Item text={words.menus.cancel} className="quiet" onPress={close} />}
         {!presenting && <PanelItems target={target} />}
       </Menu>
       {target.kind === 'world' && <p className="menu-hint for-mouse">{words.menus.dragHint}</p>}
