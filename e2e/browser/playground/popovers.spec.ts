@@ -1,6 +1,6 @@
 // Every menu and popover opens, closes and answers to keys in the same way, in a browser without the Popover API.
 import type { Locator, Page } from '@playwright/test';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, jumpTo, node, openPage, seriousViolations, test } from '../fixtures';
 
 test.beforeEach(({ page }) =>
   page.addInitScript('delete HTMLElement.prototype.showPopover; delete HTMLElement.prototype.hidePopover'),
@@ -21,6 +21,15 @@ interface Example {
   readonly opener: (page: Page) => Locator;
   readonly address?: string;
   readonly viewport?: typeof PHONE;
+  /** Waits until the menu exists and its entries no longer change. */
+  readonly prepare?: (page: Page) => Promise<void>;
+}
+
+const untilDead = (page: Page) => expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
+
+async function failOver(page: Page): Promise<void> {
+  await button('Kill n1')(page).click();
+  await jumpTo(page, 'n1 has failed');
 }
 
 const menus: readonly Example[] = [
@@ -42,13 +51,9 @@ const menus: readonly Example[] = [
   { name: 'the background', opener: element('[data-target="world"]') },
   { name: '"+"', opener: button('Add a server') },
   { name: '"+", in Present', opener: button('Add a server'), address: `${PAUSED}&present=yes` },
-  {
-    name: 'a lane',
-    opener: element('.sequence [role="button"]:has-text("n2")'),
-    address: `${PAUSED}&view=sequence`,
-  },
+  { name: 'a lane', opener: button('n2'), address: `${PAUSED}&view=sequence`, prepare: failOver },
   { name: 'a lesson', opener: button('Menu'), address: '?lesson=replica&step=task' },
-  { name: 'a server, in a task', opener: server, address: '?lesson=replica&step=task' },
+  { name: 'a server, in a task', opener: server, address: '?lesson=replica&step=task', prepare: untilDead },
   { name: 'a server, in a puzzle', opener: server, address: '?lesson=puzzle-lose' },
 ];
 
@@ -102,11 +107,12 @@ async function expectUsualClosing(page: Page, opener: Locator): Promise<void> {
   await expect(popover).toHaveCount(0);
 }
 
-for (const { name, opener, address = PAUSED, viewport } of menus)
+for (const { name, opener, address = PAUSED, viewport, prepare } of menus)
   test(`the menu of ${name} behaves like all others`, async ({ page }) => {
     if (viewport) await page.setViewportSize(viewport);
     await page.goto(address);
     await expect(page.locator('[data-node][data-role], .sequence[aria-busy="false"]').first()).toBeVisible();
+    await prepare?.(page);
     await opener(page).press('Enter');
     await expectMenuKeys(page);
     await expectUsualClosing(page, opener(page));
