@@ -1,4 +1,5 @@
-// The engine's public surface: everything outside src/engine imports from here (and types from record, view and config).
+// The main entry of the engine. Code outside src/engine may also import a few files directly, such as config.ts and names.ts,
+// so that a page can use them without loading the simulation. `publicFiles` in scripts/importTable.ts lists them.
 export { allowed, configFields, isConfigError, MAX_NODES, MAX_SEED, parseConfig, versionOf } from './config';
 export type { Config, ConfigError } from './config';
 export type { Distribution } from './client/distribution';
