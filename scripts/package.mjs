@@ -30,7 +30,7 @@ export async function buildPackage() {
   // Node can require an ES module since 20.19. A second build of the plugins would add 1.4 MB.
   for (const { name } of plugins)
     writeFileSync(join(folder, `${name}.cjs`), `module.exports = require('./${name}.mjs').default;\n`);
-  await buildPrograms('mjs', { ...libraries, ...pluginEntries, cli: 'src/node/cli/main.ts' }); // last: cli.mjs shows that the build is complete
+  await buildPrograms('mjs', { ...libraries, ...pluginEntries, cli: 'src/node/cli/main.ts' }); // last, because the built cli shows that the build is complete
 }
 
 /**

@@ -29,7 +29,7 @@ async function bundle(entry, outDir) {
       target: 'node20',
       minify: false,
       sourcemap: 'inline',
-      // All files are in one folder, from which open.ts finds the site.
+      // All files are in one folder, from which cli/open.ts finds the site.
       rolldownOptions: {
         checks: { ineffectiveDynamicImport: false }, // a language loads on demand only in the page
         output: { entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs', topLevelVar },

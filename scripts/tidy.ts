@@ -238,7 +238,7 @@ export function misplaced(sources: Source[], { folderOf }: Pick<Table, 'folderOf
   });
 }
 
-/** Paths that macOS and Windows cannot tell apart, or that one import would find there: `Story.tsx` and `story.ts`, or `story/`. */
+/** Paths that macOS and Windows cannot tell apart, or that one import would find there: the modules `Story` and `story`. */
 export function caseCollisions(paths: readonly string[]): string[] {
   const spellings = new Map<string, Set<string>>();
   for (const path of paths) {
@@ -266,9 +266,43 @@ export function deadFiles(sources: Source[], entries: string[]): string[] {
   return [...paths].filter((path) => !live.has(path) && !path.endsWith('.d.ts')); // the compiler reads those
 }
 
+const commentsOf = (source: Source): string[] =>
+  source.path.endsWith('.css')
+    ? (source.text.match(/\/\*[^]*?\*\//g) ?? [])
+    : parse(source).comments.map(({ value }) => value);
+
+/** Matches the name of a source file or a document of ours, with its folders. Redis's `.c` and `.conf` files do not match. */
+const fileName = /(?<![\w*./-])[\w./-]*\w\.(?:tsx?|mjs|css|md|html)\b(?!\.\w)/g;
+
+/** Returns the part of the project that a path is in, such as `src/web` or `e2e`. */
+const areaOf = (path: string): string => /^(?:src\/)?[^/]+/.exec(path)?.[0] ?? '';
+
+/**
+ * Finds comments that name a file which is not among `paths`. A comment may leave out leading folders.
+ * If several files then fit, one must be in the comment's own area or in the root, or a reader cannot tell which is meant.
+ */
+export function staleFileNames(sources: Source[], paths: readonly string[]): string[] {
+  const rooted = paths.map((path) => `/${path}`);
+  return sources.flatMap((source) => {
+    const text = commentsOf(source)
+      .join('\n')
+      .replaceAll(/https?:\S+/g, '');
+    return [...new Set(text.match(fileName))].flatMap((name) => {
+      const fullName = name.startsWith('.') ? posix.join(posix.dirname(source.path), name) : name;
+      const ending = posix.join('/', fullName);
+      const found = rooted.filter((path) => path.endsWith(ending)).map((path) => path.slice(1));
+      if (found.length === 0) return `${source.path}: ${name} does not exist`;
+      const isClear =
+        found.length === 1 ||
+        found.some((path) => `/${path}` === ending || areaOf(path) === areaOf(source.path));
+      return isClear ? [] : `${source.path}: ${name} needs its folder`;
+    });
+  });
+}
+
 const rule = /\b[A-Z]\d+\b/g;
 
-/** The rules of SPEC.md: lines that begin with a number. */
+/** The rules of engine/SPEC.md: lines that begin with a number. */
 const rulesOf = (spec: string) =>
   [...spec.matchAll(/^[\s#>*-]*\[?([A-Z]\d+)\b/gm)].map(([, number = '']) => number);
 

@@ -23,6 +23,8 @@ const read = (path: string): Source => ({ path, text: readFileSync(join(root, pa
 const sources = filesIn('src', /\.tsx?$/).map(read);
 const pure = sources.filter(({ path }) => pureFolders.test(path) && !tidy.isTest(path));
 const journeys = filesIn('e2e', /\.ts$/).map(read);
+const stylesAndScripts = [...filesIn('src', /\.css$/), ...filesIn('scripts', /\.(mjs|ts)$/)].map(read);
+const projectPaths = ['src', 'e2e', 'scripts', 'docs', 'public'].flatMap((folder) => filesIn(folder, /./));
 const pages = ['index.html', 'embed.html', 'src/web/editor/index.html'].flatMap((page) =>
   [...read(page).text.matchAll(/<script\b[^>]*\bsrc="\/([^"]+)"/g)].map(([, path = '']) => path),
 );
@@ -49,12 +51,17 @@ describe('the house', () => {
     expect(pure.flatMap(tidy.mutableState)).toEqual([]);
   });
   test('folders have meaningful names, files stay short, and the page uses no postMessage of its own', () => {
-    const others = [...filesIn('src', /\.css$/), ...filesIn('scripts', /\.(mjs|ts)$/)].map(read);
-    expect(tidy.misplaced([...sources, ...journeys, ...others], table)).toEqual([]);
+    expect(tidy.misplaced([...sources, ...journeys, ...stylesAndScripts], table)).toEqual([]);
   });
   test('no two names differ only in case', () => {
-    const paths = ['src', 'e2e', 'scripts', 'docs', 'public'].flatMap((folder) => filesIn(folder, /./));
-    expect(tidy.caseCollisions(paths)).toEqual([]);
+    expect(tidy.caseCollisions(projectPaths)).toEqual([]);
+  });
+  test('a file that a comment names exists', () => {
+    const configs = ['vite.config.ts', 'vitest.config.ts'].map(read);
+    const paths = [...readdirSync(root), ...projectPaths];
+    expect(tidy.staleFileNames([...sources, ...journeys, ...stylesAndScripts, ...configs], paths)).toEqual(
+      [],
+    );
   });
   test('the root has no other files than these', () => {
     const made = ['dist', 'node_modules', 'test-results', 'coverage'];
@@ -281,6 +288,29 @@ describe('the checks', () => {
       ['src/web/app/main.tsx'],
     );
     expect(found).toEqual(['src/old.ts']);
+  });
+
+  const paths = ['src/web/store/state.ts', 'src/story/cuts.ts', 'src/scene/cuts.ts', 'docs/cli.md'];
+
+  test.each([
+    ['src/web/a.ts', '// See gone.ts.', 'gone.ts does not exist'],
+    ['src/web/a.tsx', 'const a = 1; /** `panels/state.ts` has it. */', 'panels/state.ts does not exist'],
+    ['src/web/a.ts', '// See ore/state.ts', 'ore/state.ts does not exist'],
+    ['src/web/a.ts', '// See ../state.ts', '../state.ts does not exist'],
+    ['src/web/a.css', '/* As in gone.css */', 'gone.css does not exist'],
+    ['src/web/a.ts', '// See cuts.ts', 'cuts.ts needs its folder'],
+  ])('see the stale name in %s: %s', (path, text, finding) => {
+    expect(tidy.staleFileNames([source(path, text)], paths)).toEqual([`${path}: ${finding}`]);
+  });
+
+  test.each([
+    '// See state.ts, store/state.ts, ../web/store/state.ts and docs/cli.md.',
+    '// See cuts.ts and story/cuts.ts.',
+    '// Source: cluster.c, server.h and redis.conf.',
+    '// See https://example.org/page.html, and all *.long.test.ts.',
+    "const name = 'gone.ts';",
+  ])('accept the names in %s', (text) => {
+    expect(tidy.staleFileNames([source('src/scene/a.ts', text)], paths)).toEqual([]);
   });
 
   test('see rules without a test and tests without a rule', () => {

@@ -92,7 +92,7 @@ function checkCode(page: string, text: string, project: Project): string[] {
   ];
 }
 
-/** One line for each problem: `docs/a.md:12: docs/b.md does not exist`. */
+/** Returns one line for each problem, such as `PAGE:LINE: TARGET does not exist`. */
 export const brokenReferences = (page: string, project: Project): string[] =>
   nodesIn(project.read(page)).flatMap((node) => {
     const problems = [

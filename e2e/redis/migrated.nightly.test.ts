@@ -1,5 +1,5 @@
 // MIGRATE to a real server that wants a password: what a real source and a simulated one are answered, and what has arrived
-// then. Boundary: needs redis-server 7.0; whole clusters, and redis-cli's import, are imported.test.ts's.
+// then. Boundary: needs redis-server 7.0; imported.nightly.test.ts covers whole clusters and redis-cli's import.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// The shape of a language's texts for the network tool.
+// The shape of a language's texts for the forms for cuts, links, workload and chaos.
 import type { ChaosAction } from '../engine/record';
 
 export interface NetworkTexts {

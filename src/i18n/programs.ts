@@ -1,5 +1,5 @@
 // The texts about a simulated world, with the names of that world's programs: valkey-cli where the servers are Valkey. Pure.
-// Boundary: texts are written for Redis's programs. Those about a pasted deployment are renamed in ownCli.ts and findings.ts.
+// Boundary: texts are written for Redis's programs. Those about a pasted deployment are renamed by audit/verdict/cli.ts.
 import { traitsOf } from '../engine/versions';
 import type { Version } from '../engine/versions';
 import type { Catalogue } from './catalogue';

@@ -1,5 +1,5 @@
 // Moments of one cluster as the stage is handed them: a redirect, a suspicion, an election, a promotion, a partition.
-// For tests and for gallery.html; the figures are those of the drawings that the stage was designed by.
+// For tests. The numbers come from the design sketches of the stage.
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import { clusterOf, formerMaster, moment, now, ringOf, servers, watchers } from './cluster';
 import type { Sent } from './cluster';

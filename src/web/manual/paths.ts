@@ -57,6 +57,6 @@ export function resolve(from: string, href: string): { source: string; rest: str
 }
 
 /**
- * Returns the language that a path names, as in docs/ko/tutorial.md or README.ko.md. The default is English.
+ * Returns the language that a path names, as in docs/ko/tutorial.md. The default is English.
  */
 export const languageOf = (source: string): Language => source.split(/[/.]/).find(isLanguage) ?? 'en';

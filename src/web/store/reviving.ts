@@ -1,5 +1,5 @@
 // When the engine's worker is gone, another one opens the same runs at the instant that the page shows, with all their branches.
-// Runs keep their numbers, so what is sent meanwhile counts, too. Boundary: life.ts tells that the worker is gone.
+// Runs keep their numbers, so what is sent meanwhile counts, too. Boundary: worker/page/life.ts tells that the worker is gone.
 import { configAtStart, isConfigError } from '../../engine/config';
 import { watchLife } from '../../worker/page/life';
 import type { FromWorker, ToWorker } from '../../worker/protocol';

@@ -194,7 +194,6 @@ export const outcomes: { readonly [Kind in Exclude<OfferKind, MenuOfferKind>]: O
     workloadIn(state)?.readFrom === 'any' &&
     seated.some((name) => masterOf(name) === who && server(name).master?.state === 'connected'),
   scaleOut: ({ whom }, after) => slotCount(whom, after) > 0,
-  // It opens another run: src/web/panels/worlds/split.test.ts.
   split: isDone,
   moreTraffic: ({ amount }, { state, before }) =>
     workloadIn(state)?.workload?.rate === (amount || 2 * (workloadIn(before.state)?.workload?.rate ?? 0)),

@@ -71,7 +71,7 @@ export interface Thumbnail {
   readonly actions?: readonly (readonly [after: number, action: Action])[];
 }
 
-/** Everything about one scenario except its texts, which are in the file scenarios.ts of each language. */
+/** Everything about one scenario except its texts, which are in i18n/en/scenarios.ts and its translations. */
 export interface Scenario {
   readonly topic: TopicName;
   /** Makes this the scenario that the topic's card shows and opens. Each topic has exactly one. */

@@ -1,4 +1,4 @@
-// Parts of the network tool: fields, and the button that also shows the commands that it sends.
+// What the forms of this folder share: fields, and a button that also shows the commands that it sends.
 import { typedNumber } from '../../ui/typedNumber';
 import { useId } from 'react';
 import { accepts } from '../../../engine/config';
