@@ -40,15 +40,25 @@ const publicFiles = [
 ];
 
 /** What is said, in import order. */
-const story = ['state', 'key', 'chapters', 'headline', 'offers', 'menus'].map((name) => `story/${name}`);
+const story = ['state', 'key', 'chapters', 'headline/subject', 'headline', 'offers', 'menus'].map(
+  (name) => `story/${name}`,
+);
 /** The drawing code that all views share, in import order. */
 const sharedScene = ['diagram', 'clients', 'signs', 'draw', 'stage'].map((name) => `scene/${name}`);
 /** The views. They do not import each other, so that each can load on its own. */
 const views = ['ring', 'shards', 'flow', 'sequence'].map((name) => `scene/${name}`);
 const scene = [...sharedScene, ...views, 'scene/plain', 'scene'];
-const beforeScene = ['runs', 'worker', 'lessons', 'i18n', ...story, 'story'];
+const beforeStory = ['runs', 'worker', 'lessons', 'i18n'];
+/** What drawing code may import from outside scene. It cannot choose a headline or an offer: the subject is its input. */
+const sceneInputs = [
+  ...beforeStory,
+  'story/state',
+  'story/key',
+  'story/headline/subject',
+  'type:story/offers',
+];
 /** Outside the engine, a folder imports only those before it in this list. */
-const portable = [...beforeScene, ...scene, 'export'];
+const portable = [...beforeStory, ...story, 'story', ...scene, 'export'];
 /** The audit stands on the playground. Of the page, only the panels may import it. */
 const audit = ['read', 'verdict', 'fix', 'findings', 'advice', 'trials', 'texts', 'report', 'logs'].map(
   (name) => `audit/${name}`,
@@ -71,8 +81,13 @@ const web = [
 ].map((name) => `web/${name}`);
 const node = ['node/bridge', 'node/cli', 'api'];
 
-const inOrder = (names: readonly string[]) =>
-  Object.fromEntries(names.map((name, index) => [name, [...publicFiles, ...names.slice(0, index)]]));
+/** Lets each folder import those before it, the engine's public files, and `others`. */
+const inOrder = (names: readonly string[], others: readonly string[] = []) =>
+  Object.fromEntries(
+    names.map((name, index) => [name, [...publicFiles, ...others, ...names.slice(0, index)]]),
+  );
+
+const viewImports = [...publicFiles, ...sceneInputs, ...sharedScene];
 
 const viewParts = [
   'type:engine/survey/views/relationsView',
@@ -172,8 +187,10 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   ],
   ...inOrder([...portable, ...web]),
   ...inOrder([...portable, ...audit, ...node]),
-  ...Object.fromEntries(views.map((view) => [view, [...publicFiles, ...beforeScene, ...sharedScene]])),
-  'scene/plain': [...publicFiles, ...beforeScene, ...sharedScene, 'scene/flow'], // the tour's form of Flow
+  ...inOrder(sharedScene, sceneInputs),
+  ...Object.fromEntries(views.map((view) => [view, viewImports])),
+  'scene/sequence': [...viewImports, 'story/chapters'], // its rows are chapters
+  'scene/plain': [...viewImports, 'scene/flow'], // the tour's form of Flow
   'web/panels': [...publicFiles, ...portable, ...audit, ...web.slice(0, web.indexOf('web/panels'))],
   'web/player': ['type:i18n'], // it runs in other people's pages
 };

@@ -186,6 +186,9 @@ describe('the checks', () => {
   test.each([
     ['story/menus', 'scene/diagram'],
     ['story/key', 'story/headline'],
+    ['scene/diagram', 'story/headline'],
+    ['scene/ring', 'story/headline'],
+    ['scene/shards', 'story/menus'],
     ['scene/diagram', 'scene/signs'],
     ['scene/draw', 'scene/ring'],
     ['scene/flow', 'scene/ring'],
@@ -194,6 +197,11 @@ describe('the checks', () => {
     expect(tidy.forbiddenImports([importer, source(`src/${to}/b.ts`, '')], table)).toEqual([
       `src/${from}/a.ts: ${from} may not import types of ${to} (src/${to}/b.ts)`,
     ]);
+  });
+
+  test("let a view import the headline's subject", () => {
+    const view = source('src/scene/ring/a.ts', "import { wholeWorld } from '../../story/headline/subject';");
+    expect(tidy.forbiddenImports([view, source('src/story/headline/subject.ts', '')], table)).toEqual([]);
   });
 
   test('let types pass where only types may', () => {
