@@ -7,6 +7,8 @@ import { parseInteger, parseTime, printTime } from '../transcript/quantities';
 import { comparables, firstPresets, ownVersion, presetNamed, runsOn } from './presets';
 import type { Comparable, PresetName } from './presets';
 import { scenarioNames } from './scenarios';
+import { stageViewNames } from './stageViewNames';
+import type { StageViewName } from './stageViewNames';
 import { languageCodes } from './languages';
 import type { Language } from './languages';
 import { OUTCOME, markNamed, orMarks } from '../transcript/marks';
@@ -22,9 +24,8 @@ const deployments = Object.keys(firstPresets) as Deployment[];
 export const themes = ['auto', 'light', 'dark', 'projector'] as const;
 export type Theme = (typeof themes)[number];
 export const controlSets = ['full', 'play', 'none'] as const;
-/** The views of one instant. scene/views.ts has a row for each. */
-export const stageViewNames = ['ring', 'shards', 'flow'] as const;
-export type StageViewName = (typeof stageViewNames)[number];
+export { stageViewNames };
+export type { StageViewName };
 /** Returns the stage view of this name, or the ring for any other name. */
 export const stageViewIn = (view?: string | null): StageViewName =>
   stageViewNames.find((name) => name === view) ?? 'ring';

@@ -1,7 +1,7 @@
 // What a scenario's row consists of, and the helpers with which rows are written. index.ts has the table.
 import type { Config } from '../../../engine/config';
 import type { Action, Instant, TimedAction } from '../../../engine/record';
-import type { StageViewName } from '../query';
+import type { StageViewName } from '../stageViewNames';
 
 /** The topics of the catalogue. ../topics.ts has a row for each. */
 export type TopicName =
