@@ -60,7 +60,7 @@ for (const [name, file] of Object.entries({ page: 'index.html', figure: 'embed.h
 
 interface Visit {
   readonly path: string;
-  /** It is pressed as soon as it is there. */
+  /** The selector of an element that is pressed as soon as it is there. */
   readonly press?: string;
   /** By name, what the visit waits for. It ends when all are there. */
   readonly marks: Readonly<Record<string, string>>;

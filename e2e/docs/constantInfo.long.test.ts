@@ -17,7 +17,10 @@ const lines = [
   'CLIENT PAUSE 100 WRITE',
 ];
 
-/** These come from the server's state, but only events that these runs lack would change them. */
+/**
+ * The fields of INFO that come from the server's state, but that only events which these runs lack would
+ * change.
+ */
 const unmoved = `cmdstat_* errorstat_* latency_percentiles_* uptime_in_days executable availability_zone
   blocked_clients clients_in_timeout_table total_blocking_keys* mem_not_counted_for_evict
   mem_clients_slaves async_loading current_fork_perc current_save_keys_processed

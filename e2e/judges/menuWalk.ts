@@ -60,7 +60,7 @@ export const targetsIn = ({ servers, ring }: MenuContext): Target[] => [
 
 interface Press extends Pick<Offer, 'actions'> {
   readonly text: string;
-  /** It is a fault, or has a warning. */
+  /** Whether the press is a fault, or has a warning. */
   readonly isAnnounced: boolean;
 }
 
@@ -83,7 +83,10 @@ function drawPress(context: MenuContext, chance: Chance): Press | null {
   return { text, actions: offer.actions, isAnnounced: isFault || text !== textOf(offer) };
 }
 
-/** Of the data that exists now: the clients stop. */
+/**
+ * Counts how much of the present data the actions lose or put at risk. The clients stop, so there are no new
+ * writes.
+ */
 function lossAfter(original: Simulation, actions: readonly Action[]): number {
   const { simulation } = fork({ run: { simulation: original } });
   for (const action of [...actions, { type: 'workload', rate: 0 } as const]) simulation.act(action);

@@ -25,7 +25,7 @@ interface Connection {
   /** Since when its server has not run. */
   stoppedAt: number;
   isKilled: boolean;
-  /** It has had an error since its last MULTI. */
+  /** Whether the connection has had an error since its last MULTI. */
   wasRefused?: boolean;
 }
 

@@ -7,7 +7,7 @@ import { createCluster } from 'redis';
 
 export interface Travelled {
   readonly host: string;
-  /** Of the first six nodes: masters first. */
+  /** The ports of the first six nodes, masters first. */
   readonly ports: readonly number[];
   /** Ends a master; resolves when its replica has taken over. */
   failover(): Promise<void>;

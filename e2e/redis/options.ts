@@ -53,7 +53,7 @@ export interface Options {
 
 export interface Random {
   readonly count: number;
-  /** Of the first scenario; the next has the next. */
+  /** The seed of the first scenario. Each further one has the next seed. */
   readonly seed: number;
   readonly of: 'requests' | 'eviction' | Walk;
 }

@@ -73,7 +73,7 @@ const aboutNode = [
   /^ {4}[\d.]+:\d+$/,
 ];
 
-/** Of an operator: a node's lines stay together, nodes that are listed one after the other are sorted. */
+/** Sorts the nodes that an operator's output lists one after the other. A node's lines stay together. */
 function sortNodes(reply: Reply): Reply {
   if (reply.type !== 'simple') return reply;
   if (reply.text.startsWith('>>> Calling ')) return sortCalled(reply.text);

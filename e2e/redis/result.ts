@@ -65,7 +65,10 @@ export function printResult(result: Result, quiet: boolean): string {
 const LONG = 12;
 const CONTEXT = 2;
 
-/** Of long replies only the lines that differ and some around them: what both begin and end with is left out. */
+/**
+ * Prints two replies that differ. For long ones it leaves out what both begin and end with, except for a few
+ * lines.
+ */
 function printDiffering({ line, text, redis, engine }: Differing): string[] {
   const theirs = redis.split('\n');
   const ours = engine.split('\n');

@@ -17,7 +17,7 @@ export interface Server {
   program: string;
   /** The address that it is spoken to from; without one, its own. */
   readonly from?: string;
-  /** It watches others: redis-server --sentinel. */
+  /** Whether the process is a sentinel: redis-server --sentinel. */
   readonly sentinel: boolean;
   child: ChildProcess | null;
 }
@@ -42,7 +42,10 @@ export function createServer(place: Omit<Server, 'child' | 'sentinel'>, nodesCon
   return { ...place, sentinel: false, child: null };
 }
 
-/** It rewrites what it has read: a restarted one goes on with what it knew. */
+/**
+ * Creates a sentinel's folder and config file. A sentinel rewrites that file, so a restarted one goes on with
+ * what it knew.
+ */
 export function createSentinel(
   place: Omit<Server, 'child' | 'sentinel'>,
   directives: readonly string[],

@@ -7,10 +7,10 @@ import { isMistake, parseTime, parseTranscript } from '../../src/runs/transcript
 
 export interface Setting {
   readonly deployment: 'cluster' | 'standalone' | 'replication' | 'sentinel';
-  /** Of every server and sentinel at the start. */
+  /** The version of every server and sentinel at the start. */
   readonly version: Version;
   readonly masters: number;
-  /** Of each master. */
+  /** The number of replicas of each master. */
   readonly replicas: number;
   /** Empty nodes that nobody knows. */
   readonly spares: number;
@@ -45,7 +45,7 @@ const ours = new Set(
 const isDeployment = (word: string): word is Setting['deployment'] =>
   ['cluster', 'standalone', 'replication', 'sentinel'].includes(word);
 
-/** Of sentinel.conf, with the values that the world has where nothing is said. */
+/** The directives of sentinel.conf, with the values that a world has by default. */
 const watching: Readonly<Record<string, string>> = {
   'down-after-milliseconds': '30000',
   'failover-timeout': '180000',

@@ -65,7 +65,7 @@ async function openSlot(real: Deployment): Promise<void> {
   await real.print('n1', `CLUSTER SETSLOT ${SLOT} MIGRATING ${await idOf('n2')}`);
 }
 
-/** It restarts with a password that its master refuses. */
+/** Restarts n4 with a password that its master refuses. */
 async function neverSyncN4(real: Deployment): Promise<void> {
   const server = real.named('n4');
   await kill(server);
@@ -85,7 +85,7 @@ async function emptyN2(real: Deployment): Promise<void> {
   await shows(real, 's1 SENTINEL replicas mymaster', /"slave"\n[^]*"role-reported"[^]*"-1000"/);
 }
 
-/** It restarts without the command CONFIG. */
+/** Restarts n2 without the command CONFIG. */
 async function hideConfigOnN2(real: Deployment): Promise<void> {
   const server = real.named('n2');
   await kill(server);

@@ -41,7 +41,7 @@ export interface Cover {
   readonly isInPicture: boolean;
   /** A menu, a dialog, or the sticky head or foot of a pane that may scroll. */
   readonly isIntended: boolean;
-  /** It stays in place while the content scrolls under it. */
+  /** Whether the cover stays in place while the content scrolls under it. */
   readonly isSticky: boolean;
 }
 

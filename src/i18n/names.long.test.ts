@@ -15,10 +15,13 @@ const files = import.meta.glob(
   },
 );
 const fillings = [1, 3, 4].map((figure) => ({ name: `n${figure}`, figure }));
-/** These take a whole audit, and verdict.test.ts gives them real ones. */
+/** Matches the texts that take a whole audit. verdict.test.ts gives them real ones. */
 const ofAudits =
   /\/(?:verdict|rulings|symptoms|losses|assumptions|assumedVersion|unsimulated|twoDeployments)\.ts|yours\.(?:verdict|unsimulated|from|ifLost|remedy|remedyNow|lossesCaveat|lost|lossName|result|restartResult|reason|basis|ignored|noModel|centre)$/;
-/** These take a list of steps or counts, or one of our words, or have a name in brackets before a particle. */
+/**
+ * Matches the texts that take a list of steps or counts, or one of our words, or have a name in brackets
+ * before a particle.
+ */
 const ofAdvice =
   /\.(?:say|keyCounts|endRefusal|skipEmptyReplicas|\w+Elsewhere|addReplicasOutside|spread(?:Masters|Sentinels))$/;
 /** What is said of a finding or a fix depends on all of it: src/audit tests it with whole ones. */

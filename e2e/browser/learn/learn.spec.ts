@@ -15,7 +15,10 @@ import { printLessonLink } from '../prebuilt';
 
 test.use(fastClock);
 
-/** Of its own, since the lessons of the page change. The scene answers fast here, not at a pace that people can follow. */
+/**
+ * A lesson for this test alone, since the lessons of the page change. The scene answers fast here, not at a
+ * pace that people can follow.
+ */
 const lesson = `# Who takes over (3 minutes)
 
 \`\`\`world

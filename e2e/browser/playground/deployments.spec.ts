@@ -194,7 +194,7 @@ test('by keyboard alone: choose, reach a sentinel, kill it', async ({ page }) =>
   await expect(sentence(page)).toContainText('The other two are enough', told);
 });
 
-/** Of what the page shows, in each theme. */
+/** Returns the serious accessibility violations of what the page shows, in each theme. */
 async function violations(page: Page): Promise<readonly string[]> {
   const found: string[] = [];
   for (const theme of ['light', 'dark', 'projector']) {

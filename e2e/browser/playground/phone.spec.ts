@@ -162,7 +162,7 @@ async function openCopy(page: Page, ...actions: readonly string[]): Promise<void
   await page.locator('.notice').getByRole('button', { name: 'Close' }).click(); // the hash is made up
 }
 
-/** It is on the screen, and nothing covers its upper or lower edge. */
+/** Expects that an element is on the screen, and that nothing covers its upper or lower edge. */
 const expectUncovered = (part: Locator): Promise<void> =>
   expect
     .poll(() =>

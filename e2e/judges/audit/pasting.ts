@@ -13,7 +13,7 @@ import { ask, outputsOf } from './print';
 import { twinsOf } from './truth';
 
 interface Checked {
-  /** Of the fault, if there is one. */
+  /** The kind of the fault, if there is one. */
   readonly kind: string | null;
   readonly texts: readonly string[];
 }

@@ -17,7 +17,7 @@ function isUp({ survey }: TrueWorld, server: PlacedServer | undefined): boolean 
   return all.some(({ name, process }) => name === server?.name && process === 'up');
 }
 
-/** Of a group: the master that sentinels follow, or the first one. */
+/** Returns the master of a group: the one that sentinels follow, or else n1. */
 function masterIn({ survey }: TrueWorld): string {
   const [newest] = survey.sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
   return newest?.follows ?? 'n1';

@@ -27,7 +27,7 @@ export const cells = Object.entries<Section>(table).flatMap(([command, { example
   ),
 );
 
-/** These run for long, and are stopped after their first line. */
+/** The commands that run for long, and are stopped after their first line. */
 const endless = ['serve', 'open', 'bench'];
 const BUS_OFFSET = 10_000;
 

@@ -13,7 +13,7 @@ interface Memory {
   isImported(key: string): boolean;
 }
 
-/** Of each server that is not dead. */
+/** The keys of each server that is not dead, by its name. */
 export type Memories = ReadonlyMap<string, Memory>;
 
 export function memoriesOf(simulation: Simulation): Memories {

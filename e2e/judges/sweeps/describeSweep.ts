@@ -5,7 +5,9 @@ import { commandFor, judges } from '../judges';
 import type { Judge, JudgeName } from '../judges';
 import { sortFindings } from '../policy';
 
-/** These runs have ten times as many requests. */
+/**
+ * The number of seeds for the load profile. It is small, since those runs have ten times as many requests.
+ */
 const FEW_LOADED = isNight ? 16 : 2;
 
 export function describeSweep(name: JudgeName, seeds: readonly number[]): void {

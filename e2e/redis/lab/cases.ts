@@ -22,7 +22,7 @@ export const tutorials: readonly Tutorial[] = [
 
 export interface Tutorial {
   readonly name: string;
-  /** Of the lab, and so of redis-server. */
+  /** The version of the lab, and so of redis-server. */
   readonly version: Version;
   /** The name of the recording, if the versions of one script differ. */
   readonly recording?: string;

@@ -61,7 +61,7 @@ const fluent = (row: Row) => ({
   kubernetes: { host: 'node-a', container_name: 'redis', pod_name: row.who },
 });
 
-/** These keep all that a line says. */
+/** The log formats that keep all that a line says. */
 export const wholeForms: Readonly<Record<string, Form>> = {
   'CR alone': each((rows) => lines(rows).replaceAll('\n', '\r')),
   CRLF: each((rows) => lines(rows).replaceAll('\n', '\r\n')),
@@ -158,7 +158,7 @@ export const wholeForms: Readonly<Record<string, Form>> = {
   'no year': each((rows) => lines(rows, ({ text }) => text.replace(/^(\S+ \d\d \w{3}) \d{4}/, '$1'))),
 };
 
-/** These lose the role of the writer. */
+/** The log formats that lose the role of the writer. */
 export const formsWithoutRoles: Readonly<Record<string, Form>> = {
   Windows: each((rows) => lines(rows, ({ text }) => text.replace(/^(\d+):. (\d\d \w{3}) \d{4}/, '[$1] $2'))),
   rsyslog: merged((rows) => lines(rows, (row) => `${iso(row)} ${row.who} redis[${row.pid}]: ${row.message}`)),
@@ -178,7 +178,7 @@ export const formsWithoutRoles: Readonly<Record<string, Form>> = {
   ),
 };
 
-/** These lose the order of lines that are close in time. */
+/** The log formats that lose the order of lines that are close in time. */
 export const roughForms: Readonly<Record<string, Form>> = {
   syslog: merged((rows) => lines(rows, (row) => `${bsd(row)} ${row.who} redis[${row.pid}]: ${row.message}`)),
   shuffled: each((rows) =>

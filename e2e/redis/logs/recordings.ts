@@ -17,7 +17,7 @@ export interface ProcessAccount {
   readonly name: string;
   /** At 127.0.0.1. */
   readonly port: number;
-  /** Of a cluster node or a sentinel. */
+  /** The id of a cluster node or a sentinel. */
   readonly id?: string;
   /** What it answered to ROLE at the end. */
   readonly end: 'master' | 'replica' | 'sentinel' | 'down';

@@ -29,7 +29,10 @@ const to = (who: fc.Arbitrary<string>, ...commands: readonly string[]): fc.Arbit
 
 const SHORT = 'run for=300ms';
 
-/** It dies, and is back before anybody notices, or after everything that follows from it; or it only seems dead. */
+/**
+ * Generates a step in which a process is killed or frozen. It is back before the others notice, or after all
+ * has settled.
+ */
 const outage = (who: fc.Arbitrary<string>, settles: string): fc.Arbitrary<Step> =>
   fc
     .tuple(who, fc.constantFrom(SHORT, settles), fc.constantFrom(['kill', 'restart'], ['freeze', 'thaw']))
@@ -41,7 +44,10 @@ const priorities: Readonly<Record<string, string>> = {
   n2: 'node n2 CONFIG SET replica-priority 50',
 };
 
-/** It changes between running, dead and frozen; what that means is said when the steps before it are known. */
+/**
+ * The placeholder for a change between running, dead and frozen. `follow` turns it into an action when the
+ * steps before it are known.
+ */
 const CHANGE = 'change';
 const change = (who: fc.Arbitrary<string>, settles: string): fc.Arbitrary<Step> =>
   fc
@@ -166,7 +172,7 @@ const plans: Readonly<Record<Walk, Plan>> = {
 };
 
 const STEPS = 8;
-/** Of a world of replication in which no PING of the master falls into the first second. */
+/** The seed of a replication world in which no PING of the master falls into the first second. */
 const SETTLED = 7;
 
 /** Says what each change is, and leaves out what cannot be done to a process that is away. */

@@ -9,7 +9,9 @@ export interface Summary {
   readonly error: number;
 }
 
-/** Of milliseconds and counts: what stands behind the point is no better than chance. */
+/**
+ * Rounds a summary of milliseconds or counts to whole numbers, since the decimals are no better than chance.
+ */
 export const inWhole = ({ runs, p10, median, p90, error }: Summary): Summary => ({
   runs,
   p10: Math.round(p10),

@@ -5,7 +5,7 @@ import type { Summary } from './statistics';
 /** SIGKILL or SIGSTOP. */
 export type Loss = 'kill' | 'freeze';
 
-/** Of one failover, in the order of its milestones. */
+/** The times of one failover, in the order of its milestones. */
 export type Times<Milestone extends string = string> = Readonly<Record<Milestone, number>>;
 
 /** The first suspicion; the first quorum; the replica asks for votes; the last survivor has all slots in good hands. */
@@ -30,7 +30,7 @@ export type PartitionTimes = Times<(typeof partitionMilestones)[number]>;
 
 export type Summaries = Readonly<Record<string, Summary>>;
 
-/** Of each milestone, in whole milliseconds. */
+/** Summarizes the times of each milestone, in whole milliseconds. */
 export const summarizeEach = (runs: readonly Times[], milestones: readonly string[]): Summaries =>
   Object.fromEntries(
     milestones.map((name) => [name, inWhole(summarize(runs.map((run) => run[name] as number)))]),

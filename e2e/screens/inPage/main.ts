@@ -37,7 +37,7 @@ async function pass(ms: number, until?: Condition): Promise<boolean> {
   return isOver();
 }
 
-/** It also reaches an element that is covered: that is a finding, and the walk goes on. */
+/** Presses an element, even one that is covered: that is a finding, and the walk goes on. */
 async function press(selector: string, index: number): Promise<void> {
   const target = rendered(selector)[index];
   if (!(target instanceof HTMLElement || target instanceof SVGElement))

@@ -157,7 +157,7 @@ describe.each(Object.entries(parsers))('%s', (parser, render) => {
     expect(still('')).not.toEqual(still('view=ring'));
   });
 
-  /** Of a page that is rendered twice. */
+  /** Renders a page twice, and returns the warnings. */
   function warningsOf(markdown: string): string[] {
     const warn = vi.spyOn(console, 'warn').mockReturnValue();
     const file = `${parser}/${expect.getState().currentTestName}.md`;

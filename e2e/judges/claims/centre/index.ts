@@ -87,7 +87,7 @@ const failedBy =
         ({ arrivesAt, reply }) => reply.type === 'error' || (arrivesAt ?? Infinity) >= (hop?.answeredAt ?? 0),
       ));
 
-/** Of the commands in random runs, these have a key. */
+/** Returns the key of a GET or SET. No other command in random runs has one. */
 const keyOf = ({ text }: Exchange): string | undefined => /^(?:GET|SET) (\S+)/.exec(text)?.[1];
 
 const lines: Readonly<Record<DetailKind, Claim>> = {

@@ -39,7 +39,7 @@ export const isBack = (at: Evidence, node: string, key: string | null): boolean 
   (holdsKey(serverOf(at, node), key, at.run.simulation.now) &&
     notesOf(at, 'command').some(({ argv }) => /^del$/i.test(argv[0] ?? '') && argv[1] === key));
 
-/** It is still in the attempt with which the chapter began. */
+/** Whether a sentinel still asks for votes in the attempt with which the chapter began. */
 export function asksToLead(at: Evidence, name: string): boolean {
   const group = processOf(at, name).status === 'dead' ? undefined : groupOf(at, name);
   return group?.failover === 'wait_start' && group.failoverNote === at.chapter.notes[0]?.n;

@@ -107,7 +107,10 @@ function usesOldAddress(at: Evidence, name: string): boolean {
   });
 }
 
-/** It had caught up with its paused master, and began its last election before that attempt ended. */
+/**
+ * Whether `heir` had caught up with its paused master, and began its last election before that manual
+ * failover ended.
+ */
 function wasElectedAsPlanned(at: Evidence, heir: string): boolean {
   const steps = notesOf(
     at,

@@ -50,7 +50,9 @@ function deedOf({ chapter: { summary } }: Evidence): ((note: Note) => boolean) |
 /** What a reader still takes for the time beside a chapter, µs. */
 const NEAR = 4_500_000;
 
-/** These tell a request or an operation with its outcome, and have the time of its beginning. */
+/**
+ * The chapters that report a request or an operation with its outcome, and have the time of its beginning.
+ */
 const lasting: ReadonlySet<ChapterSummary['type']> = new Set(['election', 'lead', 'moved'] as const);
 
 /** A chapter names no further process, and counts no further write, long after its time. */

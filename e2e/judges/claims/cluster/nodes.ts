@@ -84,7 +84,7 @@ export const claims = ({ cluster }: SeenNode, slot: number): boolean =>
 
 const epochOf = ({ cluster }: SeenNode): number => cluster.table.configEpoch[cluster.id] ?? 0;
 
-/** It claims the slot, and no node does so under a higher config epoch. */
+/** Whether a node claims the slot, and no node does so under a higher config epoch. */
 export const ownsSlot = (screen: Screen, name: string, slot: number): boolean =>
   claims(nodeOf(screen, name), slot) &&
   allNodes(screen).every((other) => !claims(other, slot) || epochOf(other) <= epochOf(nodeOf(screen, name)));

@@ -11,7 +11,10 @@ import { copiesFor, initialKeysOf, mayHaveDeleted, valueIn } from './truth';
 interface Watch {
   /** Those that had their first value in some copy, when last seen. */
   readonly kept: Set<string>;
-  /** Of these, the ones that had it only in a file, while a copy had a client's value. Their loss is that of a write. */
+  /**
+   * The keys in `kept` whose first value was only in a file, while a copy had a client's value. Their loss is
+   * that of a write.
+   */
   readonly overwritten: Set<string>;
   readonly vanished: Set<string>;
   /** How many notes have been read. */

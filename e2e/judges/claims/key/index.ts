@@ -324,7 +324,7 @@ const others = [
   'chapter undone',
 ];
 
-/** It speaks only in the runs of keyRun.ts. */
+/** The judge of what the page says about the followed key. It has claims only in the runs of keyRun.ts. */
 export const keyJudge: ClaimJudge = {
   name: 'key',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],

@@ -12,16 +12,16 @@ import { isHidden } from '../../../../src/engine/server/keyspace/imports';
 export interface Found {
   /** As a chip would print it. The runs write strings, and collections from the words `1 v7`. */
   readonly text: string | null;
-  /** Of a stream, whose text has the ids that the page does not show. */
+  /** The number of entries of a stream, whose text has the ids that the page does not show. */
   readonly entries: number | null;
   readonly msLeft: number | null;
   readonly expiresAt: number | null;
   readonly isMaster: boolean;
-  /** It takes the key for its own, and is not giving it away. */
+  /** Whether the server takes the key for its own, and is not giving it away. */
   readonly owns: boolean;
-  /** Its cluster state is `fail`. */
+  /** Whether the server's cluster state is `fail`. */
   readonly isDown: boolean;
-  /** It is a replica, and its own table gives the slot to another node than its master. */
+  /** Whether the server is a replica whose own table gives the slot to another node than its master. */
   readonly redirects: boolean;
   readonly life: number;
   /** Its `evicted_keys`. */

@@ -151,7 +151,10 @@ test('the judge rejects an offer that is refused, and one that does something el
 
 const fewSlots = 200; // more would take the test a minute
 
-/** Of offers that differ only in which of several similar nodes they are about, the first. */
+/**
+ * Returns the offers, but only the first of those that differ just in which of several similar nodes they are
+ * about.
+ */
 function distinct(context: OfferContext): Offer[] {
   const kindOf = (name: string): string => {
     const node = context.nodes.find((one) => one.name === name);

@@ -45,7 +45,7 @@ const slotCount = (name: string, truth: Truth): number =>
   truth.slots(name).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 const isKnownTo = (by: string, name: string, truth: Truth): boolean =>
   knows(truth.cluster(by).table, truth.cluster(name).id);
-/** It may have lost others meanwhile. */
+/** Whether a node owns a slot that it did not own before. It may have lost others meanwhile. */
 function hasGainedSlot(name: string, after: Truth, before: Truth): boolean {
   const now = after.cluster(name);
   const then = before.cluster(name);

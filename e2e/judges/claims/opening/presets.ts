@@ -43,7 +43,10 @@ const detours = ({ notes }: Fork): string =>
       return note.type === 'reply' && note.reply.type === 'error' ? note.reply.text.split(' ', 1) : [];
     })
     .join(' ');
-/** These paragraphs stay, and tell how the run began: so many servers, each of which answers about 100 requests a second. */
+/**
+ * The claim that the run began with so many servers, each of which answers about 100 requests a second.
+ * Opening paragraphs stay, so it is about the start.
+ */
 const isSlowed =
   (servers: number): Claim =>
   ({ simulation: { config, seed } }) => {

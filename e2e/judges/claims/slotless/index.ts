@@ -17,7 +17,10 @@ import type { Claim, Claims } from './truth';
 
 const claims: Claims<SlotlessSituation> = { ...serverClaims, ...sentinelClaims };
 
-/** These tell of a missing master or of failing requests. Any other sentence is false while requests fail. */
+/**
+ * The situations that report a missing master or failing requests. Any other sentence is false while requests
+ * fail.
+ */
 const alarming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'silent',
   'oldAddress',
@@ -35,7 +38,10 @@ const alarming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'ignored',
 ] as const);
 
-/** These sound as if the data were safe. They must tell of writes at risk while a server is away. */
+/**
+ * The situations that sound as if the data were safe. They must mention writes at risk while a server is
+ * away.
+ */
 const calming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'promoted',
   'follows',
@@ -45,7 +51,7 @@ const calming: ReadonlySet<SlotlessSituation['type']> = new Set([
   'tilt',
 ] as const);
 
-/** These say that all is well. */
+/** The situations that say that all is well. */
 const idle: ReadonlySet<SlotlessSituation['type']> = new Set([
   'alone',
   'copied',
