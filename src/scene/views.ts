@@ -1,4 +1,4 @@
-// The table of views. A new one needs its folder, its name in `stageViewNames`, a row here, and its texts.
+// The table of views. CONTRIBUTING.md says how to add one.
 // Boundary: a page loads this file on demand, so it imports the ring by itself. Sequence shows a span of time, and is no row.
 import type { StageViewName } from '../runs/share/query';
 import type { StageView } from './stage/view';
