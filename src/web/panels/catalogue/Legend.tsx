@@ -1,4 +1,5 @@
-// The legend of the present view. Each sign of the stage is cut out of a picture that the engine has drawn.
+// The Legend dialog, which explains the signs of the current view. Each sample is cropped from one of the
+// catalogue's thumbnails.
 import type { Sign } from '../../../i18n/topics';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';
@@ -6,6 +7,7 @@ import { DialogFrame } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
 import { signs, size, usePictures } from './usePictures';
 
+/** The signs that the ring, Shards and Flow all have. */
 const stage = [
   'master',
   'replica',
@@ -24,6 +26,7 @@ const signsIn: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> =
   sequence: [],
 };
 
+/** The signs of the sequence diagram, as SVG paths. */
 const sequenceShapes = [
   ['lane', 'M16,2h24v12h-24zM28,14v22'],
   ['dead', 'M28,3v2m0,7v2m0,7v2m0,7v2'],

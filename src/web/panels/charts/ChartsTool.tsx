@@ -1,5 +1,6 @@
-// The run over time: requests, errors, response time, load, and how far replicas are behind. A click goes to that instant.
-// Boundary: study/series.ts counts, view/lines.ts draws.
+// The Charts tool: line charts of requests, errors, response time, load and replication lag over time. A
+// click on a chart seeks to that instant.
+// Boundary: study/series.ts samples the run, and view/lines.ts draws the lines.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ChartTexts } from '../../../i18n';
 import { controls, useLive, useStore } from '../../store';
@@ -11,11 +12,14 @@ import { useWords } from '../../ui/words';
 const kinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;
 type Kind = (typeof kinds)[number];
 const HEIGHT = 64;
-/** A lower load gets no chart. */
+/** The load chart is shown only if the load (0 to 1) reaches this value. */
 const NOTABLE_LOAD = 0.1;
-/** After that much more time, a run that plays is counted again. */
+/** While the run plays, it is sampled again once its length has grown by this factor, plus one second. */
 const GROWTH = 1.2;
-/** Each count starts an engine, so it waits for the end of a drag of the Traffic slider. */
+/**
+ * The debounce delay after an action. Sampling starts an engine, so it waits until a drag of the Traffic
+ * slider ends.
+ */
 const SETTLE_MS = 500;
 
 async function countAgain(): Promise<readonly Sample[]> {
@@ -33,7 +37,7 @@ function useSettled(value: number): number {
   return settled;
 }
 
-/** Null until the run has been counted for the first time. */
+/** Returns the samples of the current run, and keeps them up to date. Null until the first ones arrive. */
 function useSamples(): readonly Sample[] | null {
   const actions = useSettled(useStore(({ strip }) => strip.actions.length));
   const run = useStore((state) => state.run?.number);
@@ -41,7 +45,8 @@ function useSamples(): readonly Sample[] | null {
   const counted = samples?.at(-1)?.at ?? 0;
   const playing = useStore((state) => state.playing);
   const goodUntil = playing ? counted * GROWTH + 1_000_000 : counted;
-  // Not a boolean: a count may be out of date when it arrives, and must then be followed by another.
+  // This is an instant, not a boolean: samples may already be stale when they arrive, and the effect must
+  // then run again.
   const staleAfter = useLive(({ at }) => (at > goodUntil ? counted : null));
   useEffect(() => {
     let wanted = true;
@@ -59,6 +64,7 @@ interface ChartProps {
   readonly samples: readonly Sample[];
 }
 
+/** Describes a chart's highest value, for its caption. */
 function peakText(texts: ChartTexts, kind: Kind, most: number): string {
   if (kind === 'responseTime') return texts.longest(most);
   if (kind === 'load') return texts.highest(Math.round(most * 100));

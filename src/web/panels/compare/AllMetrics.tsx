@@ -1,4 +1,5 @@
-// While two worlds run: what their clients have met with, and where two branches of a run part.
+// The Compare tool while two worlds run: a table of their client metrics, and a link to the instant at which
+// two branches diverge.
 import { useCallback } from 'react';
 import { stamp } from '../../../i18n';
 import type { CompareTexts } from '../../../i18n';
@@ -18,10 +19,14 @@ import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
 
-/** What a fault has cost comes first: a phone's closed drawer has room for two rows. */
+/**
+ * The metrics that show what a fault has cost. They come first, because a phone's closed drawer has room for
+ * only two rows.
+ */
 const costs = ['unserved', 'errors', 'lost', 'atRisk'] as const;
 const others = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
 
+/** A table cell with the live value of one metric in one of the two runs. */
 export function Metric({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
   const words = useWords();
   const read = useCallback(
@@ -40,7 +45,10 @@ export function Metric({ of, stores }: { readonly of: MetricName; readonly store
   );
 }
 
-/** Initial keys get a figure once either world has lost some. */
+/**
+ * Returns the metrics that show what a fault has cost. Lost initial keys are added once either world has lost
+ * some.
+ */
 export function useCosts(): readonly MetricName[] {
   const lost = [useLiveOf(front, hasLostKeys), useLiveOf(beside, hasLostKeys)];
   return lost.includes(true) ? [...costs, 'keysLost'] : costs;
@@ -48,7 +56,10 @@ export function useCosts(): readonly MetricName[] {
 
 const hasLostKeys = ({ totals }: Live): boolean => totals.keysLost > 0;
 
-/** How long the first failover took; of two branches, the first one after they parted. */
+/**
+ * A table cell with the duration of the first failover after `from`, the instant at which two branches
+ * diverge.
+ */
 function Failover({ stores, from }: { readonly stores: RunStores; readonly from: number }) {
   const words = useWords();
   const texts = words.time;
@@ -56,6 +67,7 @@ function Failover({ stores, from }: { readonly stores: RunStores; readonly from:
   return <td className="figure">{time === null ? texts.noFailover : words.compare.seconds(time)}</td>;
 }
 
+/** A button that describes the first difference between two branches, and jumps to it. */
 function FirstDifference() {
   const words = useWords();
   const texts = words.time;

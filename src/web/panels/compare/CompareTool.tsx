@@ -1,5 +1,5 @@
-// Two worlds side by side: the present world on another version, suggested pairs, one setting changed, or any other preset; and while two run,
-// what clients have met with in both.
+// The Compare tool. It offers a second world to run beside the current one: another version, a suggested
+// pair, one changed setting, or any preset. While two worlds run, it shows their metrics instead.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import { configAtStart, versionedIn } from '../../../engine/config';
@@ -22,7 +22,7 @@ import { openBeside } from './openBeside';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
-/** Opens both presets of a pair with the present seed and version. */
+/** Opens both presets of a suggested pair, with the current seed and version. */
 function openPair(pair: PairName, { seed, config }: RunInfo): void {
   const [name, choice] = pairs[pair];
   const preset = presetNamed(name);
@@ -125,7 +125,10 @@ function Changed({ texts, run }: Props) {
   );
 }
 
-/** The lab has no settings to change, and its lines run nowhere else. */
+/**
+ * Lists the worlds that can be compared. The lab gets only the suggested pairs, because it has no settings to
+ * change and its shell commands run nowhere else.
+ */
 function Choice({ texts, run }: Props) {
   const isServed = useIsServed();
   return (
@@ -147,7 +150,7 @@ function Choice({ texts, run }: Props) {
   );
 }
 
-/** The choice and the figures each begin at their top. */
+/** Scrolls the panel to the top when the tool switches between the choices and the metrics. */
 const toTop = (tool: HTMLElement | null): void => tool?.closest('.panel')?.scrollTo(0, 0);
 
 export function CompareTool() {

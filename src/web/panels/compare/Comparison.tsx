@@ -1,5 +1,5 @@
-// A second world beside the page's own: its scene, the names of both, four figures of both, and the choice of whose
-// story is shown.
+// What the page adds while it compares two worlds: the second scene, a heading for each world, a short table
+// of metrics, and the switch between their stories.
 import { beside, controls, front } from '../../store';
 import type { RunStores } from '../../store';
 import { chooseRun, useChosenRun } from '../../store/chosenRun';
@@ -12,7 +12,7 @@ import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
 
-/** The name of the page's own world, shown only while there are two. */
+/** The heading with the name of world A, the page's main world. It is shown only during a comparison. */
 export function FrontName() {
   return <WorldName stores={front} />;
 }
@@ -25,6 +25,7 @@ function WorldName({ stores }: { readonly stores: RunStores }) {
   );
 }
 
+/** The scene of world B. It offers no actions. */
 export function OtherScene() {
   return (
     <RunStoresContext value={beside}>
@@ -35,7 +36,7 @@ export function OtherScene() {
   );
 }
 
-/** Replaces the three figures of one world. */
+/** A short table of the main metrics of both worlds. It replaces the counters of a single world. */
 export function MetricsOfBoth() {
   const { counters } = useWords().labels;
   const texts = useWords().compare;
@@ -76,7 +77,10 @@ export function MetricsOfBoth() {
   );
 }
 
-/** With `isTerminal`, it chooses whose answers a terminal shows. */
+/**
+ * Radio buttons that choose which of the two worlds the story shows. With `isTerminal`, they choose whose
+ * replies the terminal shows.
+ */
 export function WhoseStory({ isTerminal = false }: { readonly isTerminal?: boolean }) {
   const stores = useChosenRun();
   const { compare: texts, terminal } = useWords();

@@ -1,4 +1,5 @@
-// One sentence on the rule that has made two versions end differently, or on why there is no difference to see.
+// One sentence that explains which rule made two Redis versions end differently, or why two worlds do not
+// differ.
 import { useMemo } from 'react';
 import { differenceOf, isSameFailover } from '../../../story/headline/difference';
 import { beside, front, useLiveOf, useStateOf } from '../../store';
@@ -6,7 +7,10 @@ import type { Live, RunInfo, RunStores } from '../../store';
 import { useWords } from '../../ui/words';
 
 const lostIn = ({ totals }: Live): number => totals.writesLost + totals.keysLost;
-/** In steps of a tenth of a second, so that an outage does not ask for the sentence at each frame. */
+/**
+ * Returns the time without service, rounded down to 0.1 s so that an outage does not recompute the sentence
+ * for every frame.
+ */
 const unservedIn = ({ totals }: Live): number => totals.unserved - (totals.unserved % 100_000);
 
 function useCompared(stores: RunStores) {
@@ -17,16 +21,18 @@ function useCompared(stores: RunStores) {
   return useMemo(() => ({ notes, nodes, lost, unserved }), [notes, nodes, lost, unserved]);
 }
 
+/** Returns a run's seed and configuration, without any version, as one string that can be compared. */
 const withoutVersion = (run: RunInfo | null): string =>
   JSON.stringify([run?.seed, run?.config], (key, value: unknown) => (key === 'version' ? undefined : value));
 
-/** The same settings, seed and actions, also those that are still to come. */
+/** Whether both runs have the same configuration, seed and actions, including future actions. */
 function useAreEqual(): boolean {
   const own = useInputs(front);
   const other = useInputs(beside);
   return own !== null && own === other;
 }
 
+/** Returns a run's seed, configuration and actions as one string that can be compared. */
 function useInputs(stores: RunStores): string | null {
   const run = useStateOf(stores, (state) => state.run);
   const actions = useStateOf(stores, ({ strip }) => strip.actions);

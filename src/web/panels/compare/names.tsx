@@ -1,5 +1,5 @@
-// The names of two worlds: a branch by its own name, the same world with another setting by that setting, others by what
-// they are.
+// The display names of two compared worlds. A branch keeps its own name, a world with one changed setting is
+// named after that setting, and any other after its preset or size.
 import type { Config } from '../../../engine/config';
 import { configAtStart } from '../../../engine/config';
 import { versionName } from '../../../engine/versions';
@@ -16,7 +16,10 @@ import { worldName } from '../worlds/world';
 
 const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
 
-/** Two worlds that differ in their versions are named by these first. Before an upgrade, that is where it leads. */
+/**
+ * Returns the display name of one of the two compared worlds. If their versions differ, the name starts with
+ * the version. If only their planned upgrades differ, it starts with "current → target".
+ */
 export function useWorldName(stores: RunStores): string {
   const own = useStateOf(front, versionsOfRun);
   const other = useStateOf(beside, versionsOfRun);
@@ -28,7 +31,10 @@ export function useWorldName(stores: RunStores): string {
   return goal && opened?.other && a !== b ? `${own} → ${versionName(goal)} · ${name}` : name;
 }
 
-/** Two branches are two runs of one world when they come from an address. Each is named by its first action that differs. */
+/**
+ * Names one of two runs of the same world by its first action that the other lacks, or else by the one that
+ * it lacks. Two branches become such runs when they are opened from a URL. Null for different worlds.
+ */
 function useNameByAction(stores: RunStores): string | null {
   const words = useWords();
   const otherStores = stores === front ? beside : front;
@@ -49,7 +55,10 @@ function useNameByAction(stores: RunStores): string | null {
   return missing ? words.time.without(actionText(words, missing.action)) : null;
 }
 
-/** As in redis.conf. Null unless the second world differs in a setting of the Settings tab, and in nothing else. */
+/**
+ * Returns the one or two settings in which the second configuration differs, written as in redis.conf. Null
+ * if it differs in more, or in anything that the Settings tab does not have.
+ */
 function settingBetween(first: Config, second: Config): string | null {
   const flat = ({ parameters, connections: _, ...fields }: Config): Record<string, unknown> => ({
     ...fields,
@@ -75,7 +84,7 @@ function useNameWithoutVersion(stores: RunStores): string {
   const branch = useBranchName(stores === front ? 'own' : 'other');
   const byAction = useNameByAction(stores);
   const variant = stores === beside && own && other ? variantBetween(own.config, other.config) : null;
-  // The timeout of a pasted deployment is any number, so each side says its own.
+  // A pasted deployment can have any timeout, so each side is named by its own.
   const isPasted = own && other && own.config.servers.length > 0 && other.config.servers.length > 0;
   const timeout = isPasted && timeouts.find((name) => own.config[name] !== other.config[name]);
   if (timeout)
@@ -91,6 +100,7 @@ function useNameWithoutVersion(stores: RunStores): string {
   return branch ?? (variant ? texts.variants[variant] : name);
 }
 
+/** The badge "A" for the main world, or "B" for the compared one. */
 export const Letter = ({ of }: { readonly of: RunStores }) => (
   <span className="world-letter">{of === front ? 'A' : 'B'}</span>
 );

@@ -6,7 +6,10 @@ import { controls, front, useStore } from '../../store';
 import type { Opening } from '../../store';
 import { ownActions } from '../time/actionText';
 
-/** `isRepeated` says which of a person's actions it gets. */
+/**
+ * Starts a comparison with `other`, and repeats the user's actions in it, translated to its version.
+ * `isRepeated` selects the actions to repeat.
+ */
 export function openBeside(other: Opening, isRepeated: (action: Action) => boolean = () => true): void {
   const { strip, branches } = useStore.getState();
   const own = controls.clusterIn(front);

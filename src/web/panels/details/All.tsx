@@ -1,4 +1,5 @@
-// Shown when nothing is selected: all nodes and clients, each as a button, and the actions for the whole world.
+// The Details panel when nothing is selected: tables of all nodes and clients, and the actions for the whole
+// world.
 import { WorldForms } from '../network/forms';
 import { isClientName, isWorkloadName } from '../../../engine/names';
 import { controls } from '../../store';
@@ -16,7 +17,8 @@ import { WirePart } from './WireSection';
 function Clients() {
   const { details: texts, number, labels } = useWords();
   const hasPrograms = useHasPrograms();
-  // Beside real programs, the page's own connections would look like theirs.
+  // When real programs are connected, the page's own connections are hidden, because they would look like the
+  // programs'.
   const clients = useRunLive((live) => live.clients).filter(
     ({ name }) => !hasPrograms || isClientName(name) || isWorkloadName(name),
   );

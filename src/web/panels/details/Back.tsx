@@ -1,4 +1,5 @@
-// The way back through the details, and in the end to all nodes.
+// The Back button of the Details panel, and the history of selections that it walks. The last step leads to
+// the list of all nodes.
 import { useCallback, useState } from 'react';
 import { controls } from '../../store';
 import { readPicked } from '../../../story/state/picked';
@@ -6,10 +7,16 @@ import { useRunState } from '../../ui/runStores';
 import { useEscape } from '../../ui/useEscape';
 import { useWords } from '../../ui/words';
 
-/** A button of the details adds a step to the way back; a click on the stage starts a new one. */
+/**
+ * Whether the focus is in the Details panel. A selection made there extends the history; one on the stage
+ * resets it.
+ */
 const isFromHere = (): boolean => document.activeElement?.closest('.details') != null;
 
-/** A message that a person has delayed has another name, but it is the same message. */
+/**
+ * Whether two selections name the same message. Delaying a message changes its name, so only its ends are
+ * compared.
+ */
 function isSame(before: string, now: string): boolean {
   const one = readPicked(before);
   const other = readPicked(now);
@@ -17,18 +24,20 @@ function isSame(before: string, now: string): boolean {
   return isMessage && one.from === other.from && one.to === other.to;
 }
 
-/** The name as people read it: n1, n1 ↔ n4, n1 → n4. */
+/** Formats a selection for display: n1, n1 ↔ n4 or n1 → n4. */
 function shown(name: string): string {
   const picked = readPicked(name);
   return picked ? [picked.from, picked.to].join(picked.arrivesAt === null ? ' ↔ ' : ' → ') : name;
 }
 
+/** Returns the history after the selection has changed from `from` to `to`. */
 function stepped(before: readonly string[], from: string, to: string): readonly string[] {
   if (before.at(-1) === to) return before.slice(0, -1);
   if (isSame(from, to)) return before;
   return from !== '' && isFromHere() ? [...before, from] : [];
 }
 
+/** Returns the earlier selections, oldest first. */
 function useTrail(selection: string): readonly string[] {
   const [trail, setTrail] = useState<{ readonly now: string; readonly before: readonly string[] }>({
     now: selection,

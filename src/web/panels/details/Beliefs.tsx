@@ -1,12 +1,14 @@
-// A matrix of who suspects whom, and the facts on which running processes disagree, with the processes behind each opinion.
+// The Beliefs section of the Details panel: a matrix of which process suspects which, and the facts on which
+// running processes disagree.
 import { slotsText } from '../../../i18n';
 import type { Dispute, Held } from '../../store';
 import { useWords } from '../../ui/words';
 import { useDisputes } from './disputes';
 import { Scrolling } from './Scrolling';
 
-/** So many columns fit. If there are more nodes, only those with a suspicion are shown. */
+/** The most columns that fit in the matrix. With more nodes, only the suspected ones get a column. */
 const MOST_COLUMNS = 8;
+/** The most processes that are listed for one opinion. The rest are counted. */
 const MOST_NAMES = 8;
 
 const isCalm = (held: Held): boolean => held === 'ok' || held === 'myself';
@@ -49,6 +51,7 @@ function Matrix({ about, rows }: { readonly about: readonly string[]; readonly r
 }
 type Rows = readonly { readonly by: string; readonly holds: readonly Held[] }[];
 
+/** One disputed fact, with each opinion and the processes that hold it. */
 function Differing({ dispute: { topic, about, says } }: { readonly dispute: Dispute }) {
   const words = useWords();
   const { beliefs: texts } = words.details;

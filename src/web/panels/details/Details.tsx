@@ -1,4 +1,5 @@
-// The details of the selection: a node, a message, a link, a client or a piece of the ring; without a selection, all nodes.
+// The Details panel. It shows the selected node, message, link, client or slot range, or all nodes if nothing
+// is selected.
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
 import { readPicked, readSlots } from '../../../story/state/picked';

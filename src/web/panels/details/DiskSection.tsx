@@ -1,4 +1,5 @@
-// The content of a server's disk, and what would be there if it were killed or lost power now.
+// The Disk section of a server's details: its RDB and AOF files, and how many keys would survive a kill or a
+// power loss now.
 import { stamp } from '../../../i18n';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';

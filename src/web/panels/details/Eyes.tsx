@@ -1,5 +1,6 @@
-// The label on the stage while it shows what one process believes: its name, the number of disputes, and the way out.
-// Boundary: asks for the beliefs while it is shown; the stage draws what the store has.
+// The banner on the stage while it shows one process's beliefs: the process's name, the number of disputes,
+// and a button to leave.
+// Boundary: it polls the beliefs into the store while it is shown, and the stage draws them from there.
 import { useEffect, useRef } from 'react';
 import { controls } from '../../store';
 import type { RunStores } from '../../store';
@@ -11,7 +12,7 @@ import { useWords } from '../../ui/words';
 
 const LOOK_EVERY_MS = 200;
 
-/** Puts the beliefs into the store, if they have changed. */
+/** Polls the beliefs of the process `as`, and puts them into the store whenever they change. */
 function useBelief(as: string, stores: RunStores): void {
   const beliefs = useLook({ kind: 'beliefs', as }, LOOK_EVERY_MS);
   const run = useRunState((state) => state.run);

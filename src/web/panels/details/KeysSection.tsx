@@ -1,4 +1,5 @@
-// The keys of a server, a page at a time: type, slot and time to live, and below them the size and the beginning of the value.
+// The Keys section of a server's details: a paged, filterable table with each key's type, slot, TTL, size and
+// the start of its value.
 import { useState } from 'react';
 import { printable, quotable } from '../../../runs/rediscli/printable';
 import type { KeysPage, SeenKey } from '../../store';

@@ -1,4 +1,5 @@
-// The log of a server or a sentinel, in its own words. It stays scrolled to the newest line.
+// The Log section of a node's details: the log lines of a server or sentinel, as Redis writes them. It stays
+// scrolled to the newest line.
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';
 import { Scrolling } from './Scrolling';

@@ -1,5 +1,6 @@
-// A node's facts, as an observer sees them. Changes since the note before are marked. Offsets change all the time and go
-// past React.
+// The definition lists with a node's facts, as an outside observer sees them. Values that changed since the
+// latest note are marked. Offsets change with every frame, so they update the DOM directly, without a React
+// render.
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import { versionName } from '../../../engine/versions';
@@ -20,7 +21,7 @@ interface FactProps {
   readonly children: ReactNode;
 }
 
-/** The text of a fact, so that it can be compared; null if it is more than text. */
+/** Returns the children as plain text, so that changes can be detected. Null if they contain an element. */
 function textOf(children: ReactNode): string | null {
   if (typeof children === 'string' || typeof children === 'number') return String(children);
   if (!Array.isArray(children)) return null;
@@ -76,6 +77,7 @@ function WatchFacts({ watch }: { readonly watch: SentinelView }) {
 
 const MB = 1024 * 1024;
 
+/** Returns functions that format a server's offset, key count, lag and memory from the latest frame. */
 function useMetrics(node: ServerView) {
   const words = useWords();
   const { facts } = words.details;
@@ -113,7 +115,7 @@ function ServerFacts({ node }: { readonly node: ServerView }) {
   );
 }
 
-/** The few facts that matter to everyone, without those in the first sentence. */
+/** The few main facts of a node, without those that its heading already gives. */
 export function NodeFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
   const { facts: labels } = words.details;
@@ -203,7 +205,7 @@ function ReplicationFacts({ node }: { readonly node: ServerView }) {
   );
 }
 
-/** All other facts that an observer can read. */
+/** The remaining facts of a node, for the collapsed section. */
 export function MoreFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
   const { facts: labels } = words.details;

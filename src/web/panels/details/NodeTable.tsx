@@ -1,4 +1,4 @@
-// The stage as a table: the same facts about every node. In a wider panel it has more columns.
+// The table of all nodes, with the same facts as the stage. A wider panel shows more columns.
 import { memo, useCallback } from 'react';
 import { controls } from '../../store';
 import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
@@ -11,6 +11,7 @@ import { lagText, offsetIn } from './metrics';
 
 const useSlotted = (): boolean => useRunState((state) => state.run?.config.deployment === 'cluster');
 
+/** Lists the servers that a sentinel considers down, and TILT if it is in that mode. */
 const heldBy = ({ verdicts, tilt }: SentinelView): string =>
   [
     ...verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`),

@@ -1,4 +1,4 @@
-// The details of a client: what it has met with, and its own slot table.
+// The details of a client: its counts of requests, redirects and errors, and its own slot table.
 import { WorkloadForm } from '../network/forms';
 import { rangesText, slotTableOf } from '../../../story/headline/details';
 import { useLook } from '../../ui/look';

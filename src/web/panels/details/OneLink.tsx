@@ -1,4 +1,5 @@
-// The link between two processes: its connections, latency and losses, what each end knows of the other, messages on the way.
+// The details of the link between two processes: its connections, latency and loss, what each end knows about
+// the other, and the messages in flight.
 import { LinkForm } from '../network/forms';
 import { controls } from '../../store';
 import type { SeenEnd, SeenLink } from '../../store';
@@ -13,7 +14,7 @@ import { WirePart } from './WireSection';
 type Ends = readonly [string, string];
 const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
 
-/** A column for each direction. */
+/** A table of the link's network conditions, with a column for each direction. */
 function Ways({ link: { ways } }: { readonly link: SeenLink }) {
   const words = useWords();
   const { link: texts } = words.details;
@@ -55,7 +56,9 @@ function Ways({ link: { ways } }: { readonly link: SeenLink }) {
   );
 }
 
-/** What one end knows of the other, as pairs of name and value. */
+/**
+ * Returns a function that lists what one end of a link knows about the other, as pairs of label and value.
+ */
 function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
   const words = useWords();
   const { link: texts } = words.details;
@@ -178,7 +181,7 @@ export function OneLink({ ends }: { readonly ends: Ends }) {
   );
 }
 
-/** All links of a process, each as a button. */
+/** The Links section of a process's details: a button for each of its links. */
 export function LinksPart({ name }: { readonly name: string }) {
   const { link: texts } = useWords().details;
   const seen = useLook({ kind: 'links', of: [name] });

@@ -1,4 +1,5 @@
-// A message that was selected on the stage: a sentence and where it is. Its fields and what can be done to it are folded.
+// The details of a message that was selected on the stage: a sentence about it, and when it arrives. Its
+// fields and the ways to tamper with it are in collapsed sections.
 import { useState } from 'react';
 import { stamp } from '../../../i18n';
 import { controls } from '../../store';
@@ -17,7 +18,7 @@ interface Props {
   readonly from: string;
   readonly to: string;
   readonly arrivesAt: number;
-  /** Among the messages that arrive in the same instant. */
+  /** The message's index among those that arrive at the same instant. */
   readonly rank?: number;
 }
 
@@ -26,7 +27,10 @@ interface Kept {
   readonly at: number;
 }
 
-/** The message as it last was under way, and the instant of that. */
+/**
+ * Finds the selected message among those in flight. Once it is no longer there, its last known state is
+ * returned, with the instant of that as `lastAt`.
+ */
 function useMessage({ from, to, arrivesAt, rank = 0 }: Props) {
   const seen = useLook({ kind: 'wire', of: [from, to], count: MOST });
   const [kept, setKept] = useState<Kept | null>(null);
@@ -40,7 +44,7 @@ function useMessage({ from, to, arrivesAt, rank = 0 }: Props) {
   };
 }
 
-/** The node that it is about, if its sentence names one. */
+/** Returns the node or command that a message is about, or '' if its fields name none. */
 const aboutOf = ({ says }: SeenMessage): string =>
   readable(says.find(([name]) => ['about', 'owner', 'command'].includes(name))?.[1] ?? '');
 

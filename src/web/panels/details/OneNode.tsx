@@ -1,4 +1,5 @@
-// One node: a sentence, its actions, the few facts that matter; everything else is folded.
+// The details of a node: a sentence about its state, its main facts and its actions. Everything else is in
+// collapsed sections.
 import type { NodeView } from '../../store';
 import { Offers } from '../act/OfferList';
 import { Said } from '../act/Said';

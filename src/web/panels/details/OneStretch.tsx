@@ -1,4 +1,4 @@
-// A piece of the ring: its master, its keys, and the form that moves slots.
+// The details of a slot range: its master, replicas and key count, and the form that moves slots.
 import { SlotsForm } from '../network/forms';
 import { rangesText, stretchOf } from '../../../story/headline/details';
 import { controls } from '../../store';

@@ -1,4 +1,4 @@
-// One message under way: its content, and what a person can do to it.
+// The contents of a message in flight, and the controls that delay, drop or duplicate it.
 import { useId, useState } from 'react';
 import type { FormEvent } from 'react';
 import { readable } from '../../../i18n/wire';
@@ -8,13 +8,13 @@ import { typedNumber } from '../../ui/typedNumber';
 import { useWords } from '../../ui/words';
 
 const US = 1000;
-/** The range that the engine allows, ms. */
+/** The range of delays that the engine accepts. */
 const SHORTEST = 0.001;
 const LONGEST = 600_000;
 
 interface Props {
   readonly message: SeenMessage;
-  /** Called with its new arrival when it was delayed. */
+  /** Called with the new arrival time after the user has delayed the message. */
   readonly onDelay?: (arrivesAt: number) => void;
 }
 
@@ -56,8 +56,8 @@ function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
 }
 
 /**
- * On a real network, TCP hides losses from both ends. Here a packet of the bus can still be dropped or doubled, to see
- * the effect.
+ * The controls that delay a message, or drop or duplicate one of the cluster bus. On a real network, TCP
+ * hides loss from both ends; here it is allowed on the bus so that the user can see the effect.
  */
 export function Tampering({ message, onDelay }: Props) {
   const { wire: texts } = useWords().details;
@@ -84,6 +84,7 @@ export function Tampering({ message, onDelay }: Props) {
   );
 }
 
+/** A message's fields, and its gossip entries if it has any. */
 export function Fields({ message: { says, gossip } }: Props) {
   const { wire: texts } = useWords().details;
   return (

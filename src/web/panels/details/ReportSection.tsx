@@ -1,4 +1,5 @@
-// A server's report, line by line in its own words. A line of CLUSTER NODES also has the name of the node.
+// Shows a node's INFO, CLUSTER NODES, nodes.conf or sentinel.conf as Redis prints it, and marks changed
+// lines. A line that starts with a node ID also gets the node's name.
 import { useMemo } from 'react';
 import type { Question } from '../../store';
 import { useLook } from '../../ui/look';
@@ -11,7 +12,10 @@ type Which = Extract<Question, { readonly kind: 'report' }>['which'];
 
 const linesOf = (text: string): readonly string[] => text.split(/\r?\n/).filter((line) => line !== '');
 
-/** Splits a line into its name and the rest, without values that change all the time, so that lines can be compared. */
+/**
+ * Splits a line into its name and the rest, so that it can be compared with its earlier version. The ping and
+ * pong times of CLUSTER NODES are left out, because they change all the time.
+ */
 function parted(line: string, which: Which): readonly [name: string, rest: string] {
   if (which === 'info') {
     const colon = line.indexOf(':');

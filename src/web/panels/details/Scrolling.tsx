@@ -1,4 +1,5 @@
-// An area that may scroll: it can have the focus, so that the keyboard can scroll it, and it has a name for screen readers.
+// A scrollable region. It is focusable, so that the keyboard can scroll it, and has a label for screen
+// readers.
 import type { ReactNode } from 'react';
 
 interface Props {

@@ -1,4 +1,4 @@
-// A folded part of the details, with its title.
+// A collapsible section of the Details panel.
 import type { ReactNode } from 'react';
 import type { DetailsSection } from '../../../i18n';
 import { Fold } from '../../ui/Fold';
@@ -10,7 +10,10 @@ interface Props {
   readonly children: () => ReactNode;
 }
 
-/** Shared runs remember open parts by this name, so it must not change. */
+/**
+ * A collapsible section with a translated title. Shared runs store open sections by their `id`, so it must
+ * not change.
+ */
 export const Section = ({ name, open = false, children }: Props) => (
   <Fold id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
     {children}

@@ -1,4 +1,4 @@
-// The button that shows the stage as one process believes it to be, and back.
+// The toggle button that makes the stage show what one process believes, instead of the true state.
 import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';

@@ -1,5 +1,6 @@
-// A server's settings under Redis's names, editable while it runs: a change is a CONFIG SET, an action like any other. A value
-// that the server would refuse is not sent; the server's own error stands beside the field.
+// The Settings section of a server's details: its parameters under their Redis names, editable while it runs.
+// A change is sent as CONFIG SET, an action like any other. A value that the server would refuse is not sent,
+// and the server's error is shown beside the field.
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { readable } from '../../../i18n/wire';
@@ -21,7 +22,8 @@ interface FieldProps {
 }
 
 /**
- * If only a few values are valid, they can be chosen. Other values are typed, and count after Enter or when the field is left.
+ * The input for one parameter: a select if it has a fixed list of valid `words`, otherwise a text field that
+ * commits on Enter.
  */
 function Field({ id, value, words, commit, invalid }: FieldProps) {
   const [typed, setTyped] = useState<string | null>(null);

@@ -1,4 +1,5 @@
-// The end of a server's replication stream, and how far its replicas have read it.
+// The Stream section of a server's details: the latest commands of its replication stream, and each replica's
+// offset.
 import { commandText } from '../../../i18n/wire';
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';

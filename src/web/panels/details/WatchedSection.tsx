@@ -1,4 +1,4 @@
-// The servers that a sentinel watches, and what it believes of each.
+// The section of a sentinel's details that lists the instances it monitors, and what it believes about each.
 import { useLook } from '../../ui/look';
 import { useWords } from '../../ui/words';
 import { Changing } from './changed';

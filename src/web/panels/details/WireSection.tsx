@@ -1,4 +1,4 @@
-// The messages on the wire as a list; each can be opened.
+// The section of the Details panel that lists the messages in flight. Each one can be expanded.
 import { useState } from 'react';
 import type { SeenMessage } from '../../store';
 import { useLook } from '../../ui/look';
@@ -34,7 +34,9 @@ function Row({ message, now, isOpen, toggle }: RowProps) {
   );
 }
 
-/** The messages of all processes, of one, or of a link. */
+/**
+ * Lists the messages in flight. `of` is empty for all processes, or names one process or both ends of a link.
+ */
 export function WirePart({ of }: { readonly of: readonly string[] }) {
   const words = useWords();
   const { wire: texts } = words.details;

@@ -1,10 +1,13 @@
-// The scene as one process believes it to be: its beliefs, the messages that it sends or gets, and no cuts, since no
-// process sees them.
+// Builds the stage's input from one process's beliefs.
 import type { Belief, Beliefs, State } from '../../store';
 import { METRIC_STRIDE, FLIGHT_STRIDE } from '../../../worker/protocol';
 
 const noCuts: State['cuts'] = [];
 
+/**
+ * Returns a function that turns a frame into what one process believes: its own view of nodes and slots, and
+ * only the messages that it sends or receives. Cuts are left out, because no process can see them.
+ */
 export function asBelieved(beliefs: Beliefs, processes: number): Belief {
   const { as, index, nodes: servers, sentinels, ring } = beliefs;
   const nodes = [...servers, ...sentinels].sort((a, b) => a.index - b.index);

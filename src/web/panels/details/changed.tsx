@@ -1,4 +1,4 @@
-// Marks values that have changed since the latest note of the story, and says what they were before.
+// Highlights values that have changed since the story's latest note, and shows their previous value.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useRunState } from '../../ui/runStores';
@@ -8,14 +8,17 @@ interface Kept<T> {
   readonly note: number;
   readonly before: T;
   readonly now: T;
-  /** The value has changed a moment ago. */
+  /** Whether the value changed within the last `RECENT_CHANGE_MS`. */
   readonly young: boolean;
 }
 
-/** Several notes may come at once. A mark younger than this stays when the next note comes. */
+/** How long a change stays highlighted even if another note arrives. Several notes may come at once. */
 const YOUNG_MS = 1500;
 
-/** The value before the latest note; or the value itself, if there was no note. Values are compared by identity. */
+/**
+ * Returns what `value` was before the story's latest note, or `value` itself if it has not changed since.
+ * Values are compared by identity.
+ */
 export function useBefore<T>(value: T): T {
   const note = useRunState(({ notes }) => notes.at(-1)?.n ?? 0);
   const [kept, setKept] = useState<Kept<T>>({ note, before: value, now: value, young: false });
@@ -34,11 +37,14 @@ export function useBefore<T>(value: T): T {
 interface Props {
   /** The text that is compared. */
   readonly value: string;
-  /** What is shown instead of that text. */
+  /** What to render in place of `value`. */
   readonly children?: ReactNode;
 }
 
-/** A text that marks its changes. */
+/**
+ * Renders a value. If it has changed since the latest note, it is highlighted and followed by its previous
+ * value.
+ */
 export function Changing({ value, children }: Props) {
   const texts = useWords().details;
   const before = useBefore(value);

@@ -1,5 +1,4 @@
-// The facts on which running processes disagree. They are read only while a panel shows them; meanwhile the stage marks
-// the nodes.
+// Polls the facts on which running processes disagree.
 import { useEffect } from 'react';
 import { controls } from '../../store';
 import type { AnswerTo } from '../../store';
@@ -11,6 +10,10 @@ type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;
 
 const LOOK_EVERY_MS = 300;
 
+/**
+ * Returns the facts on which running processes disagree, or null until the first answer. While the calling
+ * component is mounted, the stage marks the disputed nodes.
+ */
 export function useDisputes(): Disputes | null {
   const stores = useRunStores();
   const seen = useLook({ kind: 'disputes' }, LOOK_EVERY_MS);

@@ -1,3 +1,3 @@
-// The details as one file for the bundler, loaded when something is selected.
+// The entry point of the Details chunk, which is lazy loaded when something is selected.
 export { Eyes } from './Eyes';
 export { Details } from './Details';

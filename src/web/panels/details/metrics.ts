@@ -1,4 +1,5 @@
-// Figures of a node that change with every frame, read from the frame's packed numbers.
+// Reads the metrics of a node that change with every frame (offset, lag, keys, memory) from the frame's
+// packed array.
 import { tenths } from '../../../i18n';
 import type { Catalogue, DetailsTexts } from '../../../i18n';
 import { statedLag } from '../../../scene/diagram/lag';
@@ -9,7 +10,10 @@ import { METRIC_STRIDE } from '../../../worker/protocol';
 export const offsetIn = ({ metrics }: Latest, { index, offset }: ServerView): number =>
   metrics[index * METRIC_STRIDE] ?? offset;
 
-/** How far it is behind, in bytes and in time, or the words in their place. */
+/**
+ * Formats a replica's lag in bytes and in time, or says why it has no such value. Returns a dash for other
+ * nodes.
+ */
 export function lagText(
   { number }: Catalogue,
   facts: DetailsTexts['facts'],
@@ -30,7 +34,7 @@ export function lagText(
 export const keysIn = ({ metrics }: Latest, { index }: NodeView): number =>
   metrics[index * METRIC_STRIDE + 2] ?? Number.NaN;
 
-/** The memory of a server in bytes, or the sum of all. */
+/** Returns the memory of the server `only` in bytes, or the sum of all servers. */
 export const memoryIn = ({ metrics, nodes }: Latest, only?: NodeView): number =>
   (only ? [only] : nodes).reduce((sum, { index }) => {
     const bytes = metrics[index * METRIC_STRIDE + 3] ?? Number.NaN;

@@ -1,4 +1,4 @@
-// The dialogs that explain: the list of keys, what is simulated.
+// The two help dialogs: keyboard shortcuts, and About, which says how closely the simulation matches Redis.
 import { fidelity as en } from '../../../i18n/en/fidelity';
 import type { Fidelity } from '../../../i18n/fidelity';
 import { fidelity as ko } from '../../../i18n/ko/fidelity';

@@ -1,4 +1,4 @@
-// The field on the stage: takes a command or a bare key, follows that key, and shows the reply.
+// The text field on the stage. It takes a command or a bare key, follows that key, and shows the reply.
 import { continueInTerminal, fieldTransaction } from '../../store/terminalRequest';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
@@ -12,13 +12,16 @@ import type { Typed } from '../../../story/key/typed';
 import { controls, front, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 
-/** A key has to fit into an address. */
+/** The longest input. The followed key has to fit into a URL. */
 const LONGEST_LINE = 1000;
 
-/** The corner that the whole hint needs, px. */
+/** The width that the full placeholder needs. A narrower corner of the stage gets the short one. */
 const HINT_PX = 240;
 
-/** The button goes away, so the field takes the focus, unless that would open a phone's keyboard. */
+/**
+ * The × button that stops following the key. It disappears when pressed, so it moves the focus to the field,
+ * unless that would open a phone's keyboard.
+ */
 function Stop({ name, onStop }: { readonly name: string; readonly onStop: () => void }) {
   function stop({ currentTarget }: MouseEvent<HTMLButtonElement>): void {
     if (!matchMedia('(pointer: coarse)').matches) currentTarget.form?.querySelector('input')?.focus();
@@ -32,7 +35,7 @@ function Stop({ name, onStop }: { readonly name: string; readonly onStop: () => 
   );
 }
 
-/** Tells its height, px, so that the red button can keep clear of it. */
+/** Shows the reply, and reports its height in px so that the stage's red button can keep clear of it. */
 function Reply({
   reply,
   onHeight,
@@ -55,7 +58,10 @@ function Reply({
   );
 }
 
-/** The pins stay where they are until the engine has read the new line, so that they move and do not blink. */
+/**
+ * Marks the keys of the line that is being typed on the stage. The old pins stay until the engine has parsed
+ * the new line, so that they move instead of blinking.
+ */
 function useDraft(line: string): void {
   useEffect(() => {
     if (line === '') return controls.markDraft([]);
@@ -142,7 +148,10 @@ function send({ key, argv }: Extract<Typed, { readonly type: 'command' }>): void
   controls.tryCommand(argv);
 }
 
-/** After the field's MULTI, its commands are queued in that window. */
+/**
+ * Redirects a command to the terminal while a MULTI that was typed in this field is open, because it has to
+ * be queued on that connection.
+ */
 function inTransaction(typed: Typed): Typed {
   return typed.type === 'command' && fieldTransaction(controls.pastActions(front)) === 'multi'
     ? { type: 'needsTerminal', command: 'MULTI' }

@@ -1,5 +1,6 @@
-// The row below a step: replay, pause and the main button. That stays the same element from step to step, so it keeps the focus.
-// Boundary: presses.ts decides which buttons there are.
+// The row of buttons below a lesson step: replay, pause and the main button. The main button stays the same
+// element from step to step, so it keeps the focus.
+// Boundary: presses.ts decides which buttons are shown.
 import { useEffect, useRef } from 'react';
 import { useStore as useValue } from 'zustand';
 import { plainText } from '../../../lessons/format/markdown';
@@ -25,6 +26,7 @@ const lessonAfter = (id: string): string | undefined =>
 
 type Buttons = Readonly<Record<Press, readonly [label: string, act: () => unknown]>>;
 
+/** Returns the label and click handler of every button that a step can have. */
 function useButtons({ located, place, state }: StepProps): Buttons {
   const { learn, tour, classTexts } = useWords();
   const dialogs = useDialogs();
@@ -67,7 +69,7 @@ function useButtons({ located, place, state }: StepProps): Buttons {
   };
 }
 
-/** These are not the thing to do, so they do not stand out. */
+/** The buttons that do not get the primary style, because they are not what the student should do next. */
 const modest: ReadonlySet<Press> = new Set([
   'choose',
   'skip',
@@ -77,10 +79,14 @@ const modest: ReadonlySet<Press> = new Set([
   'playBest',
 ]);
 
+/** Whether the step's event kills or unplugs a process. Its button is then red. */
 const isDeadly = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'kill' || type === 'unplug');
 
-/** When the control that had the focus is gone, the main button gets it. */
+/**
+ * Returns a ref for the main button. It takes the focus when `buttonsKey` changes and the focused control has
+ * disappeared.
+ */
 function useRefocus(shown: string) {
   const button = useRef<HTMLButtonElement>(null);
   const before = useRef(shown);
@@ -109,7 +115,8 @@ export function Actions(props: StepProps) {
   const buttons = useButtons(props);
   const [main, ...others] = pressesOf(context);
   const [label, act] = buttons[main];
-  // A stray key must not show a student the solution, or drop her try.
+  // In a task, the clicker keys work only in Present: a stray key must not reveal the solution or discard the
+  // student's attempt.
   useClicker(isPresenting || !located.step.challenge ? { on: act, back: () => goBack(props) } : null);
   const button = useRefocus(`${main} ${others.length}`);
   return (

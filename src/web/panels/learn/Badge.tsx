@@ -1,4 +1,4 @@
-// The mark of a success. Its rays fly out once; with reduced motion they are simply there.
+// The badge for a solved task or puzzle. Its rays fly out once; with reduced motion they are static.
 import type { CSSProperties } from 'react';
 import { useStore } from '../../store';
 import { isReduced } from '../scene/Stage';

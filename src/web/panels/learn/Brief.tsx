@@ -1,4 +1,5 @@
-// The text of a task, its hints and its solution. They share one place, so that asking for help pushes no tool out of sight.
+// The tabs with a task's text, its hints and its solution. They share one area, so that asking for help
+// pushes no control off the screen.
 import type { ReactNode } from 'react';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
@@ -12,10 +13,10 @@ import type { StepState } from './stepState';
 
 interface Props extends StepProps {
   readonly text: readonly string[];
-  /** It stands below the text, and below a hint where there is room. */
+  /** The goal's checklist. It is shown below the text, and below a hint if there is room. */
   readonly goal?: ReactNode;
   readonly solution?: ReactNode;
-  /** For the code in hints. */
+  /** Wraps each code span in a hint, for example in a button. */
   readonly wrap?: WrapCode;
 }
 

@@ -1,4 +1,5 @@
-// The actions of a task that are not typed. A button that makes no sense now stays in its place, so that the focus does, too.
+// The buttons for a task's actions that are not typed. A button that is not possible now stays in place with
+// aria-disabled, so that it keeps the focus.
 import type { TaskButton } from '../../../lessons/play/solution';
 import { possible } from '../../../story/offers/allowed';
 import { controls } from '../../store';

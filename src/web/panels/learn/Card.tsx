@@ -1,4 +1,4 @@
-// A step of a tour without a picture: its table and its text.
+// A tour step without a picture: Markdown text and tables, in which ✓ and – get labels for screen readers.
 import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, parseLines } from '../../../lessons/format/markdown';
 import { tableIn } from '../../../lessons/format/table';

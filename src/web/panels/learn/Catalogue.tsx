@@ -1,4 +1,5 @@
-// The catalogue, for the scenario menu and for Learn: a card for each question, and below them the course in order.
+// The catalogue of the scenario dialog and the Learn page: a card for each topic, and below them all lessons
+// in course order.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n';

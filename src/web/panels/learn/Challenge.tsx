@@ -1,4 +1,5 @@
-// A task: its text and goal, and the buttons and the terminal with which it is solved.
+// The body of a step that is a task: its text and goal, and the buttons and terminal with which the student
+// solves it.
 import { useMemo, useRef } from 'react';
 import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
@@ -18,11 +19,14 @@ import { StepTerminal } from './StepTerminal';
 import { Traffic } from './Traffic';
 import { useGoal } from './useGoal';
 
-/** One line with arguments. The name of a command alone is only mentioned. */
+/** Whether a code span is one command line with arguments. A bare command name does not count. */
 const isLine = (code: string): boolean =>
   /^\S+ .+$/.test(code) && (isCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
 
-/** A command in a hint or the solution is a button that fills the terminal's input. */
+/**
+ * Returns `wrap`, which turns a command in a hint or the solution into a button that fills the terminal's
+ * `input`.
+ */
 function useInsert() {
   const texts = useWords().learn;
   const input = useRef<Input>(null);
@@ -43,7 +47,10 @@ function useInsert() {
   return { input, wrap };
 }
 
-/** The server that the student has just examined in a case, or the one that the whole goal is about. */
+/**
+ * Returns the server that the task's terminal addresses at first: the one that the student examined in the
+ * previous step of a case, or the one that the whole goal is about.
+ */
 function firstTargetOf({ goal }: Wanted, place: StepProps['place']): string | undefined {
   const [subject, other] = new Set(
     goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),

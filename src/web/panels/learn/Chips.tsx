@@ -1,4 +1,5 @@
-// The commands that a step offers. A press sends one; one that ends with … goes into the input, to be completed.
+// Buttons with the commands that a step suggests. A click sends the command. One that ends with … is put into
+// the input for the student to complete.
 import { useWords } from '../../ui/words';
 import { withWholeOptions } from './Prose';
 
@@ -8,7 +9,7 @@ interface Props {
   readonly fill: (line: string) => void;
 }
 
-/** A script would fill the panel. */
+/** Replaces long quoted arguments with "…", because a script would fill the panel. */
 const shortened = (chip: string): string => chip.replaceAll(/"[^"]{24,}"/g, '"…"');
 
 export function Chips({ chips, send, fill }: Props) {

@@ -1,4 +1,4 @@
-// The catalogue as a page, with the next lesson and the teachers' tools.
+// The Learn page: the catalogue, a link to the next unfinished lesson, and the button for teachers.
 import { useEffect } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
 import { parseQuery } from '../../../runs/share/query';
@@ -55,7 +55,8 @@ export function Contents() {
   const isPresenting = useStore(({ presenting }) => presenting);
   const { lesson: asked } = parseQuery(location.search);
   const all = useLessons();
-  // The first open one, from the lesson that was left or the last one that was begun.
+  // Suggest the first unfinished lesson, starting from the one in the URL, or else from the last one that was
+  // begun.
   const from = all.findLastIndex(({ name, steps }) => (asked ? name === asked : steps.includes(true)));
   const next = [...all.slice(Math.max(0, from)), ...all].find(({ steps }) => steps.includes(false));
   useEffect(() => beginDetour(controls.goHome), []);

@@ -1,4 +1,5 @@
-// The whole page while it teaches: a lesson, or the list of them. Present is the same page, larger.
+// The root of the page in lesson mode. It shows a lesson or the list of lessons, and handles their keyboard
+// shortcuts. Present uses the same page, scaled up.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isRefusal } from '../../../runs/share/refusal';
@@ -22,14 +23,17 @@ const Contents = part(() => import('./Contents').then((parts) => parts.Contents)
 
 keepSolvedRuns(); // also while a task is open in the playground
 
-/** Space pauses while something plays, unless a control has the focus. */
+/**
+ * Whether Space should toggle playback: only while a step plays or after the student has acted, and not when
+ * a control has the focus.
+ */
 function canPause({ target }: KeyboardEvent): boolean {
   const place = placeNow();
   if (!place || (target instanceof Element && target.closest('button, a, input'))) return false;
   return stepStateAt(place).phase === 'playing' || hasActed(useStore.getState());
 }
 
-/** Returns whether the screen is blanked. */
+/** Installs the page's shortcuts (Space, p, Escape, b, f and ?). Returns whether b has blanked the screen. */
 function usePageKeys(): boolean {
   const isPresenting = useStore(({ presenting }) => presenting);
   const dialogs = useDialogs();
@@ -56,7 +60,10 @@ function usePageKeys(): boolean {
   return isBlank;
 }
 
-/** `menu` has the entries that the playground's menu has, too. */
+/**
+ * Shows the open lesson, or the list of lessons. `menu` has the entries that it shares with the playground's
+ * menu.
+ */
 export function Course({ menu }: { readonly menu: ReactNode }) {
   const { labels } = useWords();
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);

@@ -1,4 +1,4 @@
-// What a task wants: facts about the run, each with a mark as soon as it holds; and how a try has ended.
+// A task's goal as a checklist of facts about the run, and the message about how an attempt has ended.
 import { useStore as useValue } from 'zustand';
 import type { Fact } from '../../../engine';
 import { useStore } from '../../store';
@@ -16,13 +16,16 @@ interface Props extends StepProps {
 const counts = (fact: Fact, ...names: readonly string[]): boolean =>
   fact.kind === 'count' && names.includes(fact.count);
 
-/** These only rule out wrong repairs. They are listed when nothing else is in the way; a deletion is listed at once. */
+/**
+ * Whether a fact only rules out wrong repairs, such as "no key was deleted". A failing guard is listed once
+ * all other facts hold; a deletion is listed at once.
+ */
 const isGuard = (fact: Fact): boolean =>
   fact.kind === 'count' &&
   fact.than?.number === 0 &&
   counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
-/** Nothing while the try is open. */
+/** The message that an attempt has failed or reached the goal. Renders nothing while it is still open. */
 export function Result({ located, status: { failure }, state: { isReached, isOpen, phase } }: Props) {
   const texts = useWords().learn;
   const isPresenting = useStore(({ presenting }) => presenting);
@@ -47,6 +50,7 @@ export function Result({ located, status: { failure }, state: { isReached, isOpe
   );
 }
 
+/** The checklist of a task's goal. Each fact is ticked while it holds. */
 export function Goal({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
   const { learn: texts, classTexts } = useWords();
   const wasSolved = useValue(work, (all) => place.seed !== null && workAt(all, place).solved !== undefined);

@@ -1,4 +1,5 @@
-// The row above a step: back, how far one is, the same run in the playground, a menu, and the way out.
+// The header of a lesson step: Back, the progress, a button that opens the run in the playground, a menu, and
+// Close.
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import { plainText } from '../../../lessons/format/markdown';
@@ -18,7 +19,10 @@ interface Props extends StepProps {
   readonly menu: ReactNode;
 }
 
-/** A bar for each step. A tour has many, so it has one for each part. A puzzle counts its moves. */
+/**
+ * The progress bar, with a segment for each step. A tour has many steps, so it has one for each part. A
+ * puzzle shows its number of moves instead.
+ */
 function Progress({ lesson, located, place, state }: Props) {
   const { learn } = useWords();
   const puzzle = located.step.challenge?.puzzle;

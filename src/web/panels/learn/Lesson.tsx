@@ -1,5 +1,5 @@
-// The one layout of tours, lessons, cases and puzzles: progress, a title, a picture that keeps its place, a few sentences, and one
-// thing to do.
+// The layout that tours, lessons, cases and puzzles share: progress, a title, a picture that keeps its place,
+// a few sentences, and one thing to do.
 import { useEffect, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { useStore as useValue } from 'zustand';
@@ -32,7 +32,7 @@ interface Props {
   readonly place: LessonPlace;
 }
 
-/** It decides how a phone divides its height between picture and text. */
+/** Returns the step's `data-kind`, from which the CSS divides a phone's height between picture and text. */
 function kindOf(located: LocatedStep): string {
   const { challenge, isCard } = located.step;
   if (located.isTour) return isCard ? 'card' : 'tour';
@@ -41,7 +41,10 @@ function kindOf(located: LocatedStep): string {
   return challenge || hidesStory(located) || usesTerminal(located) ? 'terminal' : 'question';
 }
 
-/** The browser's history names the lesson, and the next part is computed ahead. */
+/**
+ * Sets the document title, so that the browser's history names the lesson, and precomputes the lesson's next
+ * part.
+ */
 function useSurroundings({ lesson, place: { seed } }: Props, located: LocatedStep | undefined): void {
   const { labels } = useWords();
   useEffect(() => {
@@ -56,7 +59,7 @@ function useSurroundings({ lesson, place: { seed } }: Props, located: LocatedSte
   }, [part, seed]);
 }
 
-/** The address names a step that is not there, or a line of the lesson cannot be carried out. */
+/** Shows an error if a line of the lesson cannot be run, or if the URL names a step that does not exist. */
 function Mistakes({ lesson, place }: Props) {
   const texts = useWords().learn;
   const wrong = useValue(playbackError);

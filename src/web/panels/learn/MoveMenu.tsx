@@ -1,4 +1,4 @@
-// A tap on a server in a puzzle: it makes that server's move, or lists its moves beside it.
+// Handles a tap on a server in a puzzle: it makes that server's move, or opens a context menu of its moves.
 import { useMemo } from 'react';
 import { actionsOf } from '../../../lessons/play/solution';
 import type { Layout } from '../../../scene/diagram/layout';
@@ -13,7 +13,10 @@ import type { LocatedStep, StepProps } from './lessons';
 import { puzzleLabels } from './moveText';
 import { canMove, makeMove } from './puzzleMoves';
 
-/** Empty unless the step is a puzzle. A move of several lines has the place of its first. */
+/**
+ * Returns the puzzle's moves with the servers they belong to, and their labels. Both are empty if the step is
+ * no puzzle. A move of several actions belongs to the servers of its first.
+ */
 export function useBoard({ part, step }: LocatedStep) {
   const words = useWords();
   const context = useOfferContext();
@@ -26,6 +29,10 @@ export function useBoard({ part, step }: LocatedStep) {
   return { board: puzzle && context.nodes.length > 0 ? boardOf(actions, context) : [], labels };
 }
 
+/**
+ * Returns the handler for a tap on a server. It makes the server's move if there is no choice, and returns
+ * 'menu' if the caller should open the menu instead.
+ */
 export function useTap({ located, place, state }: StepProps): (server: string) => 'menu' | 'done' {
   const { board } = useBoard(located);
   return (server) => {

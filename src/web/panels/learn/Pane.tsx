@@ -1,10 +1,11 @@
-// Text that scrolls by itself if it is too long, so that answers, tools and the main button stay in sight.
+// A scroll container for a step's text, so that the answers, tools and main button stay on the screen when
+// the text is long.
 import { useLayoutEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 
 export function Pane({ children }: { readonly children: ReactNode }) {
   const pane = useRef<HTMLDivElement>(null);
-  // The keyboard must reach it, but only if it scrolls.
+  // Put the pane into the tab order only while it overflows.
   useLayoutEffect(() => {
     const box = pane.current;
     if (!box?.firstElementChild) return;

@@ -1,4 +1,5 @@
-// The picture of a step. It is laid out for a small stage and scaled up as a whole, so that its letters grow with the page's.
+// The picture of a lesson step. It is laid out for a small stage and scaled as a whole, so that its labels
+// grow with the page's text.
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
 import { useStore as useValue } from 'zustand';
 import type { Config } from '../../../engine/config';
@@ -19,13 +20,19 @@ import { TourStage } from './TourStage';
 import { useRange } from './useLesson';
 import type { StageViewName } from '../../../runs/share/query';
 
-/** The least stages on which a tour's ring, and any picture of a lesson, have all their labels, px. */
+/**
+ * The smallest stages, in px, on which all labels fit: for a tour's ring, and for any picture of a lesson.
+ */
 const RING_SIZE = { width: 380, height: 400 };
 const FULL_SIZE = { width: 760, height: 540 };
-/** The letters of a small stage, px. */
+/** The font size of an unscaled stage. */
 const LETTERS = 12;
 
-/** Only the tour's Flow, whose layout is fixed, may shrink. In Present, its letters are as large as the text beside it. */
+/**
+ * Returns a ref for the picture's container, and sets its `--zoom` so that a stage of `size` fills it. Only
+ * the tour's Flow, whose layout is fixed, may shrink. In Present, labels are at least as large as the text
+ * beside them.
+ */
 function useZoom(size: typeof FULL_SIZE) {
   const frame = useRef<HTMLDivElement>(null);
   const isPresenting = useStore(({ presenting }) => presenting);
@@ -47,11 +54,14 @@ function useZoom(size: typeof FULL_SIZE) {
 }
 
 interface Props extends StepProps {
-  /** The student has given the number that the lesson asks for. */
+  /** Whether the student may work on the step. False while the lesson waits for a student number. */
   readonly isAdmitted: boolean;
 }
 
-/** In a task, a server has its usual menu. In a puzzle, it has its moves. */
+/**
+ * The interactive stage of a lesson. In a task, a server opens its usual menu; in a puzzle, it offers its
+ * moves.
+ */
 function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: StageViewName }) {
   const { challenge } = props.located.step;
   const [layout, setLayout] = useState<Layout | null>(null);
@@ -61,7 +71,7 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
   const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
   const tap = useTap(props);
   const close = useCallback(() => setPressed(null), []);
-  // The stage is made anew for another function, so it gets one that stays.
+  // The stage is rebuilt when `onPress` changes, so it gets a stable callback that reads this ref.
   const latest = useRef((_name: string | null): void => undefined);
   useLayoutEffect(() => {
     latest.current = (name) => {
@@ -83,10 +93,16 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
   );
 }
 
-/** A run that is being opened has sent no frame yet, so the opening is asked. */
+/**
+ * Returns the deployment of the open run. It is read from the opening, because a run that is still opening
+ * has sent no frame yet.
+ */
 const useDeployment = (): Config['deployment'] | '' =>
   useStore(({ opened }) => (opened?.world.config as Partial<Config> | undefined)?.deployment ?? '');
 
+/**
+ * Turns on the extra drawings that the step asks for: the mesh, and the modulo once its question is answered.
+ */
 function useStepDirection({ located: { step }, state }: Props): void {
   const hasMesh = step.hasMesh === true;
   const showsModulo = step.showsModulo === true && (step.question === null || state.phase === 'answered');
@@ -104,9 +120,9 @@ export function Picture(props: Props) {
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
   const usual = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
   useStepDirection(props);
-  // A question or a task needs the servers, and a case must not be explained.
+  // No sequence diagram while a question or task needs the servers, or while it would give away a case.
   const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
-  // Two diagrams in a row do not repeat each other.
+  // The second of two sequence diagrams in a row starts where the first one ended.
   const isSequel = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
   const range = useRange(isSequel ? located : undefined, props.place);
   const frame = useZoom(isTour ? (usual === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);

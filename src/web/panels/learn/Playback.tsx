@@ -1,4 +1,4 @@
-// Replay, start again and pause in a step. Each is there while it has something to do.
+// The Replay, Start again and Pause buttons of a step. Each is shown only while it applies.
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
@@ -8,7 +8,10 @@ import type { StepProps } from './lessons';
 import { goTo, run } from './moves';
 import { watchLastMove } from './puzzleMoves';
 
-/** What plays the last event again. In a tour, that may belong to the step before. */
+/**
+ * Returns a function that replays the last event or puzzle move, or null if there is none. In a tour, the
+ * event may belong to the previous step.
+ */
 function replayOf({ located, place, state }: StepProps): (() => Promise<void>) | null {
   const { step, part, index, isTour } = located;
   if (state.phase === 'playing') return null;
@@ -18,7 +21,10 @@ function replayOf({ located, place, state }: StepProps): (() => Promise<void>) |
   return isTour && before?.does ? () => run({ ...place, step: place.step - 1 }) : null;
 }
 
-/** `mayRestart` is false where the row has that button already, or no room for it. */
+/**
+ * The playback buttons of a step. `mayRestart` is false if the row already has Start again, or no room for
+ * it.
+ */
 export function Playback({ mayRestart, ...props }: StepProps & { readonly mayRestart: boolean }) {
   const { located, place, state } = props;
   const { learn } = useWords();

@@ -1,4 +1,4 @@
-// The Markdown of a lesson as elements. A word that the glossary has is a button that explains it.
+// Renders a lesson's Markdown as React elements. A glossary term becomes a button that explains it.
 import { Fragment, createContext, createElement, use, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n';
@@ -9,14 +9,17 @@ import { useWords } from '../../ui/words';
 import { markTerms, termsOf } from './terms';
 import { glossaries } from '../../../i18n/glossaries';
 
-/** The link definitions of the open lesson. */
+/** The Markdown link reference definitions of the open lesson. */
 export const Definitions = createContext('');
 
-/** A link opens beside the lesson, so the run is not lost. */
+/** Links open in a new tab, so that the run is not lost. */
 const newTab = { target: '_blank', rel: 'noreferrer' };
 const withoutTerms = new Set(['a', 'strong']);
 
-/** A line would otherwise break after the hyphens of an option, and nobody could tell how to type it. */
+/**
+ * Wraps each `--option` in a span that does not break. A line break after its hyphens would hide how to type
+ * it.
+ */
 export const withWholeOptions = (code: string): ReactNode =>
   code.split(/(--[\w-]{1,24})/).map((part, i) =>
     i % 2 === 0 ? (
@@ -28,9 +31,12 @@ export const withWholeOptions = (code: string): ReactNode =>
     ),
   );
 
-/** Puts something around a piece of code. */
+/** Wraps a rendered code span, for example in a button. `text` is its plain text. */
 export type WrapCode = (text: string, code: ReactNode) => ReactNode;
 
+/**
+ * Renders parsed Markdown. `mark` finds the glossary terms in plain text, and `wrap` decorates code spans.
+ */
 export function render(nodes: readonly Markup[], mark?: (text: string) => Text, wrap?: WrapCode): ReactNode {
   return nodes.map((node, key) => {
     if (typeof node === 'string') return mark ? <Words key={key} text={mark(node)} /> : node;
@@ -48,7 +54,7 @@ export function render(nodes: readonly Markup[], mark?: (text: string) => Text, 
   });
 }
 
-/** One line, such as an answer. */
+/** Renders one line of inline Markdown, such as an answer. */
 export function Line({ text }: { readonly text: string }) {
   const definitions = use(Definitions);
   return useMemo(() => render(parseLines([text], { definitions }).flat()), [text, definitions]);
@@ -57,7 +63,7 @@ export function Line({ text }: { readonly text: string }) {
 interface Props {
   readonly text: readonly string[];
   readonly wrap?: WrapCode | undefined;
-  /** A tour explains its words itself. */
+  /** Whether glossary terms become buttons. A tour turns this off, because it explains its terms itself. */
   readonly hasTerms?: boolean;
 }
 

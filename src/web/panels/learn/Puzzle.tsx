@@ -1,4 +1,5 @@
-// The words of a puzzle: its goal, what the last move has come to, and the moves that have no place in the picture.
+// The text of a puzzle step: its goal, the result of the last move, and buttons for the moves that belong to
+// no server.
 // Boundary: puzzleMoves.ts plays the moves.
 import type { Puzzle as Rules } from '../../../lessons/lesson';
 import { MOST_MOVES, couldSolve } from '../../../lessons/format/puzzle';
@@ -21,7 +22,7 @@ interface Props extends StepProps {
   readonly puzzle: Rules;
 }
 
-/** The challenge that came with a link. Its solution is played only on request. */
+/** The challenge from a friend's link: their number of moves, and a button that plays their solution. */
 function Dare({ located, puzzle, place, moves }: Props & { readonly moves: readonly number[] }) {
   const texts = useWords().learn.puzzle;
   if (!couldSolve(puzzle, moves)) return <p className="refused">{texts.wrongLink}</p>;
@@ -35,7 +36,9 @@ function Dare({ located, puzzle, place, moves }: Props & { readonly moves: reado
   );
 }
 
-/** What holds in the place of the first fact of the goal that does not, unless the headline says just that. */
+/**
+ * Says what is true in place of the first unmet fact of the goal. It skips a sentence that equals `headline`.
+ */
 function Standing({ located, said }: Pick<Props, 'located'> & { readonly said: string }) {
   const { learn } = useWords();
   const goal = (located.step.challenge?.goal ?? []).map(({ fact }) => fact);
@@ -49,7 +52,7 @@ function Standing({ located, said }: Pick<Props, 'located'> & { readonly said: s
   return <span aria-busy={!seen}> {first}</span>;
 }
 
-/** The author's words for the position that the last move has led to. */
+/** Returns the author's remark on the current position, if it is one of the puzzle's dead ends. */
 function useRemark({ step }: Props['located']): string | undefined {
   const { deadEnds = [] } = step.challenge ?? {};
   const all = deadEnds.flatMap(({ facts }) => facts);
@@ -57,7 +60,10 @@ function useRemark({ step }: Props['located']): string | undefined {
   return deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds))?.text;
 }
 
-/** A move is named at once, and then the story tells what comes of it. */
+/**
+ * The status line of a puzzle. It names the move at once, and then shows the story's headlines as the move
+ * plays.
+ */
 function Outcome({ located, state: { phase, moves } }: Props) {
   const move = useBoard(located).labels[moves.at(-1) ?? -1];
   const news = useHeadline(false)?.headline ?? '';

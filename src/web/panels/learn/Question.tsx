@@ -1,4 +1,4 @@
-// The prediction: answers to choose from.
+// A step's multiple-choice question, with which the student predicts what will happen.
 import type { Question as Asked } from '../../../lessons/lesson';
 import { answerOrder } from '../../../lessons/play/shuffle';
 import type { StepProps } from './lessons';
@@ -7,13 +7,16 @@ import { updateStepState } from './stepState';
 
 interface Props extends StepProps {
   readonly question: Asked;
-  /** Enter was pressed on the chosen answer. */
+  /** Called when Enter is pressed on the chosen answer. */
   readonly onSubmit: () => void;
 }
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
-/** While the step plays, the answers are not `disabled`: with the focus on one, Firefox would pass on no key. */
+/**
+ * The question and its radio buttons. While the step plays they get aria-disabled, not `disabled`: Firefox
+ * passes on no key press while a disabled input has the focus.
+ */
 export function Question({ question, place, onSubmit, state: { chosen, phase, isDiagnosing } }: Props) {
   const isOpen = phase === 'asked';
   const choose = (i: number) => isOpen && updateStepState(place, { chosen: i });

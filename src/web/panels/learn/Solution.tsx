@@ -1,4 +1,4 @@
-// One way to the goal: what to type and what to press.
+// Lists the steps of one solution to a task: what to type and what to press.
 import { useCallback } from 'react';
 import { movesOf } from '../../../lessons/play/solution';
 import { isMistake } from '../../../runs/transcript';

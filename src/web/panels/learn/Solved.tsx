@@ -1,4 +1,4 @@
-// The end of a puzzle: the win, why the solution works, and a link that challenges a friend.
+// The screen of a solved puzzle: the badge, why the solution works, and a link that challenges a friend.
 import { useEffect, useRef, useState } from 'react';
 import { lessonAddress } from '../../../lessons/class/handedIn';
 import type { Puzzle } from '../../../lessons/lesson';
@@ -20,7 +20,10 @@ function addressOf({ id, step }: LessonPlace, moves: readonly number[]): string 
 
 const select = (field: HTMLInputElement | null): void => field?.select();
 
-/** The field is for a browser that refuses to copy. */
+/**
+ * The button that copies the challenge link. The link is then also shown in a field, in case the browser
+ * refuses to copy.
+ */
 function Link({ address }: { readonly address: string }) {
   const texts = useWords().learn.puzzle;
   const [isCopied, setCopied] = useState<boolean | null>(null);
@@ -40,7 +43,10 @@ function Link({ address }: { readonly address: string }) {
   );
 }
 
-/** The explanation names the shortest solution, so only that earns it. */
+/**
+ * The screen of a solved puzzle. The explanation reveals the shortest solution, so it is shown only if the
+ * player has matched that length.
+ */
 export function Solved({
   located,
   place,

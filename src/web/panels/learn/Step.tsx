@@ -1,4 +1,5 @@
-// The words of a step that is no task. Each stage replaces the one before: the question, the wait for the picture, and why.
+// The body of a step that is not a task or a puzzle. It shows the text and question first, and the answer and
+// explanation once the event has played.
 import { useEffect, useRef } from 'react';
 import { useWords } from '../../ui/words';
 import { isInvestigation, usesTerminal } from './lessons';
@@ -12,7 +13,7 @@ import { StepTerminal } from './StepTerminal';
 import { Traffic } from './Traffic';
 import { useFirstAct, useRange } from './useLesson';
 
-/** The chosen answer and the right one. */
+/** Shows the chosen answer and the right one, each with its explanation. */
 function Verdict({ located: { step }, state }: StepProps) {
   const texts = useWords().learn;
   if (!step.question) return null;
@@ -43,7 +44,9 @@ function Verdict({ located: { step }, state }: StepProps) {
   );
 }
 
-/** What the picture has answered. A screen reader reads on here. */
+/**
+ * The result and explanation of an answered step. It takes the focus, so that a screen reader continues here.
+ */
 function Answer(props: StepProps) {
   const { located, place, state } = props;
   const { question, text, because } = located.step;
@@ -69,7 +72,10 @@ function Answer(props: StepProps) {
   );
 }
 
-/** The student looks for the cause. The terminal keeps its server while the question has its place. */
+/**
+ * The terminal in which the student looks for the cause in a case. While the question replaces it, it is only
+ * hidden, so it keeps its chosen server.
+ */
 function Investigation({ located, place, state }: StepProps) {
   useFirstAct();
   return (

@@ -1,4 +1,5 @@
-// The terminal inside a step: one shell, in which a bare Redis command goes to the chosen server. It is a terminal of the run like any other.
+// The terminal inside a lesson step: one shell, in which a bare Redis command goes to the chosen server. To
+// the run, it is a terminal like any other.
 import { useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { isClientName } from '../../../engine/names';
@@ -15,11 +16,14 @@ import { nextWindow, usualTarget } from '../terminal/windows';
 import { hasActed } from '../time/acted';
 import { Chips } from './Chips';
 
-/** In the place of a server's name: redis-cli follows redirects. */
+/** The target that means "any server": redis-cli then follows redirects. */
 const ANY = '';
 const SKIPPED_S = 5;
 
-/** The server that gets the commands. It changes only if the student chooses another, or if it stops before her first command. Start again resets it. */
+/**
+ * Holds the server that gets the commands. It changes only if the student chooses another, or if it stops
+ * before the first command. Start again resets it.
+ */
 function useTarget(follows: boolean, subject: string | undefined) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
@@ -62,7 +66,7 @@ function SendTo({ nodes, follows, chosen, choose }: ReturnType<typeof useTarget>
   );
 }
 
-/** Where little happens, the run plays slowly. */
+/** The button that skips a few seconds ahead, since the run plays slowly even while little happens. */
 function Skip() {
   const { learn } = useWords();
   const skip = (): void => {
@@ -79,11 +83,11 @@ function Skip() {
 }
 
 interface Props {
-  /** Commands go to the server of their key, until the student chooses one. */
+  /** Whether commands go to the server that owns their key, until the student chooses one. */
   readonly follows?: boolean;
   /** The server that gets the commands at first. */
   readonly subject?: string | undefined;
-  /** It only shows what the lesson types. */
+  /** Whether the terminal only shows what the lesson types. */
   readonly isReadOnly?: boolean;
   readonly isHidden?: boolean;
   readonly onSend?: (server: string) => void;

@@ -1,4 +1,5 @@
-// Who does the lesson: the student's number, and a new student at a shared browser. A number changes nothing that was done.
+// The student's identity in a lesson: the form for the student number, and the switch to a new student in a
+// shared browser. Entering a number does not change work that is already done.
 import { useEffect, useRef, useState } from 'react';
 import type { FormEvent, MouseEvent } from 'react';
 import { useStore as useValue } from 'zustand';
@@ -21,8 +22,9 @@ interface Props {
 }
 
 /**
- * A run in which something has happened stays on the page, and the next one has the number as its seed. Where the number chooses the
- * servers, the texts would not fit that run, so the step begins again. A solved run is kept in any case.
+ * Makes the student number the lesson's seed. A run in which something has happened stays on the page, and
+ * only the next one gets the seed. If the seed chooses the lesson's servers (`isRotated`), the texts would
+ * not fit that run, so the step restarts. A solved run is kept in any case.
  */
 function setNumber(place: LessonPlace, seed: number, isRotated: boolean): void {
   const hasBegun = stepStateAt(place).phase !== 'asked' || hasActed(useStore.getState());
@@ -32,10 +34,10 @@ function setNumber(place: LessonPlace, seed: number, isRotated: boolean): void {
 
 interface NumberProps extends Props {
   readonly label: string;
-  /** The student is handing in, so work without a number is hers. */
+  /** Whether the student is handing in. Work without a number then counts as theirs. */
   readonly isOwnWork?: boolean;
   readonly hasFocus?: boolean;
-  /** Told what is in the field. */
+  /** Called with the field's text whenever it changes. */
   readonly onTyped?: (text: string) => void;
 }
 
@@ -56,7 +58,7 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
     setTyped(String(number));
     onTyped?.(String(number));
     const all = work.getState();
-    // At once, since an answer may come before the run with this seed.
+    // Claim the work at once, because an answer may be given before the run with this seed has opened.
     if (isOwnWork ? numberOf(all) === null : Object.keys(all.steps).length === 0) claimWork(number);
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
@@ -89,7 +91,10 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
   );
 }
 
-/** `place` has the number of the new student. */
+/**
+ * The button that erases this browser's work for a new student, after a confirmation. `place.seed` is the new
+ * student's number.
+ */
 export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () => void }) {
   const texts = useWords().classTexts.student;
   const [isAsked, setAsked] = useState(false);
@@ -114,12 +119,19 @@ export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () =
   );
 }
 
-/** The number under which the work in this browser was done, if the student has another one. */
+/**
+ * Returns the number under which this browser's work was done, if it differs from the current student's.
+ * 'none' means work without a number, and null means no conflict.
+ */
 export function useOtherNumber({ seed }: LessonPlace): number | 'none' | null {
   const number = useValue(work, (all) => (Object.keys(all.steps).length > 0 ? (all.number ?? 'none') : null));
   return seed !== null && number !== seed ? number : null;
 }
 
+/**
+ * Asks whose work this browser has when its number differs: continue under that number, claim the work, or
+ * erase it.
+ */
 export function WhoseWork({
   place,
   number,
@@ -152,7 +164,7 @@ export function WhoseWork({
   );
 }
 
-/** The field or button that had the focus is gone: reading goes on at the title. */
+/** Moves the focus to the lesson's title when `formKey` changes and the focused control has disappeared. */
 function useRefocus(shown: string): void {
   const before = useRef(shown);
   useEffect(() => {
@@ -162,7 +174,10 @@ function useRefocus(shown: string): void {
   }, [shown]);
 }
 
-/** Where the teacher's link insists on a number, the step waits for it, as it does until it is clear whose work this is. */
+/**
+ * Whether the student may work on the step. That is false while the teacher's link requires a missing number,
+ * or while it is unclear whose work the browser has. In Present it is always true.
+ */
 export function useIsAdmitted(place: LessonPlace): boolean {
   const other = useOtherNumber(place);
   const isPresenting = useStore(({ presenting }) => presenting);
@@ -170,7 +185,10 @@ export function useIsAdmitted(place: LessonPlace): boolean {
   return isPresenting || (other === null && !lacksNumber);
 }
 
-/** Asks for the number. It is named on the first step, and a student who chooses again hears that her first answer counts. */
+/**
+ * Asks for the student number if it is needed. Otherwise it names the number on the first step, and reminds a
+ * student who changes an answer that the first one counts.
+ */
 export function Student({ place, isTask }: Props & { readonly isTask: boolean }) {
   const texts = useWords().classTexts.student;
   const other = useOtherNumber(place);

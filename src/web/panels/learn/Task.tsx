@@ -1,4 +1,5 @@
-// In the playground: the way back to the lesson, and the goal of a task that the student works on there.
+// What the playground shows while a lesson's run is open in it: a button back to the lesson, and the goal of
+// the current task.
 import { useMemo } from 'react';
 import type { Challenge } from '../../../lessons/lesson';
 import { isRefusal } from '../../../runs/share/refusal';
@@ -40,6 +41,10 @@ function Shown({ place, located }: Omit<StepProps, 'state'>) {
   );
 }
 
+/**
+ * Shows the goal and result of the task that the student continues in the playground. Renders nothing for
+ * other steps.
+ */
 export function Task() {
   const step = useStep();
   return step && <Shown {...step} />;

@@ -1,4 +1,5 @@
-// The one title of a step: the lesson's own words, or the story's headline while something happens. Its height never changes.
+// The title of a step: the lesson's own text, or the story's headline while something happens. Its height
+// never changes.
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
@@ -10,7 +11,7 @@ import type { StepProps } from './lessons';
 import { isWanted } from './moves';
 import { useSteady } from './useSteady';
 
-/** A long title gets smaller letters, in these steps. */
+/** The font scales that are tried in order until a long title fits. */
 const SCALES = [1, 0.9, 0.8, 0.72, 0.64];
 
 function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
@@ -40,7 +41,7 @@ export function Title({ located, place, state }: StepProps) {
   const text = located.step.challenge?.puzzle ? title : headline; // a puzzle has its headline beside the picture
   const heading = useRef<HTMLHeadingElement>(null);
   useFit(heading, text);
-  // In a new step, reading goes on here. A tour has only its button, which keeps the focus.
+  // A new step moves the focus to its title, for screen readers. In a tour, the only button keeps the focus.
   const step = `${place.id} ${place.step}`;
   const takesFocus = isWanted(place) && !located.isTour;
   useEffect(() => {

@@ -1,4 +1,4 @@
-// The picture of a tour: Flow, Shards or the ring with few words. Nothing in it can be pressed.
+// The picture of a tour: Flow, Shards or the ring with fewer labels. It is not interactive.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import { stageKeyOf } from '../../../scene/diagram/stageKey';
@@ -24,7 +24,10 @@ interface Props {
   readonly view: StageViewName;
 }
 
-/** By deployment, since a world may become a cluster while it is drawn. */
+/**
+ * Returns the tour's simplified stage labels for each deployment, since a world may become a cluster while it
+ * is shown.
+ */
 function usePlainWords() {
   const { stage, slotless, tour } = useWords();
   return useMemo(() => {
@@ -38,7 +41,9 @@ function usePlainWords() {
   }, [stage, slotless, tour]);
 }
 
-/** The picture from the HTML stands in once, until the first frame is drawn. */
+/**
+ * The prerendered picture from the HTML. It is used once, as a placeholder until the first frame is drawn.
+ */
 const stills = [firstStill];
 
 export function TourStage({ deployment, view }: Props) {

@@ -1,4 +1,5 @@
-// The Traffic slider of a step. It waits until the step's own event is over, and in a step without one the run just goes on.
+// The Traffic slider of a lesson step. It appears once the step's own event is over. In a step without an
+// event, it also keeps the run playing.
 import { useEffect } from 'react';
 import { controls, useStore } from '../../store';
 import { TrafficRow } from '../scene/TrafficRow';

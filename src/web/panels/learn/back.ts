@@ -1,4 +1,4 @@
-// Back in a lesson: it takes back the last press, as on a slide.
+// The Back button of a lesson. Like Back in a slide show, it undoes the last press.
 import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { StepProps } from './lessons';
@@ -6,9 +6,13 @@ import { goTo, resume, stepAt } from './moves';
 import { undoMove } from './puzzleMoves';
 import { updateStepState } from './stepState';
 
-/** The step from which "Next lesson" has led to a lesson, by that lesson. */
+/** Maps a lesson's id to the step from which "Next lesson" opened it. */
 export const cameFrom = new Map<string, LessonPlace>();
 
+/**
+ * Undoes the latest thing in a step: a puzzle move, the played event, the diagnosis view or, in Present, a
+ * hint. If there is none, it goes to the previous step.
+ */
 export async function goBack({ located, place, state }: StepProps): Promise<void> {
   if (state.moves.length > 0 && !state.isReplay) {
     await undoMove(located, place);
@@ -25,6 +29,6 @@ export async function goBack({ located, place, state }: StepProps): Promise<void
   if (origin) return resume({ ...origin, seed: place.seed });
   const before = { ...place, step: place.step - 1 };
   const step = (await stepAt(before))?.step;
-  // The end of a tour's event would lead straight back here.
+  // Restart a tour step without an explanation, because its end would advance straight back here.
   if (step) await (located.isTour && step.because.length === 0 ? goTo : resume)(before);
 }

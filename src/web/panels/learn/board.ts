@@ -1,14 +1,14 @@
-// The moves of a puzzle on its picture: at which servers each is found, and whether it can be made now. Pure.
+// Maps a puzzle's moves to the servers in its picture, and says whether each can be made now. Pure.
 import { withoutConnection } from '../../../engine/names';
 import type { Action } from '../../../engine/record';
 import { possible } from '../../../story/offers/allowed';
 import type { OfferContext } from '../../../story/offers/offer';
 
 export interface BoardMove {
-  /** Its position among the puzzle's moves. */
+  /** The move's index among the puzzle's moves. */
   readonly index: number;
   readonly action: Action;
-  /** Without any, it is a button. */
+  /** The servers on which the move can be tapped. A move without any gets a button. */
   readonly servers: readonly string[];
   readonly isPossible: boolean;
 }
@@ -19,6 +19,10 @@ function namesIn(action: Action): readonly string[] {
   return 'id' in action ? [withoutConnection(action.id)] : [];
 }
 
+/**
+ * Returns a puzzle's moves, given the first action of each, with their servers and whether they are possible
+ * now.
+ */
 export function boardOf(actions: readonly Action[], context: OfferContext): readonly BoardMove[] {
   const now = possible(
     actions.map((action) => ({ action, node: null })),
@@ -35,7 +39,10 @@ export function boardOf(actions: readonly Action[], context: OfferContext): read
 export const movesAt = (board: readonly BoardMove[], server: string): readonly BoardMove[] =>
   board.filter(({ servers, isPossible }) => isPossible && servers.includes(server));
 
-/** What a tap on a server does. It is the same for all servers, so that a player knows it before the tap. */
+/**
+ * Returns what a tap on a server does: kill it, kill or restart it (`toggle`), or open a menu. It is the same
+ * for all servers, so that a player knows it before tapping.
+ */
 export function tapOf(board: readonly BoardMove[]): 'kill' | 'toggle' | 'menu' {
   const types = board.filter(({ servers }) => servers.length > 0).map(({ action }) => action.type);
   if (types.every((type) => type === 'kill')) return 'kill';

@@ -1,7 +1,8 @@
-// The list of lessons and a step's playground have no address of their own. They get an entry in the browser's history all the same,
-// so that Back closes them, and does not leave the step or the site.
+// Lets the browser's Back button close the list of lessons, or a step's playground. These have no URL of
+// their own, so without an extra history entry Back would leave the step or the site.
 let listening = new AbortController();
 
+/** Pushes a history entry with the same URL, and calls `onBack` when the user goes back from it. */
 export function beginDetour(onBack: () => void): void {
   const { href } = location;
   listening.abort();

@@ -1,4 +1,5 @@
-// Lessons, as one file that is loaded with the first of them: their page, and what opens a lesson from an address or a text.
+// The entry point of the lazy-loaded lessons chunk: the lesson page, and the functions that open a lesson
+// from a URL or a text.
 export { Course } from './Course';
 export { begin, follow, open } from './opening';
 export { BackToLesson, Task } from './Task';

@@ -1,8 +1,9 @@
-// Whether a reload has thrown away what the student had done in a task. Storage that is forbidden keeps nothing and throws nothing.
+// Detects that a reload has discarded the student's attempt at a task. If sessionStorage is blocked, nothing
+// is detected and nothing is thrown.
 import { useEffect } from 'react';
 import type { LessonPlace } from '../../store';
 
-/** The task of this tab in which something is done and not yet finished. */
+/** The sessionStorage key for the task that has an unfinished attempt in this tab. */
 const KEY = 'hashslot.task';
 
 function mark(task: string | null): void {
@@ -10,7 +11,7 @@ function mark(task: string | null): void {
     if (task === null) sessionStorage.removeItem(KEY);
     else sessionStorage.setItem(KEY, task);
   } catch {
-    // Then a reload is not explained.
+    // The page then cannot explain a reload.
   }
 }
 
@@ -24,7 +25,10 @@ function load(): string | null {
 
 let interrupted = load();
 
-/** True until the student acts again. */
+/**
+ * Whether a reload has interrupted an attempt at this task. It stays true until the student acts again. While
+ * `isUnderWay`, the attempt is recorded for the next reload.
+ */
 export function useIsInterrupted({ id, step }: LessonPlace, isUnderWay: boolean): boolean {
   const task = `${id} ${step}`;
   useEffect(() => {

@@ -1,4 +1,4 @@
-// A lesson as a link, with its minutes or how far one has got.
+// Links to the built-in lessons, each with its length or the student's progress.
 import type { MouseEvent, ReactNode } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
 import { puzzleOf } from '../../../lessons/format/puzzle';
@@ -11,6 +11,7 @@ import { useWords } from '../../ui/words';
 import { firstOf, goTo, placeNow } from './moves';
 import { useProgress } from './progress';
 
+/** A built-in lesson, with the student's progress in it. */
 export interface Entry {
   readonly name: string;
   readonly lesson: Lesson;
@@ -18,7 +19,10 @@ export interface Entry {
   readonly steps: readonly boolean[];
 }
 
-/** A lecture begins at the beginning, whatever the teacher has tried before. */
+/**
+ * Returns the step at which a lesson opens: the first unfinished one. In Present it is always step 1,
+ * whatever the teacher has tried before.
+ */
 const stepOf = ({ steps }: Entry): number =>
   useStore.getState().presenting ? 1 : steps.indexOf(false) + 1 || 1;
 
@@ -61,7 +65,7 @@ export const LessonItem = ({ entry }: { readonly entry: Entry }) => (
   </li>
 );
 
-/** In the order of the course. */
+/** Returns all built-in lessons with the student's progress, in course order. */
 export function useLessons(): readonly Entry[] {
   const { language } = useWords();
   const progress = useProgress();

@@ -1,4 +1,5 @@
-// The lessons that the page has, and those from a link or a file. Boundary: reads them; opens no run.
+// Loads built-in and custom lessons, and answers questions about their steps.
+// Boundary: it opens no run.
 import type { Language } from '../../../i18n';
 import { lessonNames } from '../../../lessons/order';
 import { tourIn } from '../../../lessons/tour';
@@ -20,11 +21,14 @@ import { later, whenMissing } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { StepState } from './stepState';
 
-/** Lessons that came with a link, by that link. */
+/** The cache of parsed custom lessons, by their link. */
 const ownLessons = new Map<string, Lesson>();
 export const remember = (link: string, lesson: Lesson): void => void ownLessons.set(link, lesson);
 
-/** Null when there is none of that name. */
+/**
+ * Loads a lesson by its name or link, with its servers rotated for `seed`. Returns null for an unknown name,
+ * and a refusal for a bad link.
+ */
 export async function findLesson(
   id: string,
   language: Language,
@@ -50,10 +54,11 @@ async function writtenLesson(id: string, language: Language): Promise<Lesson | S
   return lesson;
 }
 
+/** Returns the recorded versions of a lesson. A custom lesson has only its current one. */
 export const versionsFor = (id: string, lesson: Lesson): readonly Rubric[] =>
   isLessonLink(id) ? [rubricOf(lesson)] : versionsOf(id);
 
-/** A lesson from a link or a file. */
+/** Parses the text of a custom lesson. A mistake is returned as a refusal that quotes its line. */
 export function readLesson(text: string): Lesson | ShareRefusal {
   const lesson = parseLesson(text);
   return isMistake(lesson) ? wrongLineOf(text, lesson) : lesson;
@@ -62,18 +67,18 @@ export function readLesson(text: string): Lesson | ShareRefusal {
 export const wrongLineOf = (text: string, mistake: Mistake): ShareRefusal =>
   wrongLine(text.split(/\r?\n/)[mistake.line - 1] ?? '', mistake);
 
-/** A step with its part, and its place in it. */
+/** A step together with its part, and its index in that part. */
 export interface LocatedStep {
   readonly part: Part;
   readonly index: number;
   readonly step: Step;
-  /** That of its part, or else of the lesson. */
+  /** The title of the step's part, or else of the lesson. */
   readonly title: string;
   readonly isLast: boolean;
   readonly isTour?: true;
 }
 
-/** What the parts of a step's screen get. */
+/** The props that the components of a step's screen share. */
 export interface StepProps {
   readonly located: LocatedStep;
   readonly place: LessonPlace;
@@ -85,13 +90,17 @@ const upTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice
 export const followedKey = (located: LocatedStep): string | undefined =>
   upTo(located).findLast(({ follows }) => follows)?.follows;
 
+/** Whether this step, or an earlier one of its part, hides the story so that it does not give away a case. */
 export const hidesStory = (located: LocatedStep): boolean => upTo(located).some((step) => step.hidesStory);
 
-/** The step of a case in which the student looks for the cause. */
+/** Whether this is the step of a case in which the student looks for the cause. */
 export const isInvestigation = (located: LocatedStep): boolean =>
   !located.step.challenge && !located.step.does && hidesStory(located);
 
-/** A step that has only text and the Traffic slider. In a tour, it runs on until its button is pressed. */
+/**
+ * Whether the run keeps playing during this step, which has only text and the Traffic slider. In a tour, the
+ * step may also have an event, and plays until its button is pressed.
+ */
 export const keepsRunning = ({
   step: { hasSlider, question, does, challenge },
   isTour,
@@ -101,7 +110,7 @@ export const keepsRunning = ({
 export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
 
-/** All steps of a lesson, one after the other. */
+/** Returns all steps of a lesson as one flat list. */
 export const stepsOf = ({ parts, title, isTour }: Lesson): readonly LocatedStep[] =>
   parts.flatMap((part) =>
     part.steps.map((step, index) => ({

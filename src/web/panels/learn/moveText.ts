@@ -1,4 +1,5 @@
-// The words of a task's buttons, and of the steps of its solution. A cut has the words of the page's own offers, where they fit. Pure.
+// The labels of a task's buttons, a puzzle's moves and the steps of a solution. A cut is worded like the
+// page's own offers where they fit. Pure.
 import type { Action } from '../../../engine/record';
 import type { Catalogue } from '../../../i18n';
 import type { Part, Puzzle } from '../../../lessons/lesson';
@@ -19,7 +20,7 @@ function actionLabel(words: Catalogue, action: Action, nodes: readonly { name: s
   return actionText(words, isFromAll ? { ...action, to: ['*'] } : action);
 }
 
-/** The author's label, or the words of its actions. */
+/** Returns a task button's label: the author's, or else a description of its actions. */
 export const buttonText = (
   words: Catalogue,
   { label, actions }: TaskButton,
@@ -29,6 +30,7 @@ export const buttonText = (
 export const puzzleLabels = (words: Catalogue, part: Part, { moves }: Puzzle): readonly string[] =>
   moves.map((move) => buttonText(words, { label: move.label, actions: actionsOf(part, move) }, []));
 
+/** Describes one step of a task's solution: wait, press a button, move the slider, or type. */
 export function moveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
   const { learn } = words;
   if (move.type === 'await') return learn.awaitFailover;

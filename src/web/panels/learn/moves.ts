@@ -1,5 +1,6 @@
-// What a student does in a lesson: goes to a step, has the scene answer, tries something else, comes back. Each of them is a jump to
-// an instant of the same run. Boundary: playing.ts knows the instants.
+// Navigation in a lesson: going to a step, playing its event or solution, leaving for the playground, and
+// coming back. Each of these is a jump to an instant of the same run.
+// Boundary: playing.ts computes the instants.
 import { languageFor } from '../../../i18n';
 import { versionsOf } from '../../../lessons/versions';
 import { storedStep } from '../../../lessons/places';
@@ -20,15 +21,18 @@ import type { Moment, TimeRange } from './playing';
 import { markDone } from './progress';
 import { updateStepState, stepStateAt } from './stepState';
 
-/** A replay shows the calm before the event. The first play goes back only far enough for the director to hear the first action. */
+/**
+ * How long before a step's event playback starts. A replay shows the calm before it. The first play goes back
+ * only far enough for the director to see the first action.
+ */
 const LEAD_US = { again: 300_000, first: 1 };
 
-/** A line of a lesson that cannot be carried out. */
+/** The error of a lesson line that the engine cannot run, or null. */
 export const playbackError = createStore<Mistake | null>(() => null);
 
 export const placeNow = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
 
-/** The first step of a lesson. The seed is that of the student. */
+/** Returns the place of a lesson's first step. `seed` is the student number. */
 export const firstOf = (id: string, seed: number | null): LessonPlace => ({
   id,
   step: 1,
@@ -36,6 +40,7 @@ export const firstOf = (id: string, seed: number | null): LessonPlace => ({
   isFree: false,
 });
 
+/** Adds the step's stable identifier, which URLs use and which survives changes to the lesson. */
 const withStored = (place: LessonPlace): LessonPlace => ({
   ...place,
   stored: storedStep(versionsOf(place.id), place.step),
@@ -47,10 +52,16 @@ export async function stepAt({ id, step, seed }: LessonPlace): Promise<LocatedSt
   return lesson && !isRefusal(lesson) ? (stepsOf(lesson)[step - 1] ?? null) : null;
 }
 
-/** A task begins when its own lines have been carried out. */
+/**
+ * Returns the moment at which a step starts for the student. A task starts after its own set-up lines have
+ * run.
+ */
 const startOf = ({ step }: LocatedStep, { begin, end }: TimeRange): Moment => (step.challenge ? end : begin);
 
-/** The run at the beginning of a step; null when there is no such step. */
+/**
+ * Returns the run to open at the start of a step. Null if there is no such step, or if it cannot be played,
+ * which sets `playbackError`.
+ */
 export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
@@ -58,12 +69,13 @@ export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
   return !range || isMistake(range) ? null : { ...startOf(located, range), lesson: withStored(place) };
 }
 
-/** The latest place that was asked for: an earlier one may arrive later. */
+/** The latest place that was requested. An earlier request may finish later, and is then dropped. */
 const wanted: { place: LessonPlace | null } = { place: null };
 
-/** Whether the student went there, and the page did not begin with it. */
+/** Whether the student navigated to this lesson, as opposed to the page loading with it. */
 export const isWanted = ({ id }: LessonPlace): boolean => wanted.place?.id === id;
 
+/** Opens a step at its start, or restarts it. Chosen answers and revealed hints are kept. */
 export async function goTo(place: LessonPlace): Promise<void> {
   wanted.place = place;
   const opening = await beginningOf(place);
@@ -82,7 +94,7 @@ export async function goTo(place: LessonPlace): Promise<void> {
   controls.replaceTimeline(opening);
 }
 
-/** Has the scene answer: plays to the instant where the step ends. */
+/** Plays the step's event up to the instant at which the step ends, and then reveals the answer. */
 export async function run(place: LessonPlace): Promise<void> {
   const located = await stepAt(place);
   const range = located && (await rangeOf(located, place));
@@ -92,7 +104,10 @@ export async function run(place: LessonPlace): Promise<void> {
   updateStepState(place, { phase: 'playing' });
 }
 
-/** The run has the last word on which answer is right. */
+/**
+ * Marks a played step as answered. The right answer is checked against the run, because some seeds give
+ * another outcome.
+ */
 async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> {
   const right = step.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
   const seen =
@@ -103,7 +118,7 @@ async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> 
   done(place);
 }
 
-/** Plays a range, and calls back at its end. */
+/** Plays a time range of the lesson's run, and calls `onEnd` when it has paused at the end. */
 export function watch(
   place: LessonPlace,
   { begin, end }: TimeRange,
@@ -121,7 +136,7 @@ export function watch(
 export const isOnPage = ({ id, step }: LessonPlace): boolean =>
   placeNow()?.id === id && placeNow()?.step === step;
 
-/** The wait for an answer of the scene, and the moment at which that is complete. */
+/** The range that is playing: how to stop waiting for it, and the moment at which it ends. */
 const waiting: { stop?: () => void; end?: Moment } = {};
 
 export function stopWaiting(): void {
@@ -130,7 +145,7 @@ export function stopWaiting(): void {
   delete waiting.end;
 }
 
-/** Calls back when the run stands at the end, unless the student goes elsewhere before. */
+/** Calls `onEnd` when the run has paused at `end`, unless the student goes to another step first. */
 function whenOver(end: Moment, place: LessonPlace, over: () => void): void {
   let hasBegun = false;
   let isKnown = false; // the frame before the jump
@@ -149,22 +164,23 @@ function whenOver(end: Moment, place: LessonPlace, over: () => void): void {
   isKnown = true;
 }
 
-/** To the end of what the scene is answering. */
+/** Jumps to the end of the range that is playing, if any. */
 export function toEnd(place: LessonPlace): void {
   if (waiting.end) controls.replaceTimeline({ ...waiting.end, lesson: place });
 }
 
+/** Records a step as done in the student's progress. Custom lessons have no progress. */
 export const done = ({ id, step }: LessonPlace): void => {
   if (!isLessonLink(id)) markDone(id, step);
 };
 
-/** A question of knowledge needs no event. */
+/** Reveals the answer of a question that has no event to play. */
 export function check(place: LessonPlace): void {
   updateStepState(place, { phase: 'answered' });
   done(place);
 }
 
-/** The solution is one for the state in which the task begins, so the task begins again. */
+/** Shows a task's solution, and restarts the task, because the solution fits only its initial state. */
 export async function showSolution(place: LessonPlace): Promise<void> {
   updateStepState(place, { isShown: true, tab: 'solution' });
   await goTo(place);
@@ -181,7 +197,7 @@ export async function playSolution(place: LessonPlace): Promise<void> {
   });
 }
 
-/** Leaves the step at this very instant. What it had in store does not happen. */
+/** Switches to free play at the current instant. The rest of the step's event does not happen. */
 function tryFreely(place: LessonPlace): void {
   const { opened } = useStore.getState();
   const at = frames.current()?.at;
@@ -194,7 +210,10 @@ function tryFreely(place: LessonPlace): void {
   controls.play(); // else nothing would follow from what the student does
 }
 
-/** Opens the same run in the playground. A task goes on there, and a case stays unexplained. */
+/**
+ * Opens the step's run in the playground. An open task continues there, and an open case keeps its story
+ * hidden. Anything else becomes free play.
+ */
 export function toPlayground(located: LocatedStep, place: LessonPlace): void {
   const { challenge } = located.step;
   const goesOn =
@@ -212,7 +231,10 @@ export async function backToLesson(place: LessonPlace): Promise<void> {
   return place.isFree ? resume(place) : controls.goHome();
 }
 
-/** To the state in which a step was left. What was playing then begins again. */
+/**
+ * Returns to a step in the state in which it was left. An event or move that was playing starts again from
+ * before it.
+ */
 export async function resume(place: LessonPlace): Promise<void> {
   const here = withStored({ ...place, isFree: false });
   const located = await stepAt(here);
@@ -228,7 +250,10 @@ export async function resume(place: LessonPlace): Promise<void> {
   controls.replaceTimeline({ ...range.end, lesson: here });
 }
 
-/** Leaves the lessons for the first screen's own world, whatever version the lesson's world has. */
+/**
+ * Leaves the lessons, and opens the world that `query` names, by default the first screen's. The lesson's
+ * Redis version is not carried over.
+ */
 export async function leave(query = ''): Promise<void> {
   const { opening } = await firstRunOf(parseQuery(query), 'one');
   controls.openAt({ playing: true, speed: 1, director: true }, opening);

@@ -1,4 +1,5 @@
-// Opens the lesson that an address names, or that a text contains. Boundary: a refusal is a value, and changes nothing on the page.
+// Opens the lesson that a URL names, or that a text contains.
+// Boundary: a refusal is returned as a value, and changes nothing on the page.
 import { nearestStep } from '../../../lessons/places';
 import { wrongLine } from '../../../runs/share/refusal';
 import { printLessonLink } from '../../../runs/share/codec';
@@ -16,7 +17,10 @@ import { beginningOf, firstOf, goTo, playbackError } from './moves';
 import { rangeOf } from './playing';
 import { updateStepState } from './stepState';
 
-/** A step that the lesson never had counts as the first. */
+/**
+ * Returns the lesson and step that a URL names. A step that the lesson never had counts as the first. Null if
+ * the lesson is unknown.
+ */
 async function placeOf(
   { lesson: name, step, seed, moves }: Query,
   link: string,
@@ -30,6 +34,10 @@ async function placeOf(
   return place;
 }
 
+/**
+ * Returns the run to open for the lesson step that a URL names, without opening it. Null if the lesson is
+ * unknown.
+ */
 export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {
   const place = await placeOf(query, link);
   if (!place || isRefusal(place)) return place;
@@ -38,6 +46,7 @@ export async function begin(query: Query, link: string): Promise<Opening | Share
   return opening ?? (wrong && wrongLine('', wrong));
 }
 
+/** Goes to the lesson step that a URL names. Returns false if it names no valid lesson. */
 export async function follow(query: Query, link: string): Promise<boolean> {
   const place = await placeOf(query, link);
   if (!place || isRefusal(place)) return false;
@@ -45,7 +54,10 @@ export async function follow(query: Query, link: string): Promise<boolean> {
   return true;
 }
 
-/** Every part is carried out once, so a line that the engine refuses is found before the present run is left. */
+/**
+ * Runs every part of a lesson once, and returns a refusal for the first line that the engine rejects. That
+ * way it is found before the current run is left.
+ */
 async function refusalOf(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
   for (const located of stepsOf(lesson).filter(({ index }) => index === 0)) {
     const range = await rangeOf(located, { seed: null });
@@ -54,7 +66,9 @@ async function refusalOf(lesson: Lesson, text: string): Promise<ShareRefusal | n
   return null;
 }
 
-/** Opens a dropped or pasted text. Its address contains it. */
+/**
+ * Opens a dropped or pasted lesson, or returns why it cannot. The page's URL then contains the whole text.
+ */
 export async function open(text: string): Promise<ShareRefusal | null> {
   const lesson = readLesson(text);
   if (isRefusal(lesson)) return lesson;

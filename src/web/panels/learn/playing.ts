@@ -1,4 +1,5 @@
-// Carries out the transcript of a part once, in a worker of its own, and says at which instants its steps begin and end.
+// Computes the instants at which a lesson's steps begin and end. The transcript of each part is run once in a
+// separate worker, and the result is cached.
 import type { Config } from '../../../engine/config';
 import { beginnings, lengthOf, lineOf, scriptOf } from '../../../lessons/play/script';
 import type { Upto } from '../../../lessons/play/script';
@@ -17,7 +18,10 @@ type Played = Exclude<CarriedOut, { readonly mistake: Mistake }>;
 
 const results = new Map<string, Promise<CarriedOut>>();
 
-/** Parts with the same world share its configuration, so that going from one to the other is a jump in time. */
+/**
+ * The interned configurations. Parts with the same world share one object, so that going from one to the
+ * other is only a jump in time.
+ */
 const configs = new Map<string, Config>();
 
 function sharedConfig(written: Config): Config {
@@ -28,7 +32,10 @@ function sharedConfig(written: Config): Config {
   return known;
 }
 
-/** A lesson and its translation are the same run, so the lines are the key. */
+/**
+ * Runs a transcript, or returns its cached result. The key is the seed and the lines, because a lesson and
+ * its translation are the same run.
+ */
 function carryOut(script: Script): Promise<CarriedOut> {
   const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
   const known = results.get(key);
@@ -51,9 +58,10 @@ async function play(part: Part, upto: Upto): Promise<Played | Mistake> {
   return { ...done.mistake, line: lineOf(part, upto, done.mistake.line) };
 }
 
-/** A run up to an instant: without anything that is still to come. */
+/** A run at one instant, without any later actions. */
 export type Moment = Pick<Opening, 'config' | 'seed' | 'timeline' | 'from' | 'preset'>;
 
+/** Returns the run as it is after its first `lines` lines. */
 function momentAfter({ triple, instants, acted }: Played, lines: number): Moment {
   const last = Math.min(lines, instants.length) - 1;
   const { config, seed, timeline } = triple;
@@ -66,7 +74,10 @@ function momentAfter({ triple, instants, acted }: Played, lines: number): Moment
   };
 }
 
-/** Whether a run has all actions that lead to a moment. After a rewind, it may have gone another way. */
+/**
+ * Whether `actions` begins with all actions that lead to a moment. After a rewind, the run may have gone
+ * another way.
+ */
 export const leadsTo = ({ timeline }: Moment, actions: Moment['timeline']): boolean =>
   timeline.every(
     (each, i) =>
@@ -76,13 +87,13 @@ export const leadsTo = ({ timeline }: Moment, actions: Moment['timeline']): bool
 export interface TimeRange {
   readonly begin: Moment;
   readonly end: Moment;
-  /** Notes for which it waited in vain. */
+  /** The notes that the lesson waited for in this range, and that never came. */
   readonly missed: Played['missed'];
 }
 
 const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<Upto, 'seed'> => (seed === null ? {} : { seed });
 
-/** What the button of a step does. */
+/** Returns the time range of a step's own event, which its main button plays. */
 export async function rangeOf(
   { part, index }: Pick<LocatedStep, 'part' | 'index'>,
   place: Pick<LessonPlace, 'seed'>,
@@ -94,7 +105,7 @@ export async function rangeOf(
   return { begin: momentAfter(played, from), end: momentAfter(played, to), missed };
 }
 
-/** The last one of these moves of a puzzle. */
+/** Returns the time range of the last of these puzzle moves, played after the others. */
 export async function lastMoveOf(
   { part, index }: LocatedStep,
   moves: readonly number[],
@@ -110,7 +121,7 @@ interface Solved extends TimeRange {
   readonly lengths: readonly number[];
 }
 
-/** One way to reach the goal of a step. */
+/** Returns the time range of a task's solution, with the duration of each of its lines. */
 export async function solutionOf(
   { part, index }: LocatedStep,
   place: Pick<LessonPlace, 'seed'>,

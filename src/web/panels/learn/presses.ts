@@ -1,10 +1,12 @@
-// What the buttons below a step do now. The first is the main button, which a clicker presses. Pure.
+// Decides which buttons are shown below a lesson step. The first is the main button, which a clicker presses.
+// Pure.
 import { MOST_MOVES } from '../../../lessons/format/puzzle';
 import type { Challenge, Puzzle } from '../../../lessons/lesson';
 import { isInvestigation } from './lessons';
 import type { LocatedStep } from './lessons';
 import type { StepState } from './stepState';
 
+/** The name of a button below a step. Actions.tsx has the label and handler of each. */
 export type Press =
   | 'choose'
   | 'run'
@@ -34,14 +36,15 @@ export interface PressContext {
   /** What comes after this step. */
   readonly after: 'step' | 'lesson' | null;
   readonly isPresenting: boolean;
-  /** The student has a number, and so hands in. */
+  /** Whether the student has a number, and is therefore expected to hand in. */
   readonly hasNumber: boolean;
-  /** The question was answered in an earlier visit. */
+  /** Whether the question was answered in an earlier visit. */
   readonly wasAnswered: boolean;
 }
 
 type Presses = readonly [main: Press, ...others: Press[]];
 
+/** Returns the buttons that lead on from a finished step. */
 function onward({ located, after, hasNumber }: PressContext): Presses {
   if (after === 'step') return ['next'];
   if (located.isTour) return ['playground', 'lessons', 'puzzles'];
@@ -74,13 +77,14 @@ function inTask(context: PressContext, { hints }: Challenge): Presses {
   return [state.hints < hints.length ? 'hint' : state.isShown ? 'playSolution' : 'showSolution'];
 }
 
-/** A tour's event without text below it leads straight to the next step. */
+/** Whether the step advances without a press: a tour's event has played, and has no explanation to show. */
 export const leadsOn = ({ located, state, after }: PressContext): boolean =>
   located.isTour === true &&
   state.phase === 'answered' &&
   located.step.because.length === 0 &&
   after === 'step';
 
+/** Returns the buttons for a step in its current state, the main one first. */
 export function pressesOf(context: PressContext): Presses {
   const { located, state, after, isPresenting, wasAnswered } = context;
   const { challenge, question, does } = located.step;

@@ -1,4 +1,5 @@
-// How far a student got in each lesson, kept in the browser. Storage that is full or forbidden keeps nothing and throws nothing.
+// Stores how far the student got in each lesson, in localStorage. If storage is full or blocked, nothing is
+// stored and nothing is thrown.
 import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { doneUpTo } from '../../../lessons/places';
@@ -6,7 +7,7 @@ import type { Done } from '../../../lessons/places';
 
 const KEY = 'hashslot.lessons';
 
-/** By the lesson's name. */
+/** The finished steps of each lesson, by the lesson's name. */
 export type Progress = Readonly<Record<string, Done>>;
 
 const isDone = (value: unknown): boolean =>
@@ -38,11 +39,14 @@ export function eraseProgress(): void {
   try {
     localStorage.removeItem(KEY);
   } catch {
-    // Then nothing was stored.
+    // Storage is blocked, so there is nothing to erase.
   }
 }
 
-/** Another tab may have got further in other lessons. */
+/**
+ * Records that a lesson's first `steps` steps are done. It merges with the stored progress, because another
+ * tab may have got further in other lessons.
+ */
 export function markDone(lesson: string, steps: number): void {
   const known = { ...progress.getState(), ...load() };
   const now = { ...known, [lesson]: doneUpTo(versionsOf(lesson), known[lesson] ?? 0, steps) };
@@ -50,6 +54,6 @@ export function markDone(lesson: string, steps: number): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(now));
   } catch {
-    // Then it counts until the page is left.
+    // The progress then lasts only until the page is closed.
   }
 }

@@ -1,4 +1,5 @@
-// What a player does in a puzzle. The run is always made anew from the list of moves, so no other action can count.
+// Makes, undoes, skips and replays the moves of a puzzle. The run is always rebuilt from the list of moves,
+// so no other action can count.
 import { MOST_MOVES } from '../../../lessons/format/puzzle';
 import { isMistake } from '../../../runs/transcript';
 import { controls, front } from '../../store';
@@ -9,7 +10,10 @@ import { lastMoveOf } from './playing';
 import { stepStateAt, updateStepState } from './stepState';
 import type { StepState } from './stepState';
 
-/** Plays the last of these moves. Calls back with whether they solve the puzzle; moves that the engine refuses do not. */
+/**
+ * Plays the last of these moves, and calls `onEnd` with whether they solve the puzzle. A move that the engine
+ * refuses is dropped, and solves nothing.
+ */
 async function playLast(
   located: LocatedStep,
   place: LessonPlace,
@@ -35,7 +39,9 @@ async function playLast(
   if (isSkipped || queued !== null) toEnd(place);
 }
 
-/** A move may still be computed when the player skips it. */
+/**
+ * Skips to the end of what is playing. The request is remembered, because a move may still be being computed.
+ */
 export function skip(place: LessonPlace): void {
   updateStepState(place, { isSkipped: true });
   toEnd(place);
@@ -44,6 +50,7 @@ export function skip(place: LessonPlace): void {
 export const canMove = ({ moves, isReached, isReplay }: StepState): boolean =>
   !isReached && !isReplay && moves.length < MOST_MOVES;
 
+/** Plays the player's latest move, and then the queued one, if the puzzle is not solved yet. */
 const playOwn = (located: LocatedStep, place: LessonPlace, moves: readonly number[]): Promise<void> =>
   playLast(located, place, moves, (isReached) => {
     const { queued } = stepStateAt(place);
@@ -52,7 +59,10 @@ const playOwn = (located: LocatedStep, place: LessonPlace, moves: readonly numbe
     else if (queued !== null) void makeMove(located, place, queued);
   });
 
-/** While the move before it still plays, that is skipped to its end: it may be the winning one. */
+/**
+ * Makes the move with this index. If the previous move is still playing, it is first skipped to its end,
+ * because it may be the winning one.
+ */
 export async function makeMove(located: LocatedStep, place: LessonPlace, move: number): Promise<void> {
   const { phase, moves, undone } = stepStateAt(place);
   updateStepState(place, { undone: move === undone[0] ? undone.slice(1) : [] });
@@ -62,7 +72,10 @@ export async function makeMove(located: LocatedStep, place: LessonPlace, move: n
   toEnd(place);
 }
 
-/** Plays moves that are not the player's own, one after the other. */
+/**
+ * Plays moves that are not the player's own, such as the best solution, one after the other. `count` is the
+ * number of the move to start with.
+ */
 export function replay(
   located: LocatedStep,
   place: LessonPlace,

@@ -1,4 +1,5 @@
-// The run on the page as it is handed in. One that reaches its goal is kept, so that leaving the task does not lose it.
+// Captures the page's run as a link for handing in. A run that reaches its goal is stored, so that leaving
+// the task does not lose it.
 import { languageFor } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
 import { isRefusal } from '../../../runs/share/refusal';
@@ -13,14 +14,19 @@ import { leadsTo, rangeOf } from './playing';
 import { onSolved } from './stepState';
 import { noteSolved, work } from './work';
 
+/** A snapshot of the page's run, for handing in. */
 export interface RunNow {
-  /** Null when the run is too large for a link. */
+  /** The run as a link. Null if it is too large for one. */
   readonly link: string | null;
   readonly seed: number;
+  /** Whether the run has gone through the task's set-up, and its goal holds now. */
   readonly holds: boolean;
 }
 
-/** The worker gets both questions at once, so the run and its facts are of the same instant. */
+/**
+ * Captures the page's run, and whether it meets the step's goal. Both queries are sent at once, so that they
+ * are answered for the same instant.
+ */
 export async function runNow(located: LocatedStep | undefined): Promise<RunNow | null> {
   const facts = (located?.step.challenge?.goal ?? []).map(({ fact }) => fact);
   const [record, seen] = await Promise.all([
@@ -50,7 +56,10 @@ async function keep(place: LessonPlace): Promise<void> {
   if (run?.link && run.holds) noteSolved(place, { link: run.link, seed: run.seed, version: lesson.version });
 }
 
-/** When a new student begins, in any tab, the run on the page is still the last one's: it is left, and not kept. */
+/**
+ * Starts storing each run that solves a task. When a new student begins, in any tab, the page's run is still
+ * the previous student's: the lesson restarts, and that run is not stored.
+ */
 export function keepSolvedRuns(): void {
   let isLeaving = false;
   work.subscribe(({ by, number, erased }, before) => {

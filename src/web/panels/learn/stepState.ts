@@ -1,5 +1,6 @@
-// What a student has done in the steps of this visit: the prediction, whether the scene has answered, the hints. A reload of the tab
-// keeps the chosen answers. Boundary: what is handed in outlives the visit, and goes to work.ts from here.
+// The store of what the student has done in each step during this visit: the chosen answer, the phase, hints
+// and puzzle moves. Chosen answers survive a reload of the tab.
+// Boundary: what is handed in outlives the visit, and is passed on to work.ts.
 import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
@@ -7,32 +8,41 @@ import type { LessonPlace } from '../../store';
 import { noteAnswer, noteSolutionSeen, studentNow, work } from './work';
 
 export interface StepState {
+  /**
+   * `asked`: the step waits for the student. `playing`: its event, solution or move plays. `answered`: the
+   * result is shown.
+   */
   readonly phase: 'asked' | 'playing' | 'answered';
-  /** The number of the answer that was chosen. */
+  /** The index of the chosen answer. */
   readonly chosen: number | null;
-  /** In a case: the question has the place of the terminal. */
+  /** In a case: whether the question is shown in place of the terminal. */
   readonly isDiagnosing: boolean;
+  /** The number of hints that have been revealed. */
   readonly hints: number;
-  /** Which text of a task is shown. A number is a hint, from 0. */
+  /** Which text of a task is shown. A number is the index of a hint. */
   readonly tab: 'task' | 'solution' | number;
-  /** A way to the goal has been shown. */
+  /** Whether the solution has been shown. */
   readonly isShown: boolean;
   readonly isReached: boolean;
-  /** This try cannot reach the goal any more. */
+  /** Whether this attempt can no longer reach the goal. */
   readonly hasFailed: boolean;
-  /** Some fact of the goal does not hold at the instant that is shown, whether it was reached or not. */
+  /**
+   * Whether some fact of the goal does not hold at the instant shown, even if the goal was reached earlier.
+   */
   readonly isOpen: boolean;
-  /** In this run, the right answer did not come true: lessons hold under most seeds, not under all. */
+  /** Whether the right answer did not come true in this run. Lessons hold under most seeds, but not all. */
   readonly isOther: boolean;
-  /** In a puzzle: the moves so far, one that waits for the last to end, and the moves that came with a link. */
+  /** In a puzzle: the indexes of the moves so far. */
   readonly moves: readonly number[];
+  /** In a puzzle: a move that waits for the playing one to end. */
   readonly queued: number | null;
+  /** In a puzzle: the moves from a friend's challenge link. */
   readonly dare: readonly number[] | null;
-  /** Skip has been pressed for the last move, perhaps before it began to play. */
+  /** Whether Skip was pressed for the last move, perhaps before it began to play. */
   readonly isSkipped: boolean;
-  /** The moves are not the player's own. */
+  /** Whether the moves are a replayed solution, and not the player's own. */
   readonly isReplay: boolean;
-  /** Moves that Back has taken back, the next one first. */
+  /** The moves that Back has undone, with the next one to redo first. */
   readonly undone: readonly number[];
   /** In a case: the server that got the student's last command. */
   readonly server?: string;
@@ -58,10 +68,15 @@ const fresh: StepState = {
 };
 
 const KEY = 'hashslot.predictions';
-/** The mark of the student whose predictions the tab has. Earlier releases did not write it. */
+/**
+ * The storage key for the id of the student whose predictions the tab has. Earlier releases did not write it.
+ */
 const OWNER_KEY = 'hashslot.predictions.by';
 
-/** An entry as it is in today's version of its lesson; none if the step or the answer is gone. */
+/**
+ * Converts a stored prediction to the current version of its lesson. Returns no entry if the step or the
+ * answer is gone.
+ */
 function readEntry([key, answer]: [string, unknown]): readonly [string, StepState][] {
   if (typeof answer !== 'string' && typeof answer !== 'number') return [];
   const [id = '', stored = '', seed] = key.split(' ');
@@ -76,7 +91,10 @@ function printEntry({ id, step, seed }: LessonPlace, chosen: number): readonly [
   return [`${id} ${storedStep(versions, step)} ${seed}`, storedAnswer(versions, step, chosen)];
 }
 
-/** The chosen answers, by lesson, step and seed. */
+/**
+ * Parses the stored predictions into step states, keyed by lesson, step and seed. Invalid text gives an empty
+ * map.
+ */
 export function readPredictions(text: string | null): ReadonlyMap<string, StepState> {
   try {
     const kept: unknown = JSON.parse(text ?? '{}');
@@ -91,7 +109,7 @@ function placeIn(key: string): LessonPlace {
   return { id, step: Number(step), seed: seed === 'null' ? null : Number(seed), isFree: false };
 }
 
-/** The state of a step is the same under every number. */
+/** Returns a step's key in the store. It has no seed, so the state is the same under every student number. */
 const keyOf = ({ id, step }: LessonPlace): string => `${id} ${step}`;
 
 interface Visited {
@@ -99,7 +117,10 @@ interface Visited {
   readonly state: StepState;
 }
 
-/** An earlier release would have handed in the tab's predictions, so they become first answers. */
+/**
+ * Loads the tab's predictions, unless they are another student's. Those of an earlier release become first
+ * answers, because it would have handed them in.
+ */
 function load(): ReadonlyMap<string, Visited> {
   try {
     const owner = sessionStorage.getItem(OWNER_KEY);
@@ -121,7 +142,7 @@ function keep(visited: ReadonlyMap<string, Visited>): void {
     sessionStorage.setItem(KEY, JSON.stringify(Object.fromEntries(chosen)));
     sessionStorage.setItem(OWNER_KEY, studentNow().by);
   } catch {
-    // Then they stay until the page is left.
+    // The predictions then last only until the page is closed.
   }
 }
 
@@ -138,6 +159,10 @@ export const stepStateAt = (place: LessonPlace): StepState =>
 export const useStepState = (place: LessonPlace): StepState =>
   useStore(all).get(keyOf(place))?.state ?? fresh;
 
+/**
+ * Merges a change into a step's state. It also records the first answer, and a look at the solution, for
+ * handing in.
+ */
 export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
   const state = { ...stepStateAt(place), ...change };
   if (change.phase !== undefined && change.phase !== 'asked') noteAnswer(place, state.chosen);
@@ -148,7 +173,10 @@ export function updateStepState(place: LessonPlace, change: Partial<StepState>):
 
 const isSolved = ({ isReached, isOpen }: StepState): boolean => isReached && !isOpen;
 
-/** Calls back whenever the student has made the goal of a task hold. A task whose solution is played is not 'asked'. */
+/**
+ * Calls `listener` whenever the student has made a task's goal hold. A played solution does not count, since
+ * its phase is not 'asked'.
+ */
 export function onSolved(listener: (place: LessonPlace) => void): void {
   all.subscribe((now, before) => {
     for (const [key, { place, state }] of now)

@@ -1,8 +1,11 @@
-// Finds the words in a text that the glossary explains.
+// Finds the glossary's terms in a lesson's text.
 import type { TermId, Text } from '../../../i18n';
 import type { Glossary } from '../../../i18n/reading';
 
-/** `gossip, heartbeat` is two words, and what is in brackets is another name. */
+/**
+ * Splits a glossary headword into the words to match. `gossip, heartbeat` gives two, and an alias in
+ * parentheses is dropped.
+ */
 const wordsOf = (entry: string): readonly string[] =>
   entry
     .replace(/\(.*?\)/g, '')
@@ -18,9 +21,10 @@ export interface Terms {
 const escaped = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 const isUpperCase = (word: string): boolean => /^[A-Z]+$/.test(word); // FAIL is not "fail"
 
-/** They are in nearly every step. */
+/** The terms that are never marked, because they are in nearly every step. */
 const unmarked: readonly TermId[] = ['redis', 'key'];
 
+/** Builds the pattern that matches all glossary terms, and the map from a match to its term. */
 export function termsOf(glossary: Glossary): Terms {
   const ids = new Map<string, TermId>();
   for (const [id, { word }] of Object.entries(glossary) as [TermId, { readonly word: string }][])
@@ -33,7 +37,10 @@ export function termsOf(glossary: Glossary): Terms {
   };
 }
 
-/** Each term is marked only once. `known` has those from further up, and gets those in this text. */
+/**
+ * Splits a text into plain pieces and glossary terms. Each term is marked only once: `alreadyMarked` has
+ * those from earlier text, and the new ones are added to it.
+ */
 export function markTerms(text: string, { pattern, ids }: Terms, known: Set<TermId>): Text {
   const pieces: Text[number][] = [];
   let from = 0;

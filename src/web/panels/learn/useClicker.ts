@@ -1,4 +1,4 @@
-// The keys that go on and back in a lesson. A presenter's clicker sends them, too.
+// The keys that go forward and back in a lesson. A presenter's clicker sends them too.
 import { useLayoutEffect } from 'react';
 import { isFree } from '../../ui/keys';
 
@@ -11,7 +11,10 @@ const ways: Readonly<Record<string, 'on' | 'back'>> = {
   ArrowLeft: 'back',
 };
 
-/** Page Down also works from the terminal's input and the slider. The other keys belong to the control that has the focus, if it uses them. */
+/**
+ * Whether a key press should navigate the lesson. Page Up and Page Down also work from the terminal's input
+ * and the slider. Other keys are left to the focused control if it uses them.
+ */
 function isMeant(event: KeyboardEvent): boolean {
   const { key, target } = event;
   if (!(target instanceof Element)) return false;
@@ -19,6 +22,7 @@ function isMeant(event: KeyboardEvent): boolean {
   return isFree(event) && !target.closest(key.startsWith('Arrow') ? 'input' : 'button, a, input, svg');
 }
 
+/** Calls `on` for the forward keys and `back` for the back keys. Null turns them off. */
 export function useClicker(moves: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
   useLayoutEffect(() => {
     if (!moves) return;

@@ -1,11 +1,14 @@
-// Takes over from the tour's first step in the HTML: its focus, and a press of its button that came before the engine.
+// Hands over from the tour's prerendered first step to the live lesson.
 import { useLayoutEffect } from 'react';
 import { TOUR } from '../../../runs/share/query';
 import { firstStep, isPressedEarly } from '../../firstScreen/take';
 import type { LessonPlace } from '../../store';
 import { run } from './moves';
 
-/** `place` is null while the page has nothing to show in its stead. */
+/**
+ * Removes the prerendered first step, keeps its focus, and plays the step if its button was pressed before
+ * the engine had loaded. `place` is null until there is a lesson to show instead.
+ */
 export function useFirstStep(place: LessonPlace | null): void {
   useLayoutEffect(() => {
     const first = firstStep();

@@ -1,4 +1,4 @@
-// Watches the goal of a task in the open run, and notes in the step's state whether it is reached or cannot be any more.
+// Watches a task's goal in the open run.
 import { useEffect, useLayoutEffect } from 'react';
 import type { Challenge } from '../../../lessons/lesson';
 import { isMissedForGood } from '../../../lessons/play/missed';
@@ -13,6 +13,10 @@ import { useFirstAct, useRange } from './useLesson';
 
 export type GoalStatus = ReturnType<typeof useGoal>;
 
+/**
+ * Returns the facts of a task's goal and, if the attempt has failed, why. It also records in the step's state
+ * whether the goal is reached or can no longer be.
+ */
 export function useGoal({ located, place, state }: StepProps, { goal, deadEnds = [] }: Challenge) {
   const { isReached, phase, isOpen, hasFailed } = state;
   const acted = useFirstAct();
@@ -20,7 +24,7 @@ export function useGoal({ located, place, state }: StepProps, { goal, deadEnds =
   const seen = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) });
   const facts = goal.map(({ fact }, i) => ({ fact, holds: false, number: null, ...seen?.facts[i] }));
   const isSeen = seen !== null;
-  // Before the fault, the goal of a repair holds, too.
+  // A repair's goal also holds before the fault, so it counts only from the end of the task's set-up.
   const start = useRange(located, place)?.end;
   const actions = useStore(({ strip }) => strip.actions);
   const isAstray = start !== undefined && !leadsTo(start, actions);
@@ -31,7 +35,7 @@ export function useGoal({ located, place, state }: StepProps, { goal, deadEnds =
   const missed = facts.find(({ fact, number }) => isMissedForGood(fact, number))?.fact;
   const deadEnd = deadEnds.find((each) => each.facts.every((one) => seen?.facts[all.indexOf(one)]?.holds));
   const fails = isTrying && Boolean(missed ?? deadEnd ?? isAstray);
-  // Before the browser paints, so that no praise stands beside an open goal.
+  // This runs before the browser paints, so that a success message is never shown beside an unmet goal.
   useLayoutEffect(() => {
     if (isSeen && isOpen === isAll) updateStepState(place, { isOpen: !isAll });
     if (fails !== hasFailed) updateStepState(place, { hasFailed: fails });

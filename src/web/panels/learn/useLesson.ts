@@ -1,4 +1,5 @@
-// A lesson in the page's language, and what its steps came to.
+// Hooks that load a lesson in the page's language, compute a step's time range, and start the clock at the
+// student's first action.
 import { useCallback, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import type { ShareRefusal } from '../../../runs/share/refusal';
@@ -18,7 +19,7 @@ interface Found {
   readonly lesson: Lesson | ShareRefusal | null;
 }
 
-/** Null until it is known. */
+/** Loads the lesson of a place. Null while it is loading. */
 export function useLesson(place: LessonPlace | null): Found | null {
   const { id = '', seed = null } = place ?? {};
   const { language } = useWords();
@@ -30,11 +31,14 @@ export function useLesson(place: LessonPlace | null): Found | null {
   return found?.id === id ? found : null;
 }
 
-/** A number that was entered in the middle of a step is not the seed of its run. */
+/**
+ * Returns the seed of the run on the page. It differs from the student number if that was entered in the
+ * middle of a step.
+ */
 const seedOnPage = ({ seed }: LessonPlace, onPage: number | undefined): number | null =>
   seed === null ? null : (onPage ?? seed);
 
-/** Null until it is known, or if the step cannot be played. */
+/** Returns the time range of a step's event. Null while it is computed, or if the step cannot be played. */
 export function useRange(located: LocatedStep | undefined, place: LessonPlace): TimeRange | null {
   const seed = seedOnPage(
     place,
@@ -45,7 +49,10 @@ export function useRange(located: LocatedStep | undefined, place: LessonPlace): 
   return range && !isMistake(range) ? range : null;
 }
 
-/** Time stands still until the student does something. */
+/**
+ * Starts playback at the student's first action, and returns whether there has been one. Until then, time
+ * stands still.
+ */
 export function useFirstAct(): boolean {
   const acted = useStore(hasActed);
   const before = useRef(acted);

@@ -1,4 +1,4 @@
-// Sets up the scene for the step of a lesson: its headline, the followed key, and what must stay hidden.
+// Configures the scene for a lesson step: its headline, the followed key, and whether the story is hidden.
 import { useEffect, useLayoutEffect } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
 import { toBytes } from '../../../runs/transcript/bytes';
@@ -13,7 +13,10 @@ import { useStepState } from './stepState';
 import type { StepState } from './stepState';
 import { useRange } from './useLesson';
 
-/** Whether the run stands where the step begins, or ends once it is answered. Only then are its own headlines sure to be true. */
+/**
+ * Whether the untouched run is where the step begins, or where it ends once it is answered. Only then are the
+ * step's own headlines sure to be true.
+ */
 function useIsInPlace(located: LocatedStep | undefined, place: LessonPlace, isAnswered: boolean): boolean {
   const range = useRange(located, place);
   const instant = range?.[isAnswered || located?.step.challenge ? 'end' : 'begin'].from;
@@ -25,6 +28,7 @@ function useIsInPlace(located: LocatedStep | undefined, place: LessonPlace, isAn
 
 const fixed = (headline: string | null): StepScene => ({ ...noStep, headline, isFixed: headline !== null });
 
+/** Chooses the step's headline, and whether it overrides the story's or hides the story. */
 function sceneOf(
   located: LocatedStep,
   { phase, isReached, isOther, moves }: StepState,
@@ -44,7 +48,9 @@ function sceneOf(
   return fixed(phase === 'answered' && !isOther && isInPlace ? outcome : null);
 }
 
-/** In free play, only the followed key stays. */
+/**
+ * Applies a step's headline and followed key to the scene. In free play, only the followed key is applied.
+ */
 export function useSceneSetup(located: LocatedStep | undefined, place: LessonPlace): void {
   const stepState = useStepState(place);
   const { phase } = stepState;

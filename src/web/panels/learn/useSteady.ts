@@ -1,11 +1,16 @@
-// A headline at a pace that can be read: while a step plays, one that passes in an instant is left out.
+// Debounces a headline so that it can be read: while a step plays, a headline that passes in an instant is
+// skipped.
 import { useEffect, useState } from 'react';
 
-/** Wall ms for which a text must have been true before it is shown, and for which it then stays. */
+/** How long a text must stay unchanged before it is shown, in real time. */
 const SETTLE_MS = 250;
+/** The minimum time for which a text is shown. */
 const STAY_MS = 1000;
 
-/** `first` is shown until then. Before and after the play, the text is shown at once. */
+/**
+ * Returns `text`, debounced while `isPlaying` and at once otherwise. `initial` is returned until the first
+ * update.
+ */
 export function useSteady(text: string, isPlaying: boolean, first = text): string {
   const [shown, setShown] = useState(first);
   const [read, setRead] = useState<string | null>(null);

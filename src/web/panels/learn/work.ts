@@ -1,5 +1,7 @@
-// What a student hands in, kept in the browser for all its tabs: first answers, solutions that were looked at, runs that reached
-// their goal. Source: docs/class.md. Boundary: storage that is full or forbidden keeps it until the page is left, and throws nothing.
+// Stores what a student hands in, in localStorage for all tabs: first answers, which solutions were looked
+// at, and runs that reached their goal.
+// Source: docs/class.md.
+// Boundary: if storage is full or blocked, the work lasts until the page is closed, and nothing is thrown.
 import { createStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, storedAnswer, storedStep } from '../../../lessons/places';
@@ -11,30 +13,31 @@ import type { LessonPlace } from '../../store';
 const KEY = 'hashslot.work';
 
 export interface SolvedRun {
-  /** As codec.ts prints it. */
+  /** The run as a link, as codec.ts prints it. */
   readonly link: string;
   readonly seed: number;
-  /** Of the lesson. */
+  /** The version of the lesson in which it was solved. */
   readonly version: number;
 }
 
 interface StepWork {
-  /** Null: the student went on to the result without an answer. */
+  /** The student's first answer. Null if the student went on to the result without one. */
   readonly first?: Stored | null;
+  /** Whether the student has looked at the solution. */
   readonly hasSeen?: boolean;
   readonly solved?: SolvedRun;
-  /** The number that the student had at the first answer. */
+  /** The student number at the time of the first answer. */
   readonly number?: number;
 }
 
 export interface Work {
-  /** A random mark, new for each student. */
+  /** A random id, new for each student. */
   readonly by: string;
-  /** The number under which this work is done. */
+  /** The student number under which this work is done. */
   readonly number: number | null;
-  /** By lesson and step. */
+  /** The work in each step, keyed by lesson and step. */
   readonly steps: Readonly<Record<string, StepWork>>;
-  /** The lessons in which earlier students had work. */
+  /** The lessons in which earlier students' work was erased. */
   readonly erased: readonly string[];
 }
 
@@ -76,7 +79,7 @@ function load(): Work | null {
 }
 
 export const work = createStore<Work>(() => load() ?? blank());
-/** After a write has failed, the page has more than the storage. */
+/** Whether the last write has failed, so that the page has newer work than localStorage. */
 const storage = { isBehind: false };
 const current = (): Work => (storage.isBehind ? null : load()) ?? work.getState();
 
@@ -93,13 +96,18 @@ function save(next: Work): void {
 if (typeof addEventListener === 'function')
   addEventListener('storage', ({ key }) => key === KEY && work.setState(current(), true));
 
-/** Also makes sure that a reload finds the same student. */
+/**
+ * Returns the current student's work. It is stored if it is not yet, so that a reload finds the same student.
+ */
 export function studentNow(): Work {
   if (!load()) save(current());
   return current();
 }
 
-/** The link of an own lesson begins with its length and checksum, however a chat has escaped it. */
+/**
+ * Returns a short storage key for a lesson: its name, or the start of a custom lesson's link. That start has
+ * the length and checksum, and is unescaped so that a chat's escaping does not matter.
+ */
 export const lessonKey = (id: string): string =>
   isLessonLink(id)
     ? id
@@ -114,14 +122,17 @@ const keyOf = ({ id, step }: Place): string => `${lessonKey(id)} ${storedStep(ve
 export const workAt = ({ steps }: Work, place: Place): StepWork => steps[keyOf(place)] ?? {};
 export const wasErased = ({ erased }: Work, id: string): boolean => erased.includes(lessonKey(id));
 
-/** Undefined when the question is still open. An answer that the lesson no longer has leaves it open. */
+/**
+ * Returns the index of the student's first answer, or null if the question was passed without one. Undefined
+ * if it is unanswered, or if the lesson no longer has that answer.
+ */
 export function firstAnswer(all: Work, place: Place): number | null | undefined {
   const { first } = workAt(all, place);
   if (first === undefined || first === null) return first;
   return findAnswer(versionsOf(place.id), place.step, first) ?? undefined;
 }
 
-/** Null until something was done under a number. */
+/** Returns the student number of the work. Null until something was done under a number. */
 export const numberOf = ({ number, steps }: Work): number | null =>
   Object.keys(steps).length > 0 ? number : null;
 
@@ -131,7 +142,7 @@ function note(place: LessonPlace, change: StepWork): void {
   save({ ...all, number: numberOf(all) ?? place.seed ?? all.number, steps });
 }
 
-/** Only the first one counts. */
+/** Records an answer if it is the student's first to this question. Later ones do not count. */
 export function noteAnswer(place: LessonPlace, chosen: number | null): void {
   const versions = versionsOf(place.id);
   const hasNoQuestion = versions.length > 0 && !stepsIn(versions.at(-1))[place.step - 1]?.answers;
@@ -143,10 +154,10 @@ export function noteAnswer(place: LessonPlace, chosen: number | null): void {
 export const noteSolutionSeen = (place: LessonPlace): void => note(place, { hasSeen: true });
 export const noteSolved = (place: LessonPlace, solved: SolvedRun): void => note(place, { solved });
 
-/** The student says that the work in this browser is her own, though it has another number. */
+/** Assigns this browser's work to a student number, when the student says that it is theirs. */
 export const claimWork = (number: number | null): void => save({ ...current(), number });
 
-/** `number` is that of the new student. */
+/** Erases the work for a new student with this `number`, and remembers which lessons had some. */
 export function eraseWork(number: number | null): void {
   const { steps, erased } = current();
   const lessons = Object.keys(steps).map((key) => key.split(' ')[0] ?? '');

@@ -1,4 +1,4 @@
-// Chaos: how many random faults a minute, and of which kinds.
+// The form that starts and stops chaos: the number of random faults a minute, and their kinds.
 import { useState } from 'react';
 import { actionTable, chaosActions } from '../../../engine/actions/fields';
 import type { ChaosAction } from '../../../engine/record';

@@ -1,4 +1,4 @@
-// A cut by the names of its sides, in both directions or one.
+// The form that cuts or heals the network between two groups of processes, in one direction or both.
 import { useState } from 'react';
 import type { NetworkTexts } from '../../../i18n/network';
 import { useRunState } from '../../ui/runStores';
@@ -35,7 +35,7 @@ function Side({ name, names, members, choose }: SideProps) {
 
 interface Props {
   readonly texts: Texts;
-  /** All processes that can be cut off, with the clients. */
+  /** All processes that can be cut off, including the clients. */
   readonly names: readonly string[];
 }
 

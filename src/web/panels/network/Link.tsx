@@ -1,4 +1,4 @@
-// One link in both directions: latency, jitter, loss and duplicates.
+// The form that sets the latency, jitter, loss and duplication of one link, in both directions.
 import { useState } from 'react';
 import { configFields } from '../../../engine/config';
 import type { Action, Duration } from '../../../engine/record';
@@ -8,7 +8,7 @@ import { NumberField, Pick, Send, valueIn } from './parts';
 interface Props {
   readonly texts: NetworkTexts;
   readonly names: readonly string[];
-  /** The values of the whole network. */
+  /** The defaults of the whole network, to which the link can be reset. */
   readonly usual: {
     readonly latency: number;
     readonly jitter: number;

@@ -1,4 +1,4 @@
-// What the workload client asks for, and how often.
+// The form that changes the workload: request rate, number of keys, share of reads and key distribution.
 import { useState } from 'react';
 import { distributions } from '../../../engine/actions/ranges';
 import { configFields } from '../../../engine/config';
@@ -19,7 +19,10 @@ interface TrafficProps {
   readonly usual: Workload;
 }
 
-/** `usual` is the workload with which the world began. The form shows the one that holds at this instant. */
+/**
+ * Shows the form with the workload in effect at the current instant. `usual` is the workload that the world
+ * began with.
+ */
 export function Traffic({ texts, usual }: TrafficProps) {
   const changes = useRunState((state) => state.strip.actions).filter(
     ({ action }) => action.type === 'workload',

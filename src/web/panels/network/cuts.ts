@@ -1,14 +1,14 @@
-// Makes actions of the two sides of a cut, and adds processes to a side. Pure.
+// Turns the two sides chosen in the cut form into `cut` and `heal` actions. Pure.
 import type { Action } from '../../../engine/record';
 
 export interface Sides {
   readonly a: readonly string[];
-  /** Empty: all others. */
+  /** The second side. Empty means all other processes. */
   readonly b: readonly string[];
   readonly way: 'both' | 'to' | 'from';
 }
 
-/** Null when there is nothing to cut. */
+/** Returns the action that cuts the two sides apart. Null if side A is empty or the sides overlap. */
 export function cutOf({ a, b, way }: Sides): Extract<Action, { type: 'cut' }> | null {
   if (a.length === 0 || a.some((name) => b.includes(name))) return null;
   const others = b.length > 0 ? b : ['*'];
@@ -21,7 +21,7 @@ export const healOf = (sides: Sides): Action | null => {
   return cut && { type: 'heal', from: cut.from, to: cut.to };
 };
 
-/** A process that is added to one side leaves the other. */
+/** Returns the sides with new members for one of them. These members are removed from the other side. */
 export function filled(sides: Sides, onto: 'a' | 'b', members: readonly string[]): Sides {
   const other = onto === 'a' ? 'b' : 'a';
   return { ...sides, [onto]: members, [other]: sides[other].filter((name) => !members.includes(name)) };

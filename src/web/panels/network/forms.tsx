@@ -1,4 +1,5 @@
-// The rare forms, each folded in the Details of its thing. Shared runs remember open folds by their ids.
+// The collapsible sections of the Details panel that hold rarely used forms: link, workload, slots, cut and
+// chaos. Shared runs store open sections by their `id`, so the ids must not change.
 import { hasSeat, isClientName, isTrafficName } from '../../../engine/names';
 import { useStore } from '../../store';
 import { Fold } from '../../ui/Fold';
@@ -10,7 +11,9 @@ import { Cut } from './Cut';
 import { Link } from './Link';
 import { Traffic } from './Traffic';
 
-/** The first two of `names` are chosen at first. */
+/**
+ * The section with the form for a link's conditions. The first two of `names` are preselected as its ends.
+ */
 export function LinkForm({ names }: { readonly names: readonly string[] }) {
   const texts = useWords().network;
   const config = useRunState(({ run }) => run?.config);
@@ -31,7 +34,10 @@ export function WorkloadForm() {
   );
 }
 
-/** A stored run may name the tool that a form once was. Then the form is open. */
+/**
+ * Whether the settings list one of these former tools as open, as an old stored run may. The form that
+ * replaced the tool then starts expanded.
+ */
 const useIsNamed = (...tools: readonly string[]): boolean =>
   useStore(({ settings }) => tools.some((tool) => settings.panels[tool]));
 
@@ -48,7 +54,10 @@ export function SlotsForm() {
   );
 }
 
-/** The whole world has them all, since a link or a client need not be drawn. */
+/**
+ * All forms, for the details of the whole world. The link and workload forms are here too, because the stage
+ * may not draw a link or client to select.
+ */
 export function WorldForms() {
   const texts = useWords().network;
   const isNamed = useIsNamed('network', 'steer');

@@ -1,4 +1,5 @@
-// What the forms of this folder share: fields, and a button that also shows the commands that it sends.
+// The controls that the network forms share: select, number field, checkbox, and a submit button that
+// previews its actions.
 import { typedNumber } from '../../ui/typedNumber';
 import { useId } from 'react';
 import { accepts } from '../../../engine/config';
@@ -9,12 +10,13 @@ import { carryOut } from '../act/carryOut';
 
 interface SendProps {
   readonly name: string;
-  /** Empty when it cannot be done now. */
+  /** The actions to perform. An empty list disables the button. */
   readonly actions: readonly Action[];
   readonly tone?: 'primary' | 'danger';
   readonly onSent?: () => void;
 }
 
+/** A button that performs actions, with their transcript lines shown beside it. */
 export function Send({ name, actions, tone, onSent }: SendProps) {
   const send = () => {
     if (actions.length === 0) return;
@@ -60,20 +62,24 @@ export function Pick<T extends string>({ name, value, options, choose }: PickPro
   );
 }
 
-/** A rule of the engine's tables: see configFields and actionTable. */
+/** The valid range of a value, as configFields and actionTable give it. */
 type Rule = Parameters<typeof accepts>[0];
 
-/** People type times in milliseconds and shares in percent. */
+/**
+ * Returns the factor from a typed number to the engine's unit. Users type times in milliseconds and fractions
+ * in percent.
+ */
 const unitOf = (rule: Rule): number =>
   rule.kind === 'fraction' ? 1 / 100 : rule.kind === 'integer' && rule.unit ? 1000 : 1;
 
-/** The typed value in the engine's unit. Null when the table does not allow it. */
+/** Parses typed text into a value in the engine's unit. Null if the rule does not allow it. */
 export function valueIn(rule: Rule, text: string): number | null {
   const typed = typedNumber(text) * unitOf(rule);
   const value = rule.kind === 'integer' && rule.unit ? Math.round(typed) : typed;
   return accepts(rule, value) ? value : null;
 }
 
+/** Formats a value of the engine in the unit in which users type it. */
 export const typedAs = (rule: Rule, value: number): string =>
   String(Number((value / unitOf(rule)).toPrecision(12)));
 

@@ -1,4 +1,4 @@
-// The real programs of a run, by the names of their connections.
+// Lists the real programs that are connected to a served run, grouped by the names of their connections.
 import type { ProgramView } from '../../../engine/survey/view';
 import { useStore } from '../../store';
 import { useFollowing } from '../../store/servedState';
@@ -6,10 +6,13 @@ import { useRunLive } from '../../ui/runStores';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
-/** ioredis opens such connections by itself, mostly for a moment. */
+/** Whether this is a connection that ioredis opens by itself, usually for a moment. */
 const isHelper = ({ name }: ProgramView): boolean => /^\w+-cluster\(\w+\)/.test(name);
 
-/** Those that are connected come first. The order does not follow the counts, so that the lines stay in place. */
+/**
+ * Sorts programs for display: a library's own connections last, and connected programs before those that have
+ * left. The order ignores the counts, so that rows stay in place.
+ */
 const inOrder = (programs: readonly ProgramView[]): readonly ProgramView[] =>
   programs.toSorted(
     (a, b) =>
@@ -22,7 +25,10 @@ const inOrder = (programs: readonly ProgramView[]): readonly ProgramView[] =>
 
 const AT_MOST = 50;
 
-/** The servers have taken all connections with them. The past keeps its own. */
+/**
+ * Returns the run's programs, sorted. At the end of a run whose servers have exited, they have no
+ * connections; earlier instants keep theirs.
+ */
 function usePrograms(): readonly ProgramView[] {
   const all = useRunLive(({ clients }) => clients.find((client) => client.programs)?.programs) ?? [];
   const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed');
@@ -31,7 +37,10 @@ function usePrograms(): readonly ProgramView[] {
   return inOrder(areGone ? all.map((program) => ({ ...program, connections: 0 })) : all);
 }
 
-/** One line above the story. Those that have left and a library's own are named only while there are no others. */
+/**
+ * A one-line summary of the programs, above the story. Programs that have left, and a library's own
+ * connections, are named only if there are no others.
+ */
 export function ProgramsInBrief() {
   const texts = useWords().served.programs;
   const all = usePrograms();

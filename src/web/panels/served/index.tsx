@@ -1,4 +1,4 @@
-// While the page shows the run of `hashslot serve`: the mark that says whether the picture is the present, and its notices.
+// The "Live" button and the notices that the page shows for a run of `hashslot serve`.
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
 import { useFollowing } from '../../store/servedState';
@@ -12,7 +12,11 @@ function goLive(): void {
   controls.goLive();
 }
 
-/** It stays the same element, so it keeps the focus. Once the stream is over, it leads to its last instant. */
+/**
+ * The button that shows whether the page is at the servers' present, and goes there when pressed. It stays
+ * the same element in all states, so it keeps the focus. After the stream has ended, it goes to the last
+ * instant.
+ */
 export function LiveMark() {
   const { mark } = useWords().served;
   const isLive = useStore((state) => state.isLive);
@@ -32,9 +36,13 @@ export function LiveMark() {
   );
 }
 
-/** Time to read a notice whose reason has passed, ms. */
+/** How long a notice stays after its cause has passed, so that it can be read. */
 const LINGERS_MS = 3000;
 
+/**
+ * Shows at most one notice: that an action was not sent, that clients have a new master, or that the stream has
+ * ended.
+ */
 export function ServedNotices() {
   const texts = useWords().served;
   const { over, notSent, repointed, isBehind } = useFollowing();

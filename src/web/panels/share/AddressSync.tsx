@@ -1,4 +1,5 @@
-// Has the address of the page rewritten when another run is shown, or when the page is shown in another way.
+// Keeps the page's URL in sync with the store. It renders nothing, and rewrites the URL when the run,
+// followed key, view, presentation mode, language or theme changes.
 import { useEffect } from 'react';
 import { useStore } from '../../store';
 import type { State } from '../../store';

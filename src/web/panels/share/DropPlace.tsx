@@ -1,4 +1,4 @@
-// Covers the page while a file is held over it.
+// The overlay that covers the page while a file is dragged over it.
 import { useWords } from '../../ui/words';
 
 export function DropPlace() {

@@ -1,18 +1,21 @@
-// Runs that arrive while the page is open: a file that is dropped on it, or pasted text.
-// Boundary: notices that there is a file; src/runs/share reads it.
+// Opens files that are dropped on the page, and text that is pasted outside any input field.
+// Boundary: it only listens for the events; src/runs/share parses the contents.
 import { useEffect, useState } from 'react';
 import { DropPlace } from './DropPlace';
 import { openFile, openPasted } from './opening';
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') ?? false;
 
-/** What is pasted into no field; else nothing. */
+/** Returns the pasted text, or '' if it was pasted into an input field. */
 function pasted({ target, clipboardData }: ClipboardEvent): string {
   const isField = target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null;
   return isField ? '' : (clipboardData?.getData('text') ?? '');
 }
 
-/** Without this the browser would leave the page for the file. */
+/**
+ * Listens for drag, drop and paste on the whole window, and shows an overlay during a drag. Without it, the
+ * browser would navigate to a dropped file.
+ */
 export function DropTarget() {
   const [held, setHeld] = useState(false);
   useEffect(() => {

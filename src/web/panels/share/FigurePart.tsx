@@ -1,4 +1,5 @@
-// "Make a figure": opens the run in the editor. Without an editor, or beyond its limits, the choices and exports unfold here.
+// The "Make a figure" section of the Share dialog: a link that opens the run in the editor. If there is no
+// editor, or the run exceeds its limits, the figure's options and exports are shown in the dialog instead.
 import { useEffect, useState } from 'react';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink';
 import { MAX_START_US, printKey } from '../../../runs/share/query';
@@ -19,16 +20,25 @@ import { Part } from './controls';
 
 const FigureInShare = part(() => import('../figure/FigureInShare').then((parts) => parts.FigureInShare));
 
-/** A page begins so slowly that an untouched run has hardly any time. */
+/**
+ * The minimum length of a figure without actions. The page starts so slowly that an untouched run has hardly
+ * any time.
+ */
 const SHORTEST_US = 1_000_000;
 
-/** The page's own choice about DEBUG would only clutter the first line, unless that command is used. */
+/**
+ * Returns the configuration without the page's `enable-debug-command`, which would only clutter the
+ * transcript's first line. It is kept if the run uses DEBUG.
+ */
 function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
   const { 'enable-debug-command': _, ...parameters } = config.parameters;
   return /debug/i.test(JSON.stringify(timeline)) ? config : { ...config, parameters };
 }
 
-/** A figure has one world, and lasts until now, or as long as the transcript that the run came from. */
+/**
+ * Turns the shared run into the source of a figure. The figure has only the main world, and lasts until the
+ * current instant or the end of the run's transcript. `transcript` is null if it is too long for the editor.
+ */
 async function sourceOf(shared: SharedRun): Promise<Source> {
   const at = Math.max(shared.at, shared.end ?? (shared.timeline.length === 0 ? SHORTEST_US : 0));
   const timeline = shared.timeline.filter((action) => action.at <= at);
@@ -46,7 +56,7 @@ async function sourceOf(shared: SharedRun): Promise<Source> {
   return { run, transcript: toBytes(transcript).length <= limits.bytes ? transcript : null };
 }
 
-/** The figure begins as the page looks. */
+/** Returns the figure's initial options: the view and the followed key that the page shows. */
 function firstOptions(): Options {
   const state = useStore.getState();
   return { view: shownView(state), ...(state.followed !== null && { follow: printKey(state.followed) }) };
@@ -54,7 +64,10 @@ function firstOptions(): Options {
 
 interface Props {
   readonly run: SharedRun;
-  /** The servers of such a run also serve the page, and may have ended. */
+  /**
+   * Whether the run has real programs. The editor is then not linked, because the run's servers also serve
+   * the page and may have exited.
+   */
   readonly isRecorded: boolean;
   readonly attempt: Attempts['attempt'];
 }
@@ -62,7 +75,7 @@ interface Props {
 export function FigurePart({ run, isRecorded, attempt }: Props) {
   const { share, language } = useWords();
   const [options] = useState(firstOptions);
-  /** `link` is null if the editor cannot take the run. */
+  /** The figure's source, and its link for the editor. `link` is null if the editor cannot take the run. */
   const [made, setMade] = useState<{ readonly source: Source; readonly link: string | null } | null>(null);
   const [isOpen, open] = useState(false);
   const editor = isRecorded ? undefined : metaContent(EDITOR_META);

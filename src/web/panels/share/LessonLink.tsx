@@ -1,4 +1,5 @@
-// The link that a teacher gives to a class: it opens a lesson at its first step, and contains an own lesson whole.
+// The Share dialog's link to a lesson, for a teacher to give to a class. It opens the first step. The link to
+// a custom lesson contains the whole lesson.
 import { useState } from 'react';
 import { lessonAddress } from '../../../lessons/class/handedIn';
 import { limits } from '../../../runs/share/refusal';

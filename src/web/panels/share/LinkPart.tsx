@@ -1,4 +1,5 @@
-// The link: to see and to copy, with its length, and whether the run plays when it is opened.
+// The link section of the Share dialog: the run's URL, a Copy button, the URL's length, and a checkbox for
+// autoplay.
 import { useEffect, useState } from 'react';
 import type { ShareTexts } from '../../../i18n';
 import { limits } from '../../../runs/share/refusal';
@@ -15,7 +16,10 @@ interface Props {
   readonly copying: Copying;
 }
 
-/** Undefined while the link is being made, null when the run is too large for one. */
+/**
+ * Returns the run's share URL. It is undefined while it is being built, and null if the run is too large for
+ * a link.
+ */
 function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt']): string | null | undefined {
   const [address, setAddress] = useState<string | null>();
   useEffect(() => {

@@ -1,4 +1,5 @@
-// Shown instead of the page when its link was refused: what is wrong, and what to open instead.
+// The error page for a link that cannot be opened. It says what is wrong, and lists scenarios to open
+// instead.
 import { firstPresets, presetNames } from '../../../runs/share/presets';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { useWords } from '../../ui/words';

@@ -1,4 +1,5 @@
-// What the dialog says first of a run with real programs: what the copy has, and how far it reaches.
+// The warning at the top of the Share dialog for a run with real programs. It says what the shared copy
+// contains, and whether the copy ends before the servers' present.
 import { isAnonymous } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
@@ -9,7 +10,7 @@ import { minutes } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
 interface Props {
-  /** Undefined while the copy is made. */
+  /** The copy to share. Undefined while it is being made. */
   readonly run: SharedRun | undefined;
   readonly serversAt: number;
   readonly catchUp: () => void;

@@ -1,4 +1,4 @@
-// All ways to share the run as it was when the dialog opened: link, figure, file, text.
+// The Share dialog. It offers the run, as it was when the dialog opened, as a link, a figure, a file or text.
 import { useId, useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
@@ -31,7 +31,7 @@ interface PartProps {
   readonly copying: Copying;
 }
 
-/** The field itself is hidden; its label is the button. */
+/** The button that opens a file. The file input is hidden, and its label is styled as the button. */
 function OpenFile({ label }: { readonly label: string }) {
   return (
     <label className="file-button">
@@ -50,7 +50,10 @@ function OpenFile({ label }: { readonly label: string }) {
   );
 }
 
-/** `isFirst`: it is the way to share, and needs no unfolding. */
+/**
+ * The section that saves or opens a run file. With `isFirst` it is the main way to share, and is not
+ * collapsible.
+ */
 function FilePart({
   run,
   texts: { file },
@@ -135,12 +138,15 @@ function TextPart({
 }
 
 interface LinkChoice {
-  /** The link leads to the lesson, not to the run. */
+  /** Whether the link leads to the lesson instead of the run. */
   readonly isLesson: boolean;
   readonly setLesson: (isLesson: boolean) => void;
 }
 
-/** In a lesson, the link leads to the lesson, unless the person has left a built-in one to try something. */
+/**
+ * Holds the choice between a link to the lesson and one to the run. In a lesson, the default is the lesson,
+ * unless the user has left a built-in one to experiment.
+ */
 function useLinkChoice(): LinkChoice {
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
   const [isLesson, setLesson] = useState(place !== null && (isLessonLink(place.id) || !place.isFree));
@@ -168,7 +174,9 @@ function Links({ isLesson, setLesson, ...parts }: PartProps & LinkChoice) {
 }
 
 interface WaysProps extends PartProps {
+  /** Whether the real names of a pasted deployment's servers are included. */
   readonly isNamed: boolean;
+  /** Whether the page shows an audit verdict. */
   readonly isJudged: boolean;
   readonly isFileFirst: boolean;
   readonly link: LinkChoice;

@@ -1,4 +1,5 @@
-// Messages about a run that was opened: other rules, another hash, an odd line of a transcript, a file that was refused.
+// The notices about a run that was opened: it was made with other rules, its hash differs, its transcript has
+// a doubtful line, or the file was refused.
 import { RULES } from '../../../runs/share/rules';
 import { controls, useStore } from '../../store';
 import type { ShareTexts } from '../../../i18n';
@@ -7,7 +8,7 @@ import { Notice } from '../../ui/Notice';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
-/** Null when there is nothing to say. */
+/** Returns the text of the notice about an opened run, or null if none is needed. */
 function bannerOf(
   { from, rules, verdict, hints, idle, isPasted }: Shared,
   { banner, transcript, verdict: pasted }: ShareTexts,

@@ -1,4 +1,6 @@
-// Share over the story of some logs: its picture, without names unless they are asked for. Boundary: logs are in no link.
+// The Share dialog for the story of pasted logs. It offers the story as an SVG picture, without server names
+// unless the user asks for them.
+// Boundary: logs are never put into a link.
 import { useMemo, useState } from 'react';
 import { logTexts, titleOf } from '../../../audit/logs';
 import { pictureOf, withoutNames } from '../../../audit/logs/picture';

@@ -1,4 +1,5 @@
-// The link from under the verdict on a pasted cluster. Servers that stand still look calm, so it plays the loss that stops them.
+// The Share dialog's link and report for an audited deployment. Its servers at rest would look healthy, so
+// the link plays the failure that stops them.
 import { useEffect, useState } from 'react';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
@@ -10,12 +11,16 @@ import type { Copying } from '../../ui/copying';
 import { LinkPart } from './LinkPart';
 
 interface Props {
-  /** The pasted state. */
+  /** The run with the pasted servers, as the page shows it. */
   readonly run: SharedRun;
   readonly isNamed: boolean;
   readonly copying: Copying;
 }
 
+/**
+ * Returns the run to link to. It plays the failure that stops the deployment, if there is one, and `hasLoss`
+ * says so.
+ */
 async function linkedRun(
   present: SharedRun,
   isNamed: boolean,

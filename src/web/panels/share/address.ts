@@ -1,5 +1,6 @@
-// The address of the page and the run that it shows, in step: another world is a new entry of the browser's history; another seed,
-// a comparison and the like change the present one; and Back and Forward open what the address says.
+// Keeps the browser's URL and history in sync with the run on the page. Opening another world pushes a
+// history entry; another seed, a comparison and the like replace the current one. Back and Forward open what
+// the URL names.
 import { returnToRun } from '../time/keeping';
 import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
 import { authoredUpTo } from '../../../runs/share/authored';
@@ -24,10 +25,12 @@ import { ownActions } from '../time/actionText';
 
 type Opened = State['opened'];
 
-/** What was opened because the address says so. */
+/** The run that was last opened from the URL. The URL already names it, so it is not rewritten. */
 const followed: { opened: Opened } = { opened: null };
 
-/** Opens what the address says. `panes` is how many runs the page has room for. */
+/**
+ * Opens the run, lesson or audit that the current URL names. `panes` is how many runs the page has room for.
+ */
 export async function follow(panes: 'one' | 'two'): Promise<void> {
   const { href, search, hash } = location;
   const query = parseQuery(search);
@@ -49,7 +52,10 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
   if (!hasReturned) arrival?.follow();
 }
 
-/** The address has neither the names of a person's own cluster nor its verdict, but the tab has. */
+/**
+ * Restores the audit of a pasted deployment that belongs to the current history entry. Its names and verdict
+ * are kept in the tab, never in the URL. Returns whether the navigation needs no further handling.
+ */
 async function followYours(): Promise<boolean> {
   const entry = presentEntry();
   if (!entry) return false;
@@ -60,11 +66,17 @@ async function followYours(): Promise<boolean> {
   return true;
 }
 
-/** A pasted cluster has one entry for its verdict, and one for all its runs. */
+/**
+ * Whether the audit needs a new history entry. A pasted deployment has one entry for its verdict, and one for
+ * all its runs.
+ */
 const isAnotherEntry = (present: YoursEntry | null, next: YoursEntry | null): boolean =>
   present?.yours !== next?.yours || (next?.isRun === true && !present?.isRun);
 
-/** A saved run goes on where it was left; its address names the world in which it began. */
+/**
+ * Returns the start of a run, for its URL. A saved run resumes where it was left, but its URL names the world
+ * in which it began.
+ */
 function runStartOf({ branches, ...opening }: Opening): RunStart {
   const world = opening as RunStart;
   if (!branches) return world;
@@ -72,13 +84,14 @@ function runStartOf({ branches, ...opening }: Opening): RunStart {
   return { ...world, timeline, from: presetNamed(world.preset ?? '')?.from ?? 0 };
 }
 
+/** Returns the query string and the fragment of a lesson step's URL. */
 function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
   const isOurs = !isLessonLink(id);
   const query = printQuery({ lesson: isOurs ? id : null, step: step === 1 ? null : stored, seed });
   return [id === TOUR ? query.replace('lesson=', '') : query, isOurs ? '' : `#${id}`];
 }
 
-/** Whether Back should lead from one to the other. */
+/** Whether two opened runs differ enough to get separate history entries. */
 function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNullable<Opened>): boolean {
   if (before.served || world.served) return true;
   if (before.lesson || world.lesson)
@@ -86,7 +99,10 @@ function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNul
   return !isSameWorld(runStartOf(before), runStartOf(world));
 }
 
-/** An address is seen in histories and on shared screens, so it never has the names of somebody's servers. */
+/**
+ * Encodes a run as a link, with anonymized servers. A URL shows up in histories and on shared screens, so it
+ * never has the names of a user's servers.
+ */
 async function linkWithoutNames(run: SharedRun): Promise<string | null> {
   const held: { engine?: Promise<Remote> } = {};
   try {
@@ -96,7 +112,10 @@ async function linkWithoutNames(run: SharedRun): Promise<string | null> {
   }
 }
 
-/** The query that names what was opened, and the link. */
+/**
+ * Returns the query string and the fragment that name the opened run. A run that no query can describe is
+ * encoded in the fragment.
+ */
 async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly [string, string]> {
   if (world.served) return [LIVE, ''];
   if (world.lesson) return stepNames(world.lesson);
@@ -116,6 +135,7 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
   return ['', link ? `#${link}` : ''];
 }
 
+/** Prints the query parameters that do not name the run. Slashes stay unescaped, and flags have no `=`. */
 const printRest = (params: URLSearchParams): string =>
   params
     .toString()
@@ -157,7 +177,10 @@ async function write(before: State): Promise<void> {
 
 const writing: { last: Promise<void> } = { last: Promise.resolve() };
 
-/** Writes the address of what the page shows. `before` is the state that the address names so far. */
+/**
+ * Updates the URL to match the page, after any earlier update has finished. `before` is the state that the
+ * URL names so far.
+ */
 export function writeAddress(before: State): void {
   writing.last = writing.last.then(() => write(before)).catch(() => undefined); // a sandbox may forbid it
 }

@@ -1,10 +1,13 @@
-// The configuration of a run that was brought to the page: by what name the page knows it, and what differs there.
+// Adapts the configuration of an opened link or file to the page, and finds the preset that it matches.
 import { isConfigError, parseConfig } from '../../../engine/config';
 import type { Config } from '../../../engine/config';
 import type { TimedAction } from '../../../engine/record';
 import { presets } from '../../../runs/share/presets';
 
-/** The page allows DEBUG, which a transcript has to ask for. */
+/**
+ * Returns the configuration with DEBUG disabled, unless it says otherwise. The page allows DEBUG by default,
+ * but a transcript has to ask for it.
+ */
 export const onPage = (config: Config): Config => ({
   ...config,
   parameters: { 'enable-debug-command': 'no', ...config.parameters },
@@ -13,13 +16,14 @@ export const onPage = (config: Config): Config => ({
 const textOf = ({ at, action }: TimedAction): string =>
   JSON.stringify([at, Object.entries(action).toSorted(([a], [b]) => a.localeCompare(b))]);
 
-/** Whether a run has all actions of a preset, in their order, and none before the last of them. */
+/** Whether `timeline` starts with exactly the actions of `start`, in the same order. */
 const beginsWith = (timeline: readonly TimedAction[], start: readonly TimedAction[]): boolean =>
   timeline.slice(0, start.length).map(textOf).join() === start.map(textOf).join();
 
 /**
- * The preset with the same configuration and the same beginning, for its name.
- * A run may begin with other data or another version, and have more directives of redis.conf. The preset that has most of them wins.
+ * Returns the name of the preset with the same configuration and first actions, or null. The run may have
+ * other initial data, another version and more redis.conf directives. If several presets match, the one with
+ * the most directives wins.
  */
 export function presetOf(config: Config, timeline: readonly TimedAction[]): string | null {
   if (config.lab) return 'lab';
@@ -39,7 +43,10 @@ export function presetOf(config: Config, timeline: readonly TimedAction[]): stri
 
 const servers = ['deployment', 'masters', 'replicas', 'spares', 'zones', 'sentinels'] as const;
 
-/** The preset with the same servers, in which nothing happens by itself: its name says what there is to see. */
+/**
+ * Returns the name of a preset that has the same servers and no scripted actions, or null. That name
+ * describes what the stage shows.
+ */
 export function sceneOf(config: Config): string | null {
   if (config.lab) return 'lab';
   const found = presets.find((preset) => {

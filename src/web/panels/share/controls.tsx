@@ -1,4 +1,4 @@
-// What the parts of the dialog are made of: a fold, and a choice of one among a few.
+// The building blocks of the Share dialog: an accordion section and a radio group.
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 
@@ -8,6 +8,7 @@ interface FoldProps {
   readonly onOpen?: (isOpen: boolean) => void;
 }
 
+/** A collapsible section of the Share dialog. Opening it closes the others and scrolls it into view. */
 export function Part({ heading, children, onOpen }: FoldProps) {
   return (
     <details

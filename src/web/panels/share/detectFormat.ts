@@ -1,5 +1,6 @@
-// Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a figure, a lesson, the output of servers, or a link.
-// Boundary: says what it is, and opens nothing.
+// Detects the format of a dropped, chosen or pasted text: a run file, a transcript, a figure, a lesson, the
+// output of real servers, or a link.
+// Boundary: it parses the text, but opens nothing.
 import {
   beginsWithWorld,
   isMistake,
@@ -22,12 +23,12 @@ import { isRefusal, limits, wrongLine } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import type { SharedRun } from '../../../runs/share/run';
 
-/** `search` has the choices of a figure, as in an address. */
+/** A run or a parsed transcript. `search` has a figure's options, as a URL query string. */
 type Playable = ({ readonly run: SharedRun } | { readonly script: Script }) & { readonly search?: string };
 
 export type Detected =
   | Playable
-  /** Its text: the page reads it. */
+  /** The lesson's Markdown, which the page parses later. */
   | { readonly lesson: string }
   /** The output of the user's own servers. */
   | { readonly report: string }
@@ -35,7 +36,10 @@ export type Detected =
 
 const link = /(?:^|[\s#])([dl]\d+:\S+)/;
 
-/** A lesson begins with its title, after any front matter. A transcript may begin with a comment, but its world follows at once. */
+/**
+ * Whether a text is a lesson. A lesson starts with its title, after any front matter. A transcript may start
+ * with a `#` comment too, but its world follows at once.
+ */
 function isLesson(whole: string): boolean {
   const text = whole.replace(/^\ufeff?---[ \t\r]*\n[^]*?\n---[ \t\r]*\n/, '');
   const [title = ''] = /^# .*/.exec(text.trimStart()) ?? [];
@@ -50,7 +54,10 @@ const LOG_BEGINNING = 50_000;
 
 export const hasLog = (text: string): boolean => isLog(text) && !isLesson(text.slice(0, LOG_BEGINNING));
 
-/** By its beginning, since a log may be far larger than any other file. Only logs come packed. */
+/**
+ * Whether a file is a server log. Only its start is read, since a log may be far larger than any other file.
+ * Every gzip file counts as a log.
+ */
 export async function isLogFile(file: File): Promise<boolean> {
   const bytes = await file
     .slice(0, limits.fileBytes)
@@ -62,7 +69,7 @@ export async function isLogFile(file: File): Promise<boolean> {
   );
 }
 
-/** Whether a pasted text is meant for the page. */
+/** Whether a pasted text looks like something that the page can open. Other pastes are ignored. */
 export const isMeant = (text: string): boolean =>
   /^\s*\{/.test(text) ||
   link.test(text) ||
@@ -71,7 +78,10 @@ export const isMeant = (text: string): boolean =>
   isLesson(text) ||
   isTopology(text);
 
-/** How large a file may be that begins with these bytes. */
+/**
+ * Returns the size limit for a file that starts with these bytes. Transcripts that Hashslot saved may be
+ * larger than other files.
+ */
 const limitOfFile = (start: Uint8Array): number =>
   /^# (?:Hashslot, rules|hash) /.test(new TextDecoder().decode(start.subarray(0, 30)))
     ? limits.transcriptBytes
@@ -103,7 +113,10 @@ export async function detectFormat(bytes: Uint8Array, isPasted = false): Promise
   return scriptOf(text);
 }
 
-/** A link has a checksum, so it needs no tidying. It runs without a click, so it has the limits of a figure. */
+/**
+ * Reads a figure into a run or a transcript, or refuses it. A figure from a link has a checksum, so it is not
+ * tidied. It also runs without a click, so it is parsed with a figure's limits.
+ */
 export async function figureOf(form: Form, tidy = tidyIfWrong): Promise<Playable | ShareRefusal> {
   const figure = await readFigure(form);
   if (isRefusal(figure)) return figure;

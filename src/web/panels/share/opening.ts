@@ -1,6 +1,7 @@
-// Opens what people bring: a link, a file, a transcript. A shared run goes to its instant, its hash is compared there, and then it
-// plays, if it was shared so. A transcript plays from its beginning, unless it is the copy of a served run.
-// Boundary: a refusal is a value, and changes nothing on the page.
+// Opens a link, a file or pasted text on the page. A shared run seeks to its saved instant, has its hash
+// checked there, and then plays if it was shared playing. A transcript plays from its start, unless it is the
+// copy of a served run.
+// Boundary: a refusal is returned as a value, and leaves the page's run as it is.
 import { authoredIn, authoredOf } from '../../../runs/share/authored';
 import { isTranscriptLink, readLink } from '../../../runs/share/codec';
 import { idleAction } from '../../../runs/share/idle';
@@ -22,13 +23,17 @@ import { onPage, presetOf } from './config';
 import { carryOutScript } from '../../../worker/page/background';
 import type { CarriedOut } from '../../../worker/protocol';
 
+/** A parsed link that is ready to open: how to start its run, and what to do afterwards. */
 export interface Arrival {
   readonly start: Omit<Start, 'remote' | 'opening'> & { readonly opening: Opening };
-  /** To be called once the run has been opened. */
+  /** Finishes the opening, for example by checking the hash. Call it once the run has been opened. */
   readonly follow: () => void;
 }
 
-/** `text` is the hash of the address without its #. What the query says in front of it counts more than what was shared. */
+/**
+ * Parses a link to a run, figure or lesson, and returns how to open it. `text` is the URL's fragment without
+ * the #. Query parameters override what the link has stored.
+ */
 export async function arrive(text: string, query: Query): Promise<Arrival | ShareRefusal> {
   if (isLessonLink(text) && lessons.load) return arriveAtLesson(text, query, lessons.load);
   if (isTranscriptLink(text)) return arriveAtFigure(text);
@@ -61,6 +66,9 @@ async function arriveAtLesson(
   return { start, follow: () => undefined };
 }
 
+/**
+ * Applies the URL's time, autoplay and speed to a shared run. At another instant, its hash no longer applies.
+ */
 function asWanted(run: SharedRun, { t, autoplay, speed, present }: Query): SharedRun {
   const at = t ?? run.at;
   const view = {
@@ -77,11 +85,14 @@ const formats = () =>
     () => sayMissing(),
   );
 
-/** Opens a file that was chosen or dropped. If it is refused, the page keeps its run. Only logs come with `others`. */
+/**
+ * Opens a file that was chosen or dropped. If it is refused, the page keeps its run. `others` are used only
+ * if one of the files is a log.
+ */
 export async function openFile(file: File, others: readonly File[] = []): Promise<void> {
   const areLogs = await Promise.all([file, ...others].map((await formats()).isLogFile));
   if (areLogs.includes(true)) return openLogs([file, ...others]);
-  // One byte more is enough for the refusal.
+  // One byte over the limit is enough to refuse the file.
   const bytes = await file
     .slice(0, limits.transcriptBytes + 1)
     .arrayBuffer()
@@ -90,14 +101,14 @@ export async function openFile(file: File, others: readonly File[] = []): Promis
   return openBytes(file.name, new Uint8Array(bytes));
 }
 
-/** Opens a text that was pasted beside all fields, if it is meant for the page. */
+/** Opens text that was pasted outside any input field, if it looks like something that the page can open. */
 export async function openPasted(text: string): Promise<void> {
   const { hasLog, isMeant } = await formats();
   if (hasLog(text)) await openLogs([text]);
   else if (isMeant(text)) await openBytes('', new TextEncoder().encode(text));
 }
 
-/** `name` is that of the file, or empty. */
+/** Detects the format of the bytes, and opens them. `name` is the file's name, or '' for pasted text. */
 async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   const detected = await (await formats()).detectFormat(bytes, name === '');
   if (isRefusal(detected)) return refuse(name, detected);
@@ -117,7 +128,7 @@ async function openBytes(name: string, bytes: Uint8Array): Promise<void> {
   follow(run, 'file', detected.run);
 }
 
-/** The view and the keys of a figure. The page keeps its own theme and language. */
+/** Applies a figure's view and followed key to the page. The page keeps its own theme and language. */
 function showChoices(search = ''): void {
   const { view, follow: key } = parseQuery(search);
   if (key !== null) controls.followKey(key);
@@ -133,7 +144,10 @@ async function openLogs(sources: readonly (File | string)[]): Promise<void> {
   await takeLogs(sources, readMore);
 }
 
-/** What cannot be read stands in the panel with the reason. */
+/**
+ * Opens the output of real servers in the audit. If it cannot be parsed, the audit's panel shows it with the
+ * reason.
+ */
 async function openReport(text: string): Promise<void> {
   if ((await formats()).hasLog(text)) return openLogs([text]);
   const { readMore, recall } = await yours();
@@ -145,11 +159,14 @@ async function openReport(text: string): Promise<void> {
 const refuse = (name: string, refusal: ShareRefusal): void =>
   useStore.setState({ problem: { kind: 'file', name, refusal } });
 
-/** Share saves a long served run like this. */
+/**
+ * Whether a transcript is the copy of a long served run, as Share saves it: with a hash, and with socket
+ * actions.
+ */
 const isServedCopy = (script: Script): boolean =>
   Boolean(hashNamedIn(script)) && script.lines.some(({ text }) => /^at \S+ socket /.test(text));
 
-/** It goes to its end and stands there, as the same run does that comes as a link. */
+/** Opens the copy of a served run, paused at its end, just as a link to the same run would. */
 async function openCopy(opening: Opening, verdict: Shared['verdict']): Promise<void> {
   controls.openAt({ playing: false, speed: 1, director: true }, opening);
   const shared: Shared = { from: 'file', rules: RULES, verdict: 'pending' };
@@ -159,7 +176,10 @@ async function openCopy(opening: Opening, verdict: Shared['verdict']): Promise<v
     useStore.setState({ shared: { ...shared, from: 'transcript', verdict } });
 }
 
-/** The commands of a transcript wait for their replies, so it is carried out once to know when each was sent. */
+/**
+ * Opens a transcript. Its commands wait for their replies, so it is first run once to learn when each was
+ * sent.
+ */
 async function openScript(name: string, script: Script, search = ''): Promise<void> {
   const isCopy = isServedCopy(script);
   const computing: Shared = { from: 'transcript', rules: RULES, verdict: 'pending', hints: [] };
@@ -202,10 +222,11 @@ function startOfScript(script: Script, done: Done, search: string) {
   return { opening, playing: autoplay ?? !present, speed: speed ?? 1, director: speed === null };
 }
 
+/** Shows the notice about a transcript's doubtful lines, or about a hash that differs. */
 function tellHints(script: Script, done: Done): void {
   const verdict = verdictOnScript(script, done);
   const odd = script.hints.filter(({ why }) => why !== 'outputLimit'); // that has its own notice
-  // What is odd in a line is the reason why its command failed.
+  // If a line has a parser hint, that explains why its command failed, so the failure is not reported too.
   const hints = [
     ...done.hints.filter(({ line, why }) => why !== 'command' || !odd.some((hint) => hint.line === line)),
     ...odd,
@@ -225,7 +246,7 @@ const openingOf = ({ config, seed, timeline, at, view, ...run }: SharedRun): Ope
   config,
   seed,
   timeline,
-  // Older links do not name their set-up. What happens to listed servers before any time has passed is part of it.
+  // Older links do not store which actions are set-up. For listed servers, actions at time 0 count as set-up.
   ...setUpIn(
     view.setUp ?? (config.servers.length > 0 && !run.isAuthored && timeline[0]?.at === 0 ? [0] : undefined),
   ),
@@ -234,10 +255,13 @@ const openingOf = ({ config, seed, timeline, at, view, ...run }: SharedRun): Ope
   storedRules: run.rules,
 });
 
-/** Waits until the run is at its instant, and then compares its hash. */
+/**
+ * Restores a shared run's panels, waits until the run has reached its saved instant, and then checks its
+ * hash. `stored` is the run as it was shared, before the URL's parameters were applied.
+ */
 function follow(run: SharedRun, from: Shared['from'], stored = run): void {
   const idle = from === 'file' ? idleAction(run) : null;
-  // The text of a pasted cluster is in no link, so its panel would be an empty form.
+  // A link never has the text of a pasted deployment, so the audit's panel would be an empty form.
   const isPasted = run.view.panels.includes('yours') && run.config.servers.length > 0;
   const shown = run.view.panels.filter((name) => name !== 'yours' && name !== 'learn'); // that list would hide the run
   const shared: Shared = { from, rules: run.rules, verdict: 'pending', idle, ...(isPasted && { isPasted }) };
@@ -254,10 +278,14 @@ function follow(run: SharedRun, from: Shared['from'], stored = run): void {
   });
 }
 
-/** Whether the run has the hash with which it was shared. */
+/**
+ * Compares a run with the hash that it was shared with. The result is 'unknown' without a hash, or at another
+ * instant.
+ */
 const verdictOn = ({ at, hash }: SharedRun, record: RunRecord | null): Shared['verdict'] =>
   record?.triple.end !== at || hash === null ? 'unknown' : isSameRun(record.hash, hash) ? 'same' : 'other';
 
+/** Restores the selection, checks the hashes, and starts playing if the run was shared playing. */
 async function settle(run: SharedRun, shared: Shared, stored: SharedRun): Promise<void> {
   const { view } = run;
   controls.select(view.selection);
@@ -273,7 +301,10 @@ async function settle(run: SharedRun, shared: Shared, stored: SharedRun): Promis
   if (useStore.getState().shared === settled) useStore.setState({ shared: { ...shared, verdict: 'other' } });
 }
 
-/** For a run that is opened at another instant than that of its hash. */
+/**
+ * Replays a run up to its saved instant, and returns whether the hash differs. This is needed when the run is
+ * opened at another instant.
+ */
 async function hasOtherHash({ config, seed, timeline, at, hash }: SharedRun): Promise<boolean> {
   if (hash === null) return false;
   const before = timeline.filter((action) => action.at <= at);

@@ -1,5 +1,5 @@
-// A run in all forms in which it can be shared: link, file, notes, ledger.
-// Boundary: makes them from the run's answers; the dialog shows and copies them.
+// Exports the current run as a link, a run file, compose.yaml, notes or the ledger.
+// Boundary: it builds and saves them; the Share dialog shows and copies them.
 import { composeOf } from '../../../export/compose';
 import type { Catalogue } from '../../../i18n';
 import { printLink } from '../../../runs/share/codec';
@@ -23,9 +23,12 @@ import { deploymentOf, ledgerOf, notesOf, transcriptInParts } from './texts';
 import { printKey, printQuery } from '../../../runs/share/query';
 import { defaultView } from '../../../runs/share/defaultView';
 
-/** The present run, the one that is compared with it, and how they are shown; null when there is none. */
+/**
+ * Returns a shareable snapshot of the current run, with any compared run and the state of the view. Null if
+ * no run is open.
+ */
 export async function currentRun(): Promise<SharedRun | null> {
-  // The engine's record of a served run ends with what was shown.
+  // The engine's record of a served run ends at the instant shown, so the received actions are used instead.
   const received = useStore.getState().opened?.world.served?.actions.slice();
   const authored = authoredNow();
   const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
@@ -53,13 +56,13 @@ export async function currentRun(): Promise<SharedRun | null> {
   };
 }
 
-/** An address leaves the ring out where it is shown anyway. */
+/** Returns the URL's `view` parameter. It is null for the ring where the ring is the default anyway. */
 function namedOnPage(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
   const usual = config.lab ? 'ring' : defaultView({ config, scenario: presetOf(config, timeline) });
   return view === 'ring' && view === usual ? null : view;
 }
 
-/** Null when the run is too large for a link. */
+/** Returns the URL that shares a run, or null if the run is too large for a link. */
 export async function addressOf(run: SharedRun): Promise<string | null> {
   const link = await printLink(run);
   const state = useStore.getState();
@@ -72,7 +75,10 @@ export async function addressOf(run: SharedRun): Promise<string | null> {
 const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
   `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
 
-/** A run with more than such a file may hold is saved as its transcript. False if the page cannot open that either. */
+/**
+ * Downloads the run as a JSON file, or as a transcript if it is too large for that. Returns false if the file
+ * is too large for the page to open again.
+ */
 export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<boolean> {
   function draw(share: number): Promise<void> | null {
     onProgress(share);
@@ -89,7 +95,10 @@ export async function saveRun(run: SharedRun, onProgress: (share: number) => voi
   return file.size <= limits.transcriptBytes;
 }
 
-/** The file of a pasted deployment also says what was assumed. */
+/**
+ * Downloads the run's deployment as compose.yaml. For a pasted deployment, the file also lists the audit's
+ * assumptions.
+ */
 export async function saveCompose(shared: Replay, words: Catalogue, hasNames: boolean): Promise<void> {
   const { opened } = useStore.getState();
   const deployment = await deploymentOf(shared);

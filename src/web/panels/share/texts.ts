@@ -1,4 +1,5 @@
-// A run as text: transcript, notes, ledger, and the deployment for compose.yaml. Boundary: no DOM; the run answers on the page, or in a replay without names.
+// Turns a run into text: its transcript, notes and ledger, and the deployment for compose.yaml.
+// Boundary: no DOM. The queries go to the run on the page, or to an anonymized replay.
 import type { ExportedDeployment } from '../../../export/compose/deployment';
 import { presentDeployment } from '../../../export/compose/present';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
@@ -11,8 +12,9 @@ import type { Replay } from '../../store/replay';
 type Asked = Pick<Replay, 'run' | 'look'>;
 
 /**
- * Only up to its instant, since the command line would run through the actions that lie ahead. A run with marks that has not
- * reached its end is copied whole, and so without a hash.
+ * Returns the lines of a run's transcript up to its current instant, because the command line would also run
+ * the later actions. A run with marks that has not reached its end is printed whole, and therefore without a
+ * hash.
  */
 function linesOf(run: SharedRun): Iterable<string> {
   const { timeline, at, hash, rules, marks, end = at } = run;
@@ -27,7 +29,10 @@ export const transcriptOf = (run: SharedRun): string => [...linesOf(run)].join('
 
 const LETTERS_AT_ONCE = 200_000;
 
-/** Between the parts, it waits for `onProgress`, which gets the share of the actions that is done. */
+/**
+ * Returns a run's transcript as a list of lines, without blocking the page. After each chunk, it awaits
+ * `onProgress`, which gets the fraction of actions done.
+ */
 export async function transcriptInParts(
   run: SharedRun,
   onProgress: (share: number) => unknown,
@@ -60,6 +65,7 @@ export async function deploymentOf({ run, look }: Asked): Promise<ExportedDeploy
   return presentDeployment(answer, past);
 }
 
+/** A row count that is high enough to get the whole ledger. */
 const ALL = 1_000_000;
 
 export async function ledgerOf({ look }: Asked): Promise<string> {

@@ -1,4 +1,4 @@
-// The run that the dialog shares: the one on the page, or the same without names, which is computed again.
+// Provides the run that the Share dialog shares: the one on the page, or an anonymized replay of it.
 import { useEffect, useState } from 'react';
 import { hasNames } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
@@ -11,11 +11,14 @@ import { reachPresent } from './present';
 import { currentRun } from './sharing';
 
 interface Sharing {
-  /** Whether there are names to hide. */
+  /** Whether the run has real server names that can be hidden. */
   readonly isOwn: boolean;
-  /** Null while it is computed. The run with names is never there in its place. */
+  /**
+   * The run to share. It is null while it is being computed: the run with real names is never used as a
+   * placeholder.
+   */
   readonly shared: Replay | null;
-  /** Where the servers of a served run were when the copy was asked for. */
+  /** The time of a served run's servers when the copy was requested. */
   readonly serversAt: number;
   /** Makes the copy again, at the servers' present. */
   readonly catchUp: () => void;
@@ -27,13 +30,18 @@ const onPage = (run: SharedRun): Replay => ({
   look: (question) => controls.look(front, question),
 });
 
+/**
+ * Returns the run to share. Unless `isNamed` is set, real server names are replaced by replaying it in
+ * another engine.
+ */
 export function useShared(isNamed: boolean): Sharing {
   const [whole, setWhole] = useState<Replay | null>(null);
   const [hidden, setHidden] = useState<Replay | null>(null);
   const [failure, fail] = useState<Error | null>(null);
   const served = useStore(({ opened }) => opened?.world.served);
   const [asked, ask] = useState(() => ({ isPresent: isFollowing(), serversAt: served?.now ?? 0 }));
-  // Real programs have sent what the real addresses told them, so under other names it would be another run.
+  // A served run is never anonymized. Its programs' commands depend on the real addresses, so it would become
+  // another run.
   const isOwn = whole !== null && !served && hasNames(whole.run);
   useEffect(() => {
     const control = new AbortController();

@@ -1,4 +1,5 @@
-// The choice between a reshard and an atomic migration, and the migrations that can be cancelled.
+// The controls for atomic slot migration: the checkbox that chooses it instead of a reshard, and the Cancel
+// buttons.
 import { cancelOrder, migratesAtomically } from '../../../engine/versions';
 import type { SlotTexts } from '../../../i18n';
 import type { ServerView } from '../../../story/state/run';
@@ -10,7 +11,10 @@ interface Props {
   readonly texts: SlotTexts;
 }
 
-/** Each is shown at the end that can cancel it. */
+/**
+ * Returns the running migrations with the command that cancels each. A migration is listed once, for the node
+ * that can cancel it.
+ */
 const cancellable = (servers: Props['servers']) =>
   servers.flatMap((node) =>
     (node.process === 'up' ? (node.migrations ?? []) : []).flatMap(({ end, peer, slots }) => {
@@ -36,7 +40,10 @@ export function Atomic({ servers, texts }: Props) {
   );
 }
 
-/** They stand after the button that moves, so that a second click on that one cancels nothing. */
+/**
+ * A Cancel button for each running migration. They come after the Move button, so that a double click on Move
+ * cancels nothing.
+ */
 export function Cancels({ servers, texts }: Props) {
   return cancellable(servers).map(({ key, from, to, order }) => (
     <button key={key} type="button" onClick={() => takeStep([{ type: 'command', ...order }])}>

@@ -1,4 +1,5 @@
-// Moves slots without the mouse: from which master, to which, how many or which ones. It sends the same command as a drag.
+// The form that moves slots without dragging: source, target, and a count or a range. It sends the same
+// command as a drag.
 import { useId, useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
@@ -11,15 +12,15 @@ import { useAtomicMoves } from '../../store/atomicMoves';
 interface Props {
   readonly texts: SlotTexts;
   readonly map: Mapped;
-  /** Masters that may take slots, with those that have none. */
+  /** The masters that can receive slots, including those that have none. */
   readonly masters: readonly string[];
   readonly onMove: (move: Move) => void;
-  /** What stands before and after the button. */
+  /** `children` is rendered before the Move button, and `after` after it. */
   readonly children: ReactNode;
   readonly after: ReactNode;
 }
 
-/** Reads `100-690`, `100 – 690` or `100`; null for anything else. */
+/** Parses `100-690`, `100 – 690` or `100` as a slot range. Returns null for anything else. */
 function readRange(text: string): Move['range'] {
   const [first = Number.NaN, last = first, ...more] = text.split(/[-–—~]|\.\./).map(typedNumber);
   return more.length === 0 && Number.isInteger(first) && Number.isInteger(last) && first <= last
@@ -60,11 +61,11 @@ function Ends({ texts, move, owners, targets, choose }: EndsProps) {
 interface WhichProps extends Pick<EndsProps, 'texts' | 'move' | 'choose'> {
   readonly map: Mapped;
   readonly wrong: boolean;
-  /** Id of the element with the error message. */
+  /** The id of the element with the error message. */
   readonly says: string;
 }
 
-/** A range of slots. */
+/** The text field for a slot range. */
 function Which({ texts, map, move, choose, wrong, says }: WhichProps) {
   const [typed, setTyped] = useState('');
   const isTyped = String(readRange(typed)) === String(move.range);
@@ -88,7 +89,7 @@ function Which({ texts, map, move, choose, wrong, says }: WhichProps) {
   );
 }
 
-/** The line below the form: an error, or what will move. */
+/** Returns the line below the form: an error, or which slots will move. */
 function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, isNamed: boolean): string {
   if (wrong === 'range') return texts.wrongRange(slotsText(from.ranges));
   if (wrong === 'count') return texts.wrongCount(String(from.count));

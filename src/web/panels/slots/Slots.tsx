@@ -1,4 +1,4 @@
-// The slots of each master as a table, and the form that moves them.
+// A table of each master's slots, with the form that moves them.
 import { useMemo, useState } from 'react';
 import { slotsText } from '../../../i18n';
 import type { SlotTexts } from '../../../i18n';
@@ -87,7 +87,10 @@ interface BodyProps {
   readonly texts: SlotTexts;
 }
 
-/** The slots that are being moved, and the command that was sent. */
+/**
+ * Returns `send`, which starts a slot move, and the last move sent. `order` is its command if it was an
+ * atomic migration.
+ */
 function useMoving(map: Mapped, servers: readonly ServerView[]) {
   const isAtomic = useAtomicMoves((state) => state.isChosen);
   const [order, setOrder] = useState<Order | null>(null);
@@ -103,7 +106,7 @@ function useMoving(map: Mapped, servers: readonly ServerView[]) {
   return { sent, order, send };
 }
 
-/** The commands that are sent: redis-cli's line, or those for each slot. */
+/** Shows the commands of a move: the redis-cli line for a count, or the commands per slot for a range. */
 function Sent({ move, texts }: { readonly move: Move; readonly texts: SlotTexts }) {
   const { from, to, range } = move;
   const cli = useRunState(({ run }) => cliIn(run?.config ?? null));

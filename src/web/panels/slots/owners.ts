@@ -1,14 +1,14 @@
-// The slots of each master, and which of them a move takes. Pure.
+// Summarizes the slots of each master, and works out which slots a move takes. Pure.
 import type { Range } from '../../../story/state/run';
 import type { ServerView, SlotMap } from '../../store';
 
 export interface Owner {
   readonly name: string;
   readonly shard: number;
-  /** `0-5460,9000` */
+  /** The master's slot ranges, such as `0-5460,9000`. */
   readonly ranges: string;
   readonly count: number;
-  /** Null if it is dead, and has no memory to count in. */
+  /** The number of keys in its slots. Null if the master is dead. */
   readonly keys: number | null;
 }
 
@@ -23,7 +23,10 @@ const extentOf = (runs: SlotMap['runs']): Mapped['unowned'] => ({
   count: runs.reduce((sum, { first, last }) => sum + last - first + 1, 0),
 });
 
-/** Each open move once, whichever of its ends has marked it. */
+/**
+ * Lists each slot that is being moved once, whether its source (MIGRATING), its target (IMPORTING) or both
+ * have marked it.
+ */
 export function openMoves(
   open: SlotMap['open'],
 ): readonly (readonly [slot: number, from: string, to: string])[] {
@@ -33,6 +36,7 @@ export function openMoves(
   return [...new Map(moves.map((move) => [move.join(), move])).values()];
 }
 
+/** Groups a slot map by master, with the ranges, slot count and key count of each. */
 export function mapped({ runs, keys }: SlotMap, nodes: readonly ServerView[]): Mapped {
   const counts = new Map<string | null, number>();
   let at = 0;
@@ -52,16 +56,16 @@ export function mapped({ runs, keys }: SlotMap, nodes: readonly ServerView[]): M
   return { runs, owners, unowned: extentOf(runs.filter((run) => run.owner === null)) };
 }
 
-/** Slots of one master, and the master that will get them. */
+/** A request to move slots from one master to another. */
 export interface Move {
   readonly from: string;
   readonly count: number;
-  /** The slots between these two; null: the `count` lowest ones. */
+  /** The range in which the source's slots move. Null means its `count` lowest slots. */
   readonly range: Range | null;
   readonly to: string;
 }
 
-/** The slots that will move. */
+/** Returns the slot ranges that a move takes from its source. */
 export function rangesOf({ runs }: Mapped, { from, count, range }: Move): Range[] {
   const [low, high] = range ?? [0, Infinity];
   const ranges: Range[] = [];
@@ -80,8 +84,8 @@ export const countOf = (map: Mapped, move: Move): number =>
   rangesOf(map, move).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /**
- * The command, one key at a time, so that the move can be watched: redis-cli for a number of slots, or each slot of a
- * range by hand.
+ * Returns the `redis-cli --cluster` arguments for a move: `reshard` for a count, or `move-slots` for a range.
+ * Keys move one at a time, so that the user can watch.
  */
 export const moveArgv = ({ from, to, count, range }: Move): readonly string[] => [
   ...(range ? ['move-slots', from, range.join('-')] : ['reshard', from]),

@@ -1,4 +1,5 @@
-// The plain text box that vi, vim and nano open. Save is an action of the run, and Cancel is Ctrl-C.
+// The text area that vi, vim and nano open in the terminal. Save is an action of the run, and Cancel sends
+// Ctrl-C.
 import { useEffect, useRef } from 'react';
 import type { TerminalTexts } from '../../../i18n';
 import type { Screen } from '../../../runs/rediscli';
@@ -14,7 +15,10 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** What has been typed and not saved, by window. It outlives the box, and belongs to one file in one run. */
+/**
+ * The unsaved text of each terminal window, which survives unmounting. `opening` identifies the run, file and
+ * original text that it belongs to.
+ */
 const drafts = new Map<string, { readonly opening: string; readonly text: string }>();
 
 export function Editor({ screen, file, text, texts, onClose }: Props) {

@@ -1,4 +1,5 @@
-// One terminal: its lines, and the line that is being typed. Its text can be selected, copied and read aloud.
+// One terminal's output and input line. It is ordinary DOM text, so it can be selected, copied and read by a
+// screen reader.
 import { memo, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
 import type { ClipboardEvent, KeyboardEvent, Ref } from 'react';
 import { withoutOutput } from '../../../engine/pasting';
@@ -34,8 +35,9 @@ const OutputLine = memo(function OutputLine({ prompt, text, texts }: LineProps) 
   );
 });
 
+/** The handle through which a parent controls the input line. */
 export interface Input {
-  /** Replaces what is typed, and takes the focus. Nothing is sent. */
+  /** Replaces the typed text and focuses the input. Nothing is sent. */
   fill(text: string): void;
 }
 
@@ -43,16 +45,16 @@ interface Props {
   readonly screen: Screen;
   /** The name of the process that it is connected to. */
   readonly name: string;
-  /** A person has just opened it and is about to type. */
+  /** Whether the user has just opened the terminal. The input then takes the focus. */
   readonly isNew: boolean;
-  /** It has no input. */
+  /** Whether the input line is left out. */
   readonly isReadOnly?: boolean;
-  /** Stands in the input of an empty terminal. */
+  /** The placeholder of the input while the terminal is empty. */
   readonly placeholder?: string;
   readonly input?: Ref<Input> | undefined;
   readonly texts: TerminalTexts;
   readonly playing: boolean;
-  /** The lines up to this key were cleared away. */
+  /** The key of the last line that Ctrl-L has cleared. Only later lines are shown. */
   readonly clearedTo: number;
   readonly clear: () => void;
   readonly type: (line: string) => void;
@@ -61,7 +63,10 @@ interface Props {
 
 const sizeOf = (box: HTMLElement | null): string => `${box?.clientWidth} ${box?.clientHeight}`;
 
-/** Keeps the end in sight, also when the window changes its size, unless a person has scrolled away from it. */
+/**
+ * Keeps the output scrolled to the bottom when `content` changes or the window is resized, unless the user
+ * has scrolled up.
+ */
 function useEnd(moved: unknown) {
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
@@ -86,7 +91,10 @@ function useEnd(moved: unknown) {
   return { log, onScroll };
 }
 
-/** The input moves down as the terminal fills. On a phone, all of the window must stay in sight. */
+/**
+ * Scrolls the whole terminal window into view. The input moves down as the terminal fills, and could leave a
+ * phone's screen.
+ */
 const showWindow = ({ currentTarget }: { readonly currentTarget: HTMLElement }): void =>
   currentTarget.closest('.terminal-window')?.scrollIntoView({ block: 'nearest' });
 
@@ -146,7 +154,7 @@ export function TerminalScreen(props: Props) {
   );
 }
 
-/** Shows a hint behind the typed text. */
+/** Shows an inline hint after the typed text. */
 const Ghost = ({ text, after }: { readonly text: string; readonly after: string }) => (
   <span className="terminal-ghost" aria-hidden="true">
     <span>{text}</span>
@@ -238,7 +246,7 @@ interface Doing {
   readonly clear: () => void;
 }
 
-/** The terminal's action for a key, or null if the key does what it usually does. */
+/** Returns the terminal's handler for a key press, or null to leave the key to the browser. */
 function pressFor(
   event: KeyboardEvent,
   { line, prompt, help, typed, set, enter, stop, clear }: Doing,

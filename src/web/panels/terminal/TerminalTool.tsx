@@ -1,5 +1,5 @@
-// redis-cli in a window, or in the lab a shell. The prompt is there at once, but the run hears of the terminal only when the first line opens
-// the connection.
+// The Terminal tool: tabbed windows with redis-cli, or with a shell in the lab. A new window shows its prompt
+// at once, but the run learns of it only when its first line opens the connection.
 import { useTerminalRequests } from './commandLine';
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
@@ -22,7 +22,9 @@ interface Props {
   readonly texts: TerminalTexts;
 }
 
-/** The button for another window; hidden while one still waits for its first line. */
+/**
+ * The button that opens another window. It is hidden while the current one still waits for its first line.
+ */
 function More({ of: { isWaiting, more }, texts }: Props) {
   if (isWaiting) return null;
   return (
@@ -77,7 +79,7 @@ function Tabs({ of, texts }: Props) {
   );
 }
 
-/** The process to which the first line will connect. */
+/** The controls that choose the process to which the first line connects, and whether to follow redirects. */
 function Connection({ of: { targets, target, wish, setWish }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
@@ -128,14 +130,14 @@ const touchKeys = [
   ['ArrowDown', '↓'],
 ] as const;
 
-/** Focuses the input beside a button. */
+/** Focuses and returns the input of the terminal that contains `button`. */
 function focusLine(button: HTMLElement): HTMLInputElement | null {
   const field = button.closest('.terminal')?.querySelector<HTMLInputElement>('.terminal-entry input');
   field?.focus();
   return field ?? null;
 }
 
-/** Presses a key for people whose keyboard lacks it. */
+/** Dispatches a key press to the input, for on-screen keyboards that lack the key. */
 function pressFor(button: HTMLElement, key: string): void {
   focusLine(button)?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
 }
@@ -167,7 +169,7 @@ const worthTrying = {
   sentinels: ['SENTINEL MASTERS', 'SENTINEL CKQUORUM mymaster'],
 } as const;
 
-/** Suggestions for the first line. */
+/** Buttons with suggested first commands. */
 function Suggestions({ of: { target, type, isLab }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const kind = slotted ? 'cluster' : isSentinelName(target.name) ? 'sentinels' : 'servers';
@@ -194,7 +196,8 @@ function Suggestions({ of: { target, type, isLab }, texts }: Props) {
 }
 
 /**
- * The input takes the focus if a person has opened the tool. On a touch screen it does not, since that would open the keyboard.
+ * Whether the input should take the focus. It does if the user opened the tool, except on a touch screen,
+ * where that would open the keyboard.
  */
 const takesKeyboard = (): boolean => isOpenedByHand() && !matchMedia('(pointer: coarse)').matches;
 

@@ -1,4 +1,5 @@
-// What the terminal shares with the key field: it takes over the field's line, and follows the key of a typed command.
+// Connects the terminal with the stage's key field. The terminal takes over lines that the field cannot run,
+// and the stage follows the key of a command typed in the terminal.
 import { openingLine } from '../../../runs/rediscli';
 import { useEffect } from 'react';
 import { toBytes } from '../../../runs/transcript/bytes';
@@ -7,7 +8,10 @@ import { controls, front, useStore } from '../../store';
 import { fieldTransaction, useFieldWindow, useTerminalRequest } from '../../store/terminalRequest';
 import { usualTarget } from './windows';
 
-/** A lesson chooses its own key, and the lab's lines may be for the shell. */
+/**
+ * Makes the stage follow the key of a typed command. It does nothing in a lesson, which chooses its own key,
+ * or in the lab, where the line may be for the shell.
+ */
 export async function followKeyOf(line: string): Promise<void> {
   const { run, opened } = useStore.getState();
   if (run?.config.lab || opened?.world.lesson) return;
@@ -18,12 +22,15 @@ export async function followKeyOf(line: string): Promise<void> {
 
 interface Opener {
   choose(window: string): void;
-  /** Notes that redis-cli has been started in it. */
+  /** Records that redis-cli has been started in the window. */
   connect(window: string): void;
   chooseClient(name: string): void;
 }
 
-/** Such a line occupies its connection, so it gets a window of its own. A transaction stays in one. */
+/**
+ * Handles requests to show a client's window, or to run a line from the key field. Such a line occupies its
+ * connection, so it gets a new window. The lines of an open transaction stay in one window.
+ */
 export function useTerminalRequests(opener: Opener): void {
   const request = useTerminalRequest();
   useEffect(() => {

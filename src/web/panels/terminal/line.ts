@@ -1,23 +1,27 @@
-// The line that is being typed: history, completion with Tab, hints for arguments. Source: linenoise as redis-cli uses it.
-// Boundary: pure; text in, text out.
+// Line editing for the terminal: history, Tab completion and argument hints.
+// Source: linenoise, as redis-cli uses it.
+// Boundary: pure functions on text.
 import { programCompletions } from '../../../engine/pasting';
 import { completions, hintFor } from '../../../runs/commandDocs/commandHelp';
 import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
 
 export interface Line {
   readonly text: string;
-  /** The position in the history, from 1 for the latest line; 0: a new line. */
+  /** The position in the history: 1 is the latest line, and 0 is a new line. */
   readonly back: number;
-  /** The new line as it was before ↑. */
+  /** The new line as it was before ↑ was pressed. */
   readonly own: string;
-  /** The completions, and the one that is shown. After the last one, the line is shown as it was. */
+  /** The Tab completions, and the index of the one shown. The last entry is the line as it was typed. */
   readonly offer: { readonly all: readonly string[]; readonly at: number } | null;
 }
 
 export const emptyLine: Line = { text: '', back: 0, own: '', offer: null };
 export const lineOf = (text: string): Line => ({ ...emptyLine, text });
 
-/** The lines after a paste over the selection. The last one has no line end, so it stays in the input. */
+/**
+ * Pastes text over the selection, and returns the resulting lines. The last one has no line break, so it
+ * stays in the input.
+ */
 export function pastedLines(
   text: string,
   { from, to }: Record<'from' | 'to', number | null>,
@@ -28,7 +32,7 @@ export function pastedLines(
   return whole.split(/\r\n?|[\n\u2028]/);
 }
 
-/** ↑ and ↓. The latest line is the last of `typed`. */
+/** Moves one step through the history, for ↑ (`older`) or ↓. The latest line is the last of `history`. */
 export function recall(line: Line, typed: readonly string[], older: boolean): Line {
   const back = Math.min(typed.length, Math.max(0, line.back + (older ? 1 : -1)));
   if (back === line.back) return line;
@@ -36,7 +40,7 @@ export function recall(line: Line, typed: readonly string[], older: boolean): Li
   return { text: back === 0 ? own : (typed.at(-back) ?? ''), back, own, offer: null };
 }
 
-/** Tab: shows the next completion; null when there is none. */
+/** Returns the line with its next Tab completion, or null if there is none. */
 export function complete(line: Line, help: CommandHelp | 'shell'): Line | null {
   const found = help === 'shell' ? programCompletions(line.text) : completions(help, line.text);
   const all = line.offer?.all ?? [...found, line.text];
@@ -45,6 +49,6 @@ export function complete(line: Line, help: CommandHelp | 'shell'): Line | null {
   return { ...line, text: all[at] ?? line.text, offer: { all, at } };
 }
 
-/** The hint behind the line, at redis-cli's own prompt only. */
+/** Returns the argument hint to show after the line. It is empty except at redis-cli's own prompt. */
 export const hint = (line: Line, help: CommandHelp, prompt: string | null): string =>
   prompt !== null && /^(?:127\.|not connected|[cs]\d)/.test(prompt) ? hintFor(help, line.text) : '';

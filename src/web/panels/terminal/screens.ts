@@ -1,5 +1,6 @@
-// The screens of a run's terminals at its present instant. New lines are asked for when something has happened, and all of them
-// after a jump back in time. Boundary: fetches notes; src/runs/rediscli makes lines of them.
+// Keeps the screens of a run's terminals up to date, and provides command help. New lines are fetched
+// whenever the run advances, and all lines after a jump back in time.
+// Boundary: it fetches notes; src/runs/rediscli turns them into lines.
 import { useEffect, useRef, useState } from 'react';
 import { DEFAULT_VERSION, perVersion } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
@@ -17,11 +18,11 @@ const ofServers = perVersion((version) => readCommandHelp('server', version));
 const ofSentinels = perVersion((version) => readCommandHelp('sentinel', version));
 const SENTINEL_PROMPT = /:26\d{3}[^:]*> $/;
 
-/** The help of the process in the prompt: a server or a sentinel. */
+/** Returns the command help for the kind of process in the prompt: a server or a sentinel. */
 const helpAt = (prompt: string | null, version: Version = DEFAULT_VERSION): CommandHelp =>
   (prompt !== null && SENTINEL_PROMPT.test(prompt) ? ofSentinels : ofServers)(version);
 
-/** With the commands of that process's version. */
+/** Returns the command help for the process in the prompt, for that process's version. */
 export function useHelp(prompt: string | null): CommandHelp {
   const version = useRunState(({ nodes, run }) => versionAt(prompt, nodes) ?? run?.config.version);
   return helpAt(prompt, version);
@@ -31,7 +32,7 @@ const commands = new Set(
   [ofServers, ofSentinels].flatMap((of) => of(DEFAULT_VERSION).entries.map(({ words }) => words[0])),
 );
 
-/** Whether a line begins with a command of Redis. In small letters, `echo` is the shell's. */
+/** Whether a line begins with a Redis command. Lowercase `echo` counts as the shell's. */
 export function isCommand(line: string): boolean {
   const [first = ''] = line.trim().split(/\s/);
   return first !== 'echo' && commands.has(first.toUpperCase());
@@ -44,13 +45,16 @@ const texts: Texts = {
 
 export interface Seen {
   readonly screens: readonly Screen[];
-  /** How often the screens were made from the beginning. */
+  /** How many times the screens have been rebuilt from the start. */
   readonly generation: number;
 }
 
 const nothing: Seen = { screens: [], generation: 0 };
 
-/** Asks one question at a time, and again if something has happened meanwhile. */
+/**
+ * Returns the screens of the run's terminals at the current instant. It sends one query at a time, and
+ * another if the run has changed meanwhile.
+ */
 export function useScreens(stores: RunStores): Seen {
   const [seen, setSeen] = useState(nothing);
   const generation = useRef(0); // it goes on counting in the other of two compared runs
@@ -67,7 +71,7 @@ export function useScreens(stores: RunStores): Seen {
       const answer = await controls.look(stores, { kind: 'screen', after });
       asking = false;
       if (!wanted) return;
-      // After a jump in time, an answer from before it is out of date.
+      // After a jump in time, a partial answer from before the jump is stale.
       if (answer && !(after === 0 && !answer.whole)) {
         if (answer.whole) {
           screens = new Map();

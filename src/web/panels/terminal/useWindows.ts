@@ -1,4 +1,5 @@
-// The windows of the terminal tool: open sessions of the run, and one that waits for its first line.
+// The state of the Terminal tool's windows: the run's open sessions, and at most one window that waits for
+// its first line.
 import { followKeyOf } from './commandLine';
 import { isClientName } from '../../../engine/names';
 import { useRef, useState } from 'react';
@@ -10,13 +11,15 @@ import { useRunState, useRunStores } from '../../ui/runStores';
 import { useScreens } from './screens';
 import { namesOf, nextName, nextWindow, openOf, targetsOf, usualTarget } from './windows';
 
-/** The process to which the next window connects; null: the best one at that moment. */
+/** How the next window will connect. */
 interface Wish {
+  /** The process to connect to. Null means the best one at that moment. */
   readonly target: string | null;
+  /** Whether redis-cli follows redirects (`-c`). */
   readonly follows: boolean;
 }
 
-/** The window in front, and the clients that have one. */
+/** Holds the selected window, and the clients that have a window. */
 function useChoice() {
   const [chosen, setChosen] = useState<string | null>(null);
   const [clients, setClients] = useState<readonly string[]>([]);
@@ -27,7 +30,10 @@ function useChoice() {
   return { chosen, setChosen, clients, setClients, chooseClient };
 }
 
-/** `showsClients`: a client has a window even if the person has not typed in it. */
+/**
+ * Returns the terminal's windows, and the functions that open, close and type into them. With `showsClients`,
+ * a client has a window even if the user has not typed in it.
+ */
 export function useWindows(showsClients: boolean) {
   const stores = useRunStores();
   const { screens: sessions, generation } = useScreens(stores);
@@ -36,7 +42,7 @@ export function useWindows(showsClients: boolean) {
   const selected = useRunState((state) => state.selection);
   const [wish, setWish] = useState<Wish>({ target: null, follows: false });
   const { chosen, setChosen, clients, setClients, chooseClient } = useChoice();
-  /** The name of a window that the person has asked for. Its session gets the same name. */
+  /** The name of a new window that the user has asked for. Its session gets the same name. */
   const [another, setAnother] = useState<string | null>(null);
   const connect = useConnecting(generation);
 
@@ -95,7 +101,10 @@ function typeAsClient(name: string, text: string): void {
   if (argv.length > 0) controls.typeCommand(name, argv);
 }
 
-/** Its result is true only once for a window, because the first lines may come before the screen. */
+/**
+ * Returns a function that marks a window as connected, and returns true only the first time. The screen
+ * cannot tell, because more lines may be typed before it arrives.
+ */
 function useConnecting(generation: number): (window: string) => boolean {
   const connected = useRef('');
   return (window) => {

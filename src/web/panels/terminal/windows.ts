@@ -1,14 +1,15 @@
-// The windows of the terminal tool, and the process to which the next one connects. A window that has not connected yet exists
-// only on the page: it looks like a session of redis-cli, but the run does not know it. Pure.
+// Pure functions for the Terminal tool's windows and the processes they connect to. A window that has not
+// connected yet exists only on the page: it looks like a redis-cli session, but the run does not know it.
 import { openingLine } from '../../../runs/rediscli';
 import type { Screen } from '../../../runs/rediscli';
 import type { NodeView } from '../../store';
 import { isClientName } from '../../../engine/names';
 import type { Version } from '../../../engine/versions';
 
+/** A process to which a terminal window can connect. */
 export interface Target {
   readonly name: string;
-  /** Empty for a client, which finds the servers itself. */
+  /** The process's address. It is empty for a client, which finds the servers itself. */
   readonly address: string;
   readonly version?: Version;
 }
@@ -20,7 +21,10 @@ export const targetsOf = (nodes: readonly NodeView[]): readonly Target[] => [
   { name: CLIENT, address: '' },
 ];
 
-/** The selected process if it runs, else a running master, else any running process. */
+/**
+ * Returns the process to connect to by default: the selected one if it is running, else a running master,
+ * else any running process.
+ */
 export function usualTarget(nodes: readonly NodeView[], selected: string | null): string {
   const living = nodes.filter(({ process }) => process === 'up');
   const found =
@@ -28,33 +32,38 @@ export function usualTarget(nodes: readonly NodeView[], selected: string | null)
   return (found ?? nodes[0])?.name ?? CLIENT;
 }
 
-/** The screen as it will look after the first line has opened the connection. */
+/** Returns a placeholder screen that looks as the real one will once its connection is open. */
 export function unopened(name: string, target: Target, follows: boolean): Screen {
   const lines = isClientName(name) ? [] : [{ key: 0, prompt: '$ ', text: openingLine(target, follows) }];
   const prompt = isClientName(name) ? `${name}> ` : `${target.address}> `;
   return { name, lines, prompt, typed: [], hints: true, closed: false, keys: 0 };
 }
 
-/** The window that waits for its first line. Without a target, as in the lab, it shows the shell's prompt. */
+/**
+ * Returns the screen of a new window that waits for its first line. Without a target, as in the lab, it has
+ * the shell's prompt.
+ */
 export function nextWindow(screens: readonly Screen[], target: Target | null, follows: boolean): Screen {
   if (target) return unopened(target.address === '' ? target.name : nextName(screens), target, follows);
   return { name: nextName(screens), lines: [], prompt: '$ ', typed: [], hints: true, closed: false, keys: 0 };
 }
 
-/** The sessions that have a window. Of the clients, only those that are named; null for all. */
+/** Returns the sessions that get a window: open terminals, and the listed `clients` (all clients if null). */
 export const openOf = (sessions: readonly Screen[], clients: readonly string[] | null): readonly Screen[] =>
   sessions.filter(({ name, closed }) => (isClientName(name) ? (clients?.includes(name) ?? true) : !closed));
 
-/** A name that no other window has or had. */
+/** Returns a name such as `t3` that no other window has or had. */
 export function nextName(screens: readonly Screen[]): string {
   const numbers = screens.filter(({ name }) => !isClientName(name)).map(({ name }) => Number(name.slice(1)));
   return `t${Math.max(0, ...numbers) + 1}`;
 }
 
-/** The prompt of redis-cli or of the shell, and not a question of redis-cli --cluster. */
+/** Whether this is the prompt of redis-cli or the shell, and not a question from `redis-cli --cluster`. */
 const isOwnPrompt = (prompt: string | null): boolean => prompt !== null && /[>$] $/.test(prompt);
 
-/** The process in the prompt: with -c it changes. */
+/**
+ * Returns the process that a window is connected to, from its latest prompt. With `-c`, redirects change it.
+ */
 function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]): Target | undefined {
   if (isClientName(name)) return targets.find((target) => target.name === name);
   const shown =
@@ -62,11 +71,14 @@ function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]):
   return targets.find(({ address }) => address !== '' && shown.startsWith(address));
 }
 
-/** Of the process whose address is in the prompt. */
+/** Returns the version of the process whose address is in the prompt. */
 export const versionAt = (prompt: string | null, nodes: readonly Target[]): Version | undefined =>
   nodes.find(({ address }) => address === /^[^[(>]*/.exec(prompt ?? '')?.[0])?.version;
 
-/** The titles of the windows: the process, and a number if that is not enough. */
+/**
+ * Returns each window's title by its name: the connected process, with a number if an earlier window has the
+ * same.
+ */
 export function namesOf(windows: readonly Screen[], targets: readonly Target[]): ReadonlyMap<string, string> {
   const partners = windows.map((screen) => partnerOf(screen, targets)?.name ?? screen.name);
   return new Map(
@@ -78,7 +90,10 @@ export function namesOf(windows: readonly Screen[], targets: readonly Target[]):
   );
 }
 
-/** A line has no answer yet. A client keeps its prompt meanwhile. */
+/**
+ * Whether the last typed line still waits for its reply. A client keeps its prompt meanwhile, so its lines
+ * are checked.
+ */
 export function awaitsAnswer({ name, prompt, lines }: Screen): boolean {
   if (!isClientName(name)) return prompt === null;
   const last = lines.findLast(({ text }) => !text.startsWith('-> Redirected'));

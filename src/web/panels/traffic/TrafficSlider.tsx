@@ -1,5 +1,6 @@
-// The Traffic slider: sets the workload's rate in the running world, and says how slow its servers are.
-// Boundary: scene/TrafficRow.tsx decides whether a world has it, loads it, and keeps its room.
+// The Traffic slider. It sets the workload's request rate in the running world, and shows the capacity of
+// slowed servers.
+// Boundary: scene/TrafficRow.tsx decides whether a world has the slider, loads it, and reserves its space.
 import { useId } from 'react';
 import type { CSSProperties } from 'react';
 import { ratesIn } from '../../../runs/share/traffic';
@@ -10,9 +11,15 @@ import { capacityOf, scaleOf } from './scale';
 import { useRate } from './useRate';
 
 export interface TrafficProps {
-  /** The range is at most that for servers of this speed, µs a command. */
+  /**
+   * A lower bound, in µs, on the command time from which the slider's range is computed. It keeps the range
+   * small.
+   */
   readonly leastCommandTime?: number;
-  /** Gets each rate that a person chooses, a few times a second. Without it, the run gets the rate and plays. */
+  /**
+   * Called with each rate that the user chooses, a few times a second. By default, the rate is set and the
+   * run plays.
+   */
   readonly onRate?: ((rate: number) => void) | undefined;
 }
 
@@ -21,9 +28,11 @@ function setRate(rate: number): void {
   if (!useStore.getState().playing) controls.play();
 }
 
+/** Whether the timeline changes the rate after the current instant. */
 const isChangeAhead = (): boolean =>
   ratesIn(useStore.getState().strip.actions.filter(({ at }) => at > useLive.getState().at)).length > 0;
 
+/** The line that says how many requests a second the slowed servers can handle. */
 function Slowed({ id }: { readonly id: string }) {
   const { traffic, number } = useWords();
   const servers = useStore((state) => state.nodes).filter(isServer);

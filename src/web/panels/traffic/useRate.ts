@@ -1,12 +1,21 @@
-// The rate that the Traffic slider shows: the run's own, or the person's choice until the run has it.
+// The throttled, optimistic value of the Traffic slider.
 import { useEffect, useRef, useState } from 'react';
 import { useLive, useStore } from '../../store';
 
-/** Each action stays in the run's timeline, so a drag sends only a few. Wall ms. */
+/**
+ * The throttle interval, in real time. Each action stays in the run's timeline, so a drag sends only a few.
+ */
 const SEND_EVERY_MS = 300;
-/** After that, the run has refused the rate, or has gone to another instant. */
+/**
+ * How long a sent rate is shown without confirmation. By then, the run has refused it or moved to another
+ * instant.
+ */
 const WAIT_MS = 1000;
 
+/**
+ * Returns the rate to show, and a setter that passes it to `send`, throttled. The user's choice is shown
+ * until the run has it.
+ */
 export function useRate(send: (rate: number) => void): readonly [number, (rate: number) => void] {
   const first = useStore(({ run }) => run?.config.rate ?? 0);
   const rate = useLive(({ clients }) => clients.find(({ workload }) => workload)?.workload?.rate ?? first);

@@ -1,5 +1,6 @@
-// A form for a world: deployment, servers, sentinels, disk, timeouts, workload; seed and version stay. An invalid value is refused
-// beside its field with the engine's own range, and a cluster of one or two masters in redis-cli's words.
+// The dialog that builds a custom world: deployment, servers, sentinels, persistence, timeouts and workload.
+// The seed and version are kept. An invalid value gets an error beside its field, with the engine's range. A
+// cluster of one or two masters is refused in redis-cli's words.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
 import type { Config, ConfigError } from '../../../engine/config';
@@ -34,9 +35,11 @@ const always: readonly NumberField[] = [
   'duplicate',
   'connections',
 ];
-/** Shares in the engine, per cent in the form. */
+/** The fields that are fractions in the engine, and percentages in the form. */
 const shares: ReadonlySet<string> = new Set(['reads', 'loss', 'duplicate'] satisfies NumberField[]);
-/** The first ones are in sight, and the others folded. */
+/**
+ * The number fields of each deployment. The first few are visible, and the rest are in a collapsed section.
+ */
 const fieldsOf: Readonly<Record<Deployment, readonly NumberField[]>> = {
   standalone: always,
   replication: ['replicas', ...always, 'zones'],
@@ -52,7 +55,7 @@ const fieldsOf: Readonly<Record<Deployment, readonly NumberField[]>> = {
   cluster: ['masters', 'replicas', 'cluster-node-timeout', ...always, 'zones'],
 };
 const IN_SIGHT = 4;
-/** The first values of a deployment that is not the present one. */
+/** The initial values when the user switches to a deployment other than the current one. */
 const usual: Readonly<Record<Deployment, Partial<Config>>> = {
   standalone: { masters: 1, replicas: 0 },
   replication: { masters: 1, replicas: 2 },
@@ -61,7 +64,7 @@ const usual: Readonly<Record<Deployment, Partial<Config>>> = {
 };
 
 const MB = 1024 * 1024;
-/** Memory is a directive in the engine, and a field in MB in the form. */
+/** Returns a field's initial text. `maxmemory` is a redis.conf directive in bytes, and is shown in MB. */
 const inForm = (field: NumberField, config: Partial<Config>): string => {
   if (field === 'maxmemory') return String(Number(config.parameters?.['maxmemory'] ?? 0) / MB);
   const value = config[field] ?? configFields[field].preset;
@@ -72,7 +75,7 @@ function diskOf({ save, appendonly }: Readonly<Record<string, string>>): Disk {
   return appendonly === 'yes' ? 'aof' : save === '' ? 'nothing' : 'rdb';
 }
 
-/** Text that is no number stays text, so that the message can show it. */
+/** Parses a field as a number. Other text is returned as it is, so that the error message can quote it. */
 function numberIn(value: FormDataEntryValue | null): number | string {
   const text = typeof value === 'string' ? value.trim() : '';
   const number = typedNumber(text);

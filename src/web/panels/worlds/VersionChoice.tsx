@@ -1,4 +1,5 @@
-// The version in the world's menu, and what limits the choice. The dialog stays open, so that a scenario can be chosen next.
+// The radio buttons for the Redis version in the scenario dialog, with a note on what limits the choice. The
+// dialog stays open, so that a scenario can be chosen next.
 import { useState } from 'react';
 import type { ConfigError } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';

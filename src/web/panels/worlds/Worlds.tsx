@@ -1,4 +1,5 @@
-// The scenario menu: the catalogue, with the version and the form for a world of one's own.
+// The scenario dialog: the catalogue, the choice of version, and a button that opens the form for a custom
+// world.
 import { DialogFrame } from '../../ui/DialogFrame';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';

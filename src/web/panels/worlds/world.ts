@@ -1,11 +1,15 @@
-// The name of a world: its preset's, or one made of its size, and the directives of its redis.conf. Pure.
+// Builds the display name of a world. Pure.
 import type { Catalogue } from '../../../i18n';
 import { kept, presetNamed } from '../../../runs/share/presets';
 import type { RunInfo } from '../../store';
 
-/** Directives that every world on the page has. */
+/** The directives that every world on the page has, and that its name leaves out. */
 const usual = ['enable-debug-command'];
 
+/**
+ * Returns the name of the world's preset, or else its deployment and size, followed by its own redis.conf
+ * directives.
+ */
 export function worldName(words: Catalogue, run: RunInfo | null): string {
   if (!run) return '';
   const preset = presetNamed(run.config.lab ? 'lab' : (run.preset ?? ''));

@@ -1,4 +1,4 @@
-// The lost writes at a glance: which keys and which clients have the most.
+// Two small tables of the keys and the clients with the most lost writes.
 import type { ReactNode } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { commandText } from '../../../i18n/wire';
@@ -7,7 +7,7 @@ import { useLook } from '../../ui/look';
 import { useHasPrograms } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
-/** There may be 120,000 rows to count. */
+/** The polling interval. It is long because each query may count 120,000 rows. */
 const LOOK_EVERY_MS = 1000;
 
 interface Props {

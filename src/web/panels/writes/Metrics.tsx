@@ -1,4 +1,5 @@
-// The totals of all requests and writes. The writes are those of the tool's other figures; the rest is live and goes past React.
+// The totals of requests and writes in the Writes tool. The write counts come from the same ledger answer as
+// the rest of the tool. The others are live, and update the DOM without a React render.
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
@@ -30,7 +31,7 @@ function Metric({ of, children }: MetricProps) {
   );
 }
 
-/** The memory of all copies of the data together. Without slots, each copy has everything. */
+/** The total memory of all running servers. Without slots, each server holds a full copy of the data. */
 function Memory() {
   const { slotless, number } = useWords();
   const copies = useRunState(

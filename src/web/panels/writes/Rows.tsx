@@ -1,4 +1,4 @@
-// Single writes, the latest first. A wider panel has more columns.
+// The table of individual writes in the Writes tool, latest first. A wider panel shows more columns.
 import { Fragment } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { stamp } from '../../../i18n';
@@ -14,8 +14,11 @@ const wide = ['client', 'by', 'sentAt', 'durable'] as const;
 
 type Row = LedgerPage['rows'][number];
 
+/** The two optional lines of text below a write. */
 interface Fate {
+  /** Which server acknowledged the write. Null unless the master lacks it. */
   readonly server: string | null;
+  /** Why the write failed or was lost, or why its value is gone. */
   readonly end: string | null;
 }
 
@@ -28,7 +31,10 @@ interface Props {
   readonly texts: WritesTexts;
 }
 
-/** Who has acknowledged a write that the master lacks, and what became of one that failed, was lost, or whose value is gone. */
+/**
+ * Returns a function that describes what became of a write. The notes are read only if `hasMissingWrites` is
+ * set.
+ */
 function useFateOf(texts: WritesTexts, hasLacked: boolean): (row: Row) => Fate {
   const { why } = useWords().reading.ledger;
   const notes = useRunState((state) => (hasLacked ? state.notes : null));
@@ -80,7 +86,7 @@ const wideCells = (row: Row, texts: WritesTexts): Readonly<Record<(typeof wide)[
   durable: namesOf(row.durableOn, texts),
 });
 
-/** If all are gone, a fate is said once, above the rows that share it. */
+/** The table's rows. If no write has a copy left, a fate is shown once, above the rows that share it. */
 function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
   const fateOf = useFateOf(texts, rows.some(isLacked));
   const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));

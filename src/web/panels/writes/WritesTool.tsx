@@ -1,4 +1,5 @@
-// What became of all writes: in a sentence, in figures, by place, one by one, and as a file.
+// The Writes tool, which shows what became of all writes: a summary sentence, totals, counts by location, a
+// list, and a CSV download.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
@@ -17,7 +18,10 @@ import { Rows } from './Rows';
 import { othersIn, placesIn, verdictOf } from './summary';
 
 const SHOWN = 100;
-/** Lost writes stand above the figures, so they begin with only a few. */
+/**
+ * The initial length of the list when writes were lost. It is short because the list is then above the
+ * totals.
+ */
 const FIRST_LOST = 10;
 const LOOK_EVERY_MS = 500;
 const ALL = 1_000_000;
@@ -72,7 +76,7 @@ function Counts({ title, counts }: CountsProps) {
 
 interface ListProps extends Props {
   readonly only: 'lost' | 'superseded' | null;
-  /** How many rows it begins with. */
+  /** The number of rows shown at first. */
   readonly first: number;
   readonly children?: ReactNode;
 }
@@ -147,7 +151,8 @@ function OneByOne({ page, texts }: Props) {
       {texts.save}
     </button>
   );
-  // Above an open list, the button would look like the end of a phone's drawer.
+  // When the list starts open, the button goes inside it. Above it, the button would look like the end of a
+  // phone's drawer.
   return (
     <>
       {!isOpen && save}
@@ -167,7 +172,7 @@ function OneByOne({ page, texts }: Props) {
 export function WritesTool() {
   const texts = useWords().writes;
   const hasPrograms = useHasPrograms();
-  // One answer for all figures of writes, so that they are of one instant.
+  // All write counts come from one answer, so that they belong to the same instant.
   const page = useLook({ kind: 'ledger', count: 1, lostOnly: false }, LOOK_EVERY_MS);
   if (!page) return null;
   const { lost, superseded } = page.totals;

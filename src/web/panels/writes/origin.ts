@@ -1,20 +1,24 @@
-// Why the master's successor did not get a lost or replaced write: how the two stood when it was acknowledged.
-// Source: the notes that the page has. Boundary: no texts; what those notes do not show is not said.
+// Explains why a lost or replaced write never reached the master's successor.
+// Source: the notes that the page has.
+// Boundary: no texts, and no claim that those notes do not support.
 import type { Note } from '../../../engine/record';
 import { isPromotion } from '../../../story/state/facts';
 import type { LedgerPage } from '../../store';
 
 type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt' | 'isReplaced'>;
 
+/** How a master was related to its successor when it acknowledged a write. */
 export interface Origin {
-  /** `replaced`: the successor had been promoted already. */
+  /** `cutOff`: a cut separated the two. `replaced`: the successor had already been promoted. */
   readonly was: 'cutOff' | 'replaced';
   readonly successor: string;
 }
 
+/** Returns the new master if the note says that a server became a replica, and otherwise null. */
 const masterIn = (note: Note): string | null =>
   note.type === 'demoted' || note.type === 'becameReplica' ? note.master : null;
 
+/** Whether messages from `a` to `b` are cut after the notes in `before`. */
 function isCut(a: string, b: string, before: readonly Note[]): boolean {
   const last = before.findLast((note) => {
     if (note.type !== 'cut' && note.type !== 'healed') return false;
@@ -29,6 +33,10 @@ function wasPromoted(server: string, before: readonly Note[]): boolean {
   return last !== undefined && isPromotion(last);
 }
 
+/**
+ * Returns why a lost or replaced write did not reach the master's successor, or null if the notes do not show
+ * it.
+ */
 export function originOf(row: Row, notes: readonly Note[]): Origin | null {
   const isLeftBehind = row.lost === 'copiedOver' || row.lost === 'unreplicated' || row.lost === 'minority';
   if (!isLeftBehind && !row.isReplaced) return null;

@@ -1,14 +1,20 @@
-// What the tool says about one answer of the ledger: its sentence, and the rows of its two tables. Boundary: no texts.
+// Derives the Writes tool's summary and its two tables of counts from one ledger answer.
+// Boundary: no texts.
 import type { LedgerPage } from '../../store';
 
-/** The most important fact, and its figure. */
+/**
+ * Returns the most important fact about the writes (lost, at risk, safe or none), and how many it applies to.
+ */
 export function verdictOf({ totals: { lost, acknowledged }, atRisk }: LedgerPage) {
   if (lost > 0) return { verdict: 'lost', writes: lost } as const;
   if (atRisk > 0) return { verdict: 'atRisk', writes: atRisk } as const;
   return { verdict: acknowledged > 0 ? 'safe' : 'none', writes: acknowledged } as const;
 }
 
-/** Each acknowledged write is in one of these. Rare places are left out while they are empty. */
+/**
+ * Counts the acknowledged writes by where they are now. Each is in exactly one row. Rare rows are left out
+ * while they are empty.
+ */
 export function placesIn({ totals }: LedgerPage) {
   const places = [
     ['everywhere', totals.everywhere],
@@ -22,7 +28,10 @@ export function placesIn({ totals }: LedgerPage) {
   return places.filter(([place, writes]) => writes > 0 || place === 'everywhere' || place === 'masterOnly');
 }
 
-/** These overlap with the places, or are no acknowledged writes. */
+/**
+ * Counts the durable, outdated and failed writes. These overlap with the counts by place, or were never
+ * acknowledged.
+ */
 export const othersIn = ({ totals, outdated }: LedgerPage) =>
   [
     ['durable', totals.durable],

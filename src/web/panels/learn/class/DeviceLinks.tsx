@@ -1,4 +1,4 @@
-// For the teacher: the links that were handed in on this device.
+// The section of the teacher's dialog with the links that were handed in on this device.
 import { useState } from 'react';
 import { isLessonLink } from '../../../../runs/share/query';
 import { saveBlob } from '../../../ui/saveFile';
@@ -6,7 +6,10 @@ import { useWords } from '../../../ui/words';
 import { Part } from '../../share/controls';
 import { deleteKeptLinks, keptLinks } from './keptLinks';
 
-/** `add` puts them into the list that is checked. */
+/**
+ * Lets the teacher check, download or delete the links stored on this device. `add` appends them to the list
+ * that is graded.
+ */
 export function DeviceLinks({
   add,
 }: {

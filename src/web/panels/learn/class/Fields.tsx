@@ -1,4 +1,5 @@
-// The folded parts of the teacher's dialog: the list of the class, an own lesson, and the link to give out.
+// The fields of the teacher's dialog: the class roster, the status of custom lessons, and the lesson link to
+// give out.
 import { useId, useState } from 'react';
 import { builtInLessons } from '../../../../lessons/known';
 import { plainText } from '../../../../lessons/format/markdown';
@@ -15,7 +16,7 @@ export type Text = readonly [value: string, set: (value: string) => void];
 interface FieldProps {
   readonly label: string;
   readonly text: Text;
-  /** Without them, the field has one line. */
+  /** The height of a text area. Without it, the field is a one-line input. */
   readonly rows?: number;
   readonly help?: string;
   readonly isWrong?: boolean;
@@ -47,7 +48,10 @@ export function Field({ label, text: [value, set], rows, help, isWrong = false }
   );
 }
 
-/** Null for nothing; undefined for what is no pair of numbers. */
+/**
+ * Parses a range of student numbers, such as `1-30`. Returns null for empty text, and undefined for invalid
+ * text.
+ */
 export function numbersIn(text: string): NumberRange | null | undefined {
   const plain = text.normalize('NFKC').trim();
   const [, first = '', last = ''] = /^(\d{1,9})\s*(?:\.{2,3}|[-–~])\s*(\d{1,9})$/.exec(plain) ?? [];
@@ -73,7 +77,10 @@ export function ClassList({ range, names }: { readonly range: Text; readonly nam
   );
 }
 
-/** How many students and which lessons were read. It is outside the folds, since a dropped file changes it. */
+/**
+ * Says how many students and which custom lessons were read, or what is wrong. It is outside the collapsible
+ * sections, because a dropped file changes it.
+ */
 export function OwnStatus({
   own: { lessons, wrong },
   students,
@@ -92,6 +99,7 @@ export function OwnStatus({
   );
 }
 
+/** The section in which the teacher picks a lesson and copies its link for the class. */
 export function GiveLesson({ own }: { readonly own: Own }) {
   const { classTexts, language } = useWords();
   const copying = useCopying();

@@ -1,4 +1,5 @@
-// Where a student hands in, on any step: what the link will say, the number, and the link. It has no name, and goes to no server.
+// The dialog in which a student hands in, from any step: the student number, a summary of the work, and the
+// link to copy. The link has no name in it, and is sent to no server.
 import { useCallback, useState } from 'react';
 import { useStore as useValue } from 'zustand';
 import { handedInAddress } from '../../../../lessons/class/handedIn';
@@ -42,9 +43,12 @@ function Summary({ submission: { task, goal, isOtherSeed } }: { readonly submiss
 interface LinkProps {
   readonly address: string;
   readonly place: LessonPlace;
-  /** The field has another number than the link. */
+  /** Whether the number in the field differs from the one in the link. */
   readonly isStale: boolean;
-  /** Nothing was answered or solved, as when the next student opens the dialog to begin. */
+  /**
+   * Whether nothing was answered or solved, as when the next student opens the dialog to begin. Such a link
+   * is not stored.
+   */
   readonly isBlank: boolean;
 }
 

@@ -1,4 +1,5 @@
-// Where a teacher pastes the links of a class, and sees what has become of each task. Address: ?class
+// The teacher's dialog, at `?class`. The teacher pastes the links that a class has handed in, and sees the
+// result of each.
 import { useCallback, useMemo, useState } from 'react';
 import { tableOfExport } from '../../../../lessons/class/chats';
 import { readStudents } from '../../../../lessons/class/classList';
@@ -19,7 +20,10 @@ interface FilesProps {
   readonly setNames: (text: string) => void;
 }
 
-/** A list is added to the links that are there. */
+/**
+ * Takes chosen or dropped files, and fills the matching field: links, a lesson or student names. Links are
+ * appended to those already there.
+ */
 function Files({ setList, setLesson, setNames }: FilesProps) {
   const { classTexts, share } = useWords();
   const [refused, setRefused] = useState<readonly [string, ShareRefusal] | null>(null);
@@ -59,13 +63,19 @@ function Files({ setList, setLesson, setNames }: FilesProps) {
   );
 }
 
-/** Slack exports a file for each day, and two of them in a row would be no JSON. */
+/**
+ * Converts a chat export to plain text. Slack exports one JSON file for each day, and two of them joined
+ * would not be valid JSON.
+ */
 const listText = (text: string): string => tableOfExport(text) ?? text;
 
 const withLinks = (text: string, links: readonly string[]): string =>
   [text, ...links.filter((link) => !text.includes(link))].join('\n').trimStart();
 
-/** The marks of a device's links are below the fields, which the teacher has not used. */
+/**
+ * Scrolls to the results. After a device's links are added, they are below fields that the teacher has not
+ * used.
+ */
 const toTop = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'start' });
 
 function Judged() {

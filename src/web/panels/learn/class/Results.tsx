@@ -1,4 +1,5 @@
-// The tables of a class: a row for each link and each missing student, and how each question went.
+// The result tables of a class: a row for each handed-in link and each missing student, and the answers to
+// each question.
 import { useMemo, useState } from 'react';
 import {
   columnsOf,
@@ -40,7 +41,10 @@ interface LineProps {
   readonly row: Row | undefined;
 }
 
-/** The number of a row opens its run in a tab of its own. A missing student has no `row`. */
+/**
+ * One row of the results. Its number links to the student's run, in a new tab. A missing student has no
+ * `row`.
+ */
 function Line({ cells, columns, row }: LineProps) {
   const { open } = useWords().classTexts.handed;
   const isReached = row?.verdict.kind === 'judged' && row.verdict.reached === true;
@@ -118,7 +122,7 @@ interface Props {
   readonly own: readonly Lesson[];
 }
 
-/** Who is missing, and the questions, come when all links are checked. */
+/** The result tables. Missing students and the tallies of the questions appear once all links are checked. */
 export function Results({ rows, list, roster, own }: Props) {
   const { classTexts: texts, language } = useWords();
   const isDone = rows.length === list.links.length;

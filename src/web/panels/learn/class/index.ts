@@ -1,3 +1,4 @@
-// Lessons in a class, as one file that is loaded on demand: handing in a run, and judging what has been handed in.
+// The entry point of the lazy-loaded classroom chunk: the student's hand-in dialog, and the teacher's grading
+// dialog.
 export { HandedDialog } from './Handed';
 export { HandInDialog } from './HandIn';

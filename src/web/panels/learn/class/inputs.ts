@@ -1,4 +1,5 @@
-// What a teacher brings to the table of a class, besides pasted links: own lessons, and files that are dropped or chosen.
+// The inputs of the teacher's dialog besides pasted links: persistent text fields, custom lessons, and
+// dropped or chosen files.
 import { useCallback, useEffect, useState } from 'react';
 import { tableOfExport } from '../../../../lessons/class/chats';
 import { readClassFile, readStudents } from '../../../../lessons/class/classList';
@@ -14,10 +15,13 @@ import type { Mistake } from '../../../../runs/transcript';
 import { useStore } from '../../../store';
 import { useLater } from '../../../ui/part';
 
-/** For a storage that is full or forbidden. */
+/** An in-memory copy of the fields, for when sessionStorage is full or blocked. */
 const typedTexts = new Map<string, string>();
 
-/** A field of the table. It outlives the dialog and a reload, but not the tab: it has the names of students. */
+/**
+ * Like `useState` for a text field, but stored in sessionStorage. The text survives the dialog and a reload,
+ * but not the tab, because it has students' names.
+ */
 export function useKeptText(name: string) {
   const key = `hashslot.class.${name}`;
   const state = useState(() => {
@@ -34,22 +38,26 @@ export function useKeptText(name: string) {
       sessionStorage.removeItem(key);
       sessionStorage.setItem(key, text);
     } catch {
-      // Then it stays until the page is left.
+      // The text then lasts only until the page is closed.
     }
   }, [key, text]);
   return state;
 }
 
+/** The teacher's custom lessons, or the error that kept them from being read. */
 export interface Own {
   readonly lessons: readonly Lesson[];
-  /** The link of each; null where the browser cannot make one. */
+  /** The link to each lesson. Null if the browser cannot make one. */
   readonly links: readonly (string | null)[];
   readonly wrong: Mistake | ShareRefusal | null;
 }
 
 const none: Own = { lessons: [], links: [], wrong: null };
 
-/** Without a text, it is the own lesson that is open behind the dialog. */
+/**
+ * Parses the custom lessons in the teacher's text. If the text is empty, it uses the custom lesson that is
+ * open on the page, if any.
+ */
 export function useOwnLessons(typed: string): Own {
   const open = useStore(({ opened }) => opened?.world.lesson?.id ?? '');
   const text = typed.trim() === '' ? (isLessonLink(open) ? open : '') : typed;
@@ -69,7 +77,10 @@ export type Brought =
   | { readonly names: string }
   | ShareRefusal;
 
-/** A file with links to runs is a list. Another one is a lesson if it is Markdown or has a lesson's link, or else may name the students. */
+/**
+ * Reads a teacher's file and classifies it. A file with handed-in links is a list. Any other is a lesson if
+ * it is Markdown or has a lesson's link, or else may be the students' names.
+ */
 export async function readBrought(file: File): Promise<Brought> {
   if (file.size > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   const bytes = await file.arrayBuffer().catch(() => null);
@@ -82,7 +93,10 @@ export async function readBrought(file: File): Promise<Brought> {
   return links.length === 0 && !isChat && readStudents(text).length > 1 ? { names: text } : { list: text };
 }
 
-/** While the dialog is open, dropped files are its own, and do not replace the run behind it. */
+/**
+ * Passes files that are dropped anywhere to `onFiles` while the dialog is open, so that they do not replace
+ * the page's run.
+ */
 export function useDroppedFiles(take: (files: readonly File[]) => void): void {
   useEffect(() => {
     const over = new AbortController();

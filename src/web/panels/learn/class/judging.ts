@@ -1,4 +1,5 @@
-// Replays what a class has handed in, in a worker of its own, so that the run on the page goes on.
+// Grades the links that a class has handed in. They are replayed in a separate worker, so that the page's run
+// goes on.
 import { useEffect, useState } from 'react';
 import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
@@ -14,7 +15,10 @@ export interface Judging {
   readonly hasFailed: boolean;
 }
 
-/** The rows come one after the other. Other links or lessons begin anew. */
+/**
+ * Grades the links and returns the results so far, which grow one row at a time. It starts over when the
+ * links or lessons change.
+ */
 export function useVerdicts(links: readonly Pasted[], own: readonly Lesson[]): Judging {
   const [judging, setJudging] = useState<Judging>({ rows: [], hasFailed: false });
   useEffect(() => {

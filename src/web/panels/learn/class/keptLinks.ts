@@ -1,15 +1,17 @@
-// The links that students have handed in on this device, for a teacher who collects them without a network. A new student does not
-// erase them. Source: docs/class.md. Boundary: storage that is full or forbidden keeps none, and throws nothing.
+// Stores the links that students have handed in on this device in localStorage, for a teacher who collects
+// them without a network. A new student does not erase them.
+// Source: docs/class.md.
+// Boundary: if storage is full or blocked, nothing is stored and nothing is thrown.
 
 const KEY = 'hashslot.handedIn';
-/** The oldest ones make room. */
+/** The most links that are stored. The oldest ones are dropped first. */
 const MOST_KEPT = 200;
 
 export interface KeptLink {
-  /** The browser's mark for the student, the number and the lesson. */
+  /** The student's random id, the student number and the lesson, separated by spaces. */
   readonly key: string;
   readonly address: string;
-  /** The name of the lesson, or the link of an own one. */
+  /** The name of the lesson, or the link of a custom one. */
   readonly lesson: string;
 }
 
@@ -25,7 +27,7 @@ export function keptLinks(): readonly KeptLink[] {
   }
 }
 
-/** Returns whether it is stored. */
+/** Writes the links to localStorage, and returns whether that worked. */
 function save(entries: readonly KeptLink[]): boolean {
   try {
     localStorage.setItem(KEY, JSON.stringify(entries.slice(-MOST_KEPT)));
@@ -35,7 +37,10 @@ function save(entries: readonly KeptLink[]): boolean {
   }
 }
 
-/** It replaces the earlier link with its key, and the one from before the student had a number. */
+/**
+ * Stores a link, and returns whether that worked. It replaces the link with the same key, and the one from
+ * before the student had a number.
+ */
 export function keepLink(link: KeptLink): boolean {
   const replaced = [link.key, link.key.replace(/ \d+ /, ' null ')];
   return save([...keptLinks().filter(({ key }) => !replaced.includes(key)), link]);

@@ -1,4 +1,5 @@
-// What goes into a student's link, from any step: the first answers, and the best run of a task. Source: docs/class.md.
+// Builds what a student hands in, from any step: the first answers, and the best run of a task.
+// Source: docs/class.md.
 import { fingerprintOf } from '../../../../lessons/class/fingerprint';
 import type { Task } from '../../../../lessons/class/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
@@ -12,23 +13,32 @@ import type { Work } from '../work';
 export interface Submission {
   readonly task: Task;
   readonly run: Pick<RunNow, 'link' | 'seed'>;
-  /** Null in a lesson without a task. */
+  /**
+   * The task's state: reached in the current run, reached in a stored run (`kept`), or still open. Null in a
+   * lesson without a task.
+   */
   readonly goal: 'reached' | 'kept' | 'open' | null;
-  /** The task was done before the student entered her number. A puzzle has its own seed in any case. */
+  /**
+   * Whether the run's seed is not the student number, because the task was done before the number was
+   * entered. Always false for a puzzle, which has its own seed.
+   */
   readonly isOtherSeed: boolean;
 }
 
 interface Situation {
-  /** As written, not rotated. */
+  /** The lesson as written, before the seed has rotated its servers. */
   readonly lesson: Lesson;
   readonly place: LessonPlace;
   readonly work: Work;
   readonly now: RunNow;
-  /** The run on the page is the lesson's solution. */
+  /** Whether the run on the page is the lesson's own solution. */
   readonly isPlayed: boolean;
 }
 
-/** On a task it is that task's run. Elsewhere it is that of the last task that was solved. */
+/**
+ * Builds a student's submission. On a task's step, it has that task's run. On any other, it has the run of
+ * the last solved task, or else the current run.
+ */
 export function submissionOf({ lesson, place, work, now, isPlayed }: Situation): Submission {
   const steps = stepsOf(lesson).map((located, i) => {
     const at = { id: place.id, step: i + 1 };
