@@ -52,13 +52,13 @@ export function LegendDialog() {
   const view = useStore(shownView);
   const pictureOf = usePictures();
   const deployment = useStore(({ run }) => run?.config.deployment);
-  const occurs = (sign: Sign): boolean =>
+  const occursInWorld = (sign: Sign): boolean =>
     sign === 'sentinel' ? deployment === 'sentinel' : sign !== 'bar' || deployment === 'cluster';
   return (
     <DialogFrame title={labels.page.legend}>
       <ul className="legend">
         {view === 'sequence' && <SequenceSigns />}
-        {signsIn[view].filter(occurs).map((sign) => {
+        {signsIn[view].filter(occursInWorld).map((sign) => {
           const { topic, viewBox } = signs[sign];
           const [x, y, width, height] = viewBox.split(' ');
           return (

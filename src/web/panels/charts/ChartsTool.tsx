@@ -39,22 +39,22 @@ function useSettled(value: number): number {
 
 /** Returns the samples of the current run, and keeps them up to date. Null until the first ones arrive. */
 function useSamples(): readonly Sample[] | null {
-  const actions = useSettled(useStore(({ strip }) => strip.actions.length));
+  const actionCount = useSettled(useStore(({ strip }) => strip.actions.length));
   const run = useStore((state) => state.run?.number);
   const [samples, setSamples] = useState<readonly Sample[] | null>(null);
-  const counted = samples?.at(-1)?.at ?? 0;
+  const sampledUntil = samples?.at(-1)?.at ?? 0;
   const playing = useStore((state) => state.playing);
-  const goodUntil = playing ? counted * GROWTH + 1_000_000 : counted;
+  const freshUntil = playing ? sampledUntil * GROWTH + 1_000_000 : sampledUntil;
   // This is an instant, not a boolean: samples may already be stale when they arrive, and the effect must
   // then run again.
-  const staleAfter = useLive(({ at }) => (at > goodUntil ? counted : null));
+  const staleAfter = useLive(({ at }) => (at > freshUntil ? sampledUntil : null));
   useEffect(() => {
-    let wanted = true;
-    void countAgain().then((found) => wanted && setSamples(found));
+    let isCurrent = true;
+    void countAgain().then((found) => isCurrent && setSamples(found));
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
-  }, [actions, run, staleAfter]);
+  }, [actionCount, run, staleAfter]);
   return samples;
 }
 
@@ -65,10 +65,10 @@ interface ChartProps {
 }
 
 /** Describes a chart's highest value, for its caption. */
-function peakText(texts: ChartTexts, kind: Kind, most: number): string {
-  if (kind === 'responseTime') return texts.longest(most);
-  if (kind === 'load') return texts.highest(Math.round(most * 100));
-  return kind === 'behind' ? texts.about(most) : texts.most(most);
+function peakText(texts: ChartTexts, kind: Kind, peakValue: number): string {
+  if (kind === 'responseTime') return texts.longest(peakValue);
+  if (kind === 'load') return texts.highest(Math.round(peakValue * 100));
+  return kind === 'behind' ? texts.about(peakValue) : texts.most(peakValue);
 }
 
 const isWorthDrawing = (sample: Sample, kind: Kind): boolean =>
@@ -77,8 +77,8 @@ const isWorthDrawing = (sample: Sample, kind: Kind): boolean =>
 function Chart({ texts, kind, samples }: ChartProps) {
   const drawing = useRef<SVGSVGElement>(null);
   const now = useLive(({ at }) => at);
-  const most = Math.max(0, ...samples.map((sample) => sample[kind] ?? 0));
-  const peak = peakText(texts, kind, most);
+  const peakValue = Math.max(0, ...samples.map((sample) => sample[kind] ?? 0));
+  const peak = peakText(texts, kind, peakValue);
   const pick = useCallback((at: number) => controls.seek(at), []);
   useEffect(() => {
     const element = drawing.current;

@@ -83,8 +83,8 @@ function FirstDifference() {
 export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
   const { counters } = useWords().labels;
   const time = useWords().time;
-  const parting = usePair()?.parting ?? 0;
-  const shown = [...useCosts(), ...others];
+  const divergesAt = usePair()?.parting ?? 0;
+  const metrics = [...useCosts(), ...others];
   const names = [useWorldName(front), useWorldName(beside)];
   return (
     <>
@@ -114,10 +114,10 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
           <tr data-figure="failover">
             <th scope="row">{time.failover}</th>
             {bothStores.map((stores, at) => (
-              <Failover key={at} stores={stores} from={parting} />
+              <Failover key={at} stores={stores} from={divergesAt} />
             ))}
           </tr>
-          {shown.map((of) => (
+          {metrics.map((of) => (
             <tr key={of} data-figure={of}>
               <th scope="row">{counters[of]}</th>
               {bothStores.map((stores, at) => (

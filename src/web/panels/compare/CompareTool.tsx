@@ -83,12 +83,12 @@ function AnyOther({ texts, run }: Props) {
 
 function OtherVersions({ texts, run }: Props) {
   const world = useStore(({ opened }) => opened?.world);
-  const same = world ? versionsOfPreset(world) : [];
+  const presetVersions = world ? versionsOfPreset(world) : [];
   const others = versions.filter(
     (version) =>
       runsOn(presetNamed(run.preset ?? ''), version) &&
-      !same.includes(version) &&
-      versionedIn(run.config).some((own) => own.version !== version),
+      !presetVersions.includes(version) &&
+      versionedIn(run.config).some((each) => each.version !== version),
   );
   return (
     <section>

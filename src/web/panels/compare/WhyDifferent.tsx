@@ -27,9 +27,9 @@ const withoutVersion = (run: RunInfo | null): string =>
 
 /** Whether both runs have the same configuration, seed and actions, including future actions. */
 function useAreEqual(): boolean {
-  const own = useInputs(front);
-  const other = useInputs(beside);
-  return own !== null && own === other;
+  const first = useInputs(front);
+  const second = useInputs(beside);
+  return first !== null && first === second;
 }
 
 /** Returns a run's seed, configuration and actions as one string that can be compared. */
@@ -45,16 +45,18 @@ function useInputs(stores: RunStores): string | null {
 export function WhyDifferent() {
   const texts = useWords().compare;
   const areEqual = useAreEqual();
-  const own = useStateOf(front, ({ run }) => run);
-  const other = useStateOf(beside, ({ run }) => run);
-  const isSameWorld = useMemo(() => withoutVersion(own) === withoutVersion(other), [own, other]);
-  const a = useCompared(front);
-  const b = useCompared(beside);
+  const first = useStateOf(front, ({ run }) => run);
+  const second = useStateOf(beside, ({ run }) => run);
+  const isSameWorld = useMemo(() => withoutVersion(first) === withoutVersion(second), [first, second]);
+  const firstOutcome = useCompared(front);
+  const secondOutcome = useCompared(beside);
   const text = useMemo(() => {
     if (areEqual) return texts.equal;
     if (!isSameWorld) return null;
-    const difference = differenceOf(a, b);
-    return difference ? texts.why(difference) : isSameFailover(a, b) && texts.sameFailover;
-  }, [areEqual, isSameWorld, a, b, texts]);
+    const difference = differenceOf(firstOutcome, secondOutcome);
+    return difference
+      ? texts.why(difference)
+      : isSameFailover(firstOutcome, secondOutcome) && texts.sameFailover;
+  }, [areEqual, isSameWorld, firstOutcome, secondOutcome, texts]);
   return text && <p className="compare-why">{text}</p>;
 }

@@ -21,14 +21,18 @@ const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
  * the version. If only their planned upgrades differ, it starts with "current → target".
  */
 export function useWorldName(stores: RunStores): string {
-  const own = useStateOf(front, versionsOfRun);
-  const other = useStateOf(beside, versionsOfRun);
+  const versionsA = useStateOf(front, versionsOfRun);
+  const versionsB = useStateOf(beside, versionsOfRun);
   const name = useNameWithoutVersion(stores);
   const opened = useStateOf(front, (state) => state.opened);
-  if (own !== other) return `${stores === front ? own : other} · ${name}`;
-  const [a, b] = [opened?.world, opened?.other].map((world) => (world ? upgradeOf(world) : null));
-  const goal = stores === front ? a : b;
-  return goal && opened?.other && a !== b ? `${own} → ${versionName(goal)} · ${name}` : name;
+  if (versionsA !== versionsB) return `${stores === front ? versionsA : versionsB} · ${name}`;
+  const [upgradeA, upgradeB] = [opened?.world, opened?.other].map((world) =>
+    world ? upgradeOf(world) : null,
+  );
+  const upgradeTarget = stores === front ? upgradeA : upgradeB;
+  return upgradeTarget && opened?.other && upgradeA !== upgradeB
+    ? `${versionsA} → ${versionName(upgradeTarget)} · ${name}`
+    : name;
 }
 
 /**
@@ -40,19 +44,20 @@ function useNameByAction(stores: RunStores): string | null {
   const otherStores = stores === front ? beside : front;
   const own = useStateOf(stores, ({ strip }) => strip.actions);
   const other = useStateOf(otherStores, ({ strip }) => strip.actions);
-  const a = useStateOf(front, ({ run }) => run);
-  const b = useStateOf(beside, ({ run }) => run);
+  const runA = useStateOf(front, ({ run }) => run);
+  const runB = useStateOf(beside, ({ run }) => run);
   const opened = useStateOf(front, (state) => state.opened);
-  if (!a || !b || !opened?.other || JSON.stringify(a.config) !== JSON.stringify(b.config)) return null;
+  if (!runA || !runB || !opened?.other || JSON.stringify(runA.config) !== JSON.stringify(runB.config))
+    return null;
   if (versionOfWorld(opened.world) !== versionOfWorld(opened.other)) return null;
   const firstOnlyIn = (actions: typeof own, rest: typeof own) => {
     const known = new Set(rest.map(({ at, action }) => JSON.stringify([at, action])));
     return actions.find(({ at, action }) => !known.has(JSON.stringify([at, action])));
   };
-  const done = firstOnlyIn(own, other);
-  const missing = firstOnlyIn(other, own);
-  if (done) return words.time.branch(actionText(words, done.action), clockText(done.at));
-  return missing ? words.time.without(actionText(words, missing.action)) : null;
+  const extraAction = firstOnlyIn(own, other);
+  const missingAction = firstOnlyIn(other, own);
+  if (extraAction) return words.time.branch(actionText(words, extraAction.action), clockText(extraAction.at));
+  return missingAction ? words.time.without(actionText(words, missingAction.action)) : null;
 }
 
 /**
@@ -79,24 +84,24 @@ function settingBetween(first: Config, second: Config): string | null {
 function useNameWithoutVersion(stores: RunStores): string {
   const words = useWords();
   const texts = words.compare;
-  const own = useStateOf(front, (state) => state.run);
-  const other = useStateOf(beside, (state) => state.run);
+  const runA = useStateOf(front, (state) => state.run);
+  const runB = useStateOf(beside, (state) => state.run);
   const branch = useBranchName(stores === front ? 'own' : 'other');
   const byAction = useNameByAction(stores);
-  const variant = stores === beside && own && other ? variantBetween(own.config, other.config) : null;
+  const variant = stores === beside && runA && runB ? variantBetween(runA.config, runB.config) : null;
   // A pasted deployment can have any timeout, so each side is named by its own.
-  const isPasted = own && other && own.config.servers.length > 0 && other.config.servers.length > 0;
-  const timeout = isPasted && timeouts.find((name) => own.config[name] !== other.config[name]);
+  const isPasted = runA && runB && runA.config.servers.length > 0 && runB.config.servers.length > 0;
+  const timeout = isPasted && timeouts.find((name) => runA.config[name] !== runB.config[name]);
   if (timeout)
     return (
       branch ??
-      `${timeout} ${(stores === front ? own : other).config[timeout].toLocaleString(words.language)} ms`
+      `${timeout} ${(stores === front ? runA : runB).config[timeout].toLocaleString(words.language)} ms`
     );
-  const isAlike = worldName(words, own) === worldName(words, other);
+  const haveSameName = worldName(words, runA) === worldName(words, runB);
   const name =
-    (isAlike ? byAction : null) ??
-    (stores === beside && own && other?.preset === null ? settingBetween(own.config, other.config) : null) ??
-    worldName(words, stores === front ? own : other);
+    (haveSameName ? byAction : null) ??
+    (stores === beside && runA && runB?.preset === null ? settingBetween(runA.config, runB.config) : null) ??
+    worldName(words, stores === front ? runA : runB);
   return branch ?? (variant ? texts.variants[variant] : name);
 }
 

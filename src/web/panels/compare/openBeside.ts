@@ -12,15 +12,18 @@ import { ownActions } from '../time/actionText';
  */
 export function openBeside(other: Opening, isRepeated: (action: Action) => boolean = () => true): void {
   const { strip, branches } = useStore.getState();
-  const own = controls.clusterIn(front);
+  const mainCluster = controls.clusterIn(front);
   const version = versionOfWorld(other);
-  const done = ownActions(branches, strip.actions)
+  const repeated = ownActions(branches, strip.actions)
     .filter(({ action }) => isRepeated(action))
     .map((timed) => {
-      if (!own || own.version === version) return timed;
-      const servers = own.servers.map((node) => ({ ...node, version }));
-      return { ...timed, action: translated(timed.action, own, { version, servers, notes: [] }, timed.at) };
+      if (!mainCluster || mainCluster.version === version) return timed;
+      const servers = mainCluster.servers.map((node) => ({ ...node, version }));
+      return {
+        ...timed,
+        action: translated(timed.action, mainCluster, { version, servers, notes: [] }, timed.at),
+      };
     });
-  const timeline = [...other.timeline, ...done].toSorted((a, b) => a.at - b.at);
-  controls.compareWith({ ...other, timeline, repeated: done });
+  const timeline = [...other.timeline, ...repeated].toSorted((a, b) => a.at - b.at);
+  controls.compareWith({ ...other, timeline, repeated });
 }

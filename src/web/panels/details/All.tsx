@@ -56,7 +56,7 @@ function Clients() {
 export function All() {
   const deployment = useRunState((state) => state.run?.config.deployment);
   const hasPrograms = useHasPrograms();
-  const believe = deployment === 'cluster' || deployment === 'sentinel';
+  const hasBeliefs = deployment === 'cluster' || deployment === 'sentinel';
   return (
     <>
       <NodeTable />
@@ -70,7 +70,7 @@ export function All() {
       </div>
       <div>
         <WorldForms />
-        {believe && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
+        {hasBeliefs && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
         <Section name="wire">{() => <WirePart of={[]} />}</Section>
       </div>
     </>

@@ -52,14 +52,14 @@ function useTrail(selection: string): readonly string[] {
 
 export function Back({ selection }: { readonly selection: string }) {
   const { all } = useWords().details;
-  const to = useTrail(selection).at(-1) ?? null;
-  const isSeen = useRunState((state) => state.as !== null); // that view ends first
-  const step = useCallback(() => controls.select(to), [to]);
-  useEscape(to !== null && !isSeen ? step : null);
+  const previous = useTrail(selection).at(-1) ?? null;
+  const showsBeliefs = useRunState((state) => state.as !== null); // Escape leaves that view first
+  const goBack = useCallback(() => controls.select(previous), [previous]);
+  useEscape(previous !== null && !showsBeliefs ? goBack : null);
   if (selection === '') return null;
   return (
-    <button type="button" className="quiet details-back" onClick={step}>
-      ‹ {to === null ? all : shown(to)}
+    <button type="button" className="quiet details-back" onClick={goBack}>
+      ‹ {previous === null ? all : shown(previous)}
     </button>
   );
 }

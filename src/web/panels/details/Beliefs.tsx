@@ -55,7 +55,7 @@ type Rows = readonly { readonly by: string; readonly holds: readonly Held[] }[];
 function Differing({ dispute: { topic, about, says } }: { readonly dispute: Dispute }) {
   const words = useWords();
   const { beliefs: texts } = words.details;
-  const said = (what: string): string => {
+  const describeOpinion = (what: string): string => {
     if (topic === 'state') return texts.states[what as Held] ?? what;
     if (topic === 'slots') return what || texts.nobody;
     if (topic !== 'role') return what;
@@ -66,7 +66,7 @@ function Differing({ dispute: { topic, about, says } }: { readonly dispute: Disp
         ? words.role.master
         : what;
   };
-  const names = (by: readonly string[]): string =>
+  const listNames = (by: readonly string[]): string =>
     by.length > MOST_NAMES
       ? `${by.slice(0, MOST_NAMES).join(', ')} +${by.length - MOST_NAMES}`
       : by.join(', ');
@@ -76,7 +76,7 @@ function Differing({ dispute: { topic, about, says } }: { readonly dispute: Disp
       <ul>
         {says.map(({ what, by }) => (
           <li key={what}>
-            {said(what)} <span className="muted">— {names(by)}</span>
+            {describeOpinion(what)} <span className="muted">— {listNames(by)}</span>
           </li>
         ))}
       </ul>
@@ -86,9 +86,9 @@ function Differing({ dispute: { topic, about, says } }: { readonly dispute: Disp
 
 export function BeliefsPart() {
   const { beliefs: texts } = useWords().details;
-  const seen = useDisputes();
-  if (!seen) return null;
-  const { about, suspicions, disputes } = seen;
+  const answer = useDisputes();
+  if (!answer) return null;
+  const { about, suspicions, disputes } = answer;
   return (
     <>
       <Matrix about={about} rows={suspicions} />

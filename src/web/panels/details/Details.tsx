@@ -20,21 +20,21 @@ export function Details() {
   const isClient = useRunState(
     (state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection),
   );
-  const picked = readPicked(selection);
+  const linkOrMessage = readPicked(selection);
   const slots = readSlots(selection);
   const key = `${run} ${selection}`;
-  const shown = (): ReactNode => {
+  const renderSelection = (): ReactNode => {
     if (node) return <OneNode key={key} node={node} />;
     if (slots) return <OneStretch key={key} slots={slots} />;
-    if (picked && picked.arrivesAt !== null)
-      return <OneMessage key={key} {...picked} arrivesAt={picked.arrivesAt} />;
-    if (picked) return <OneLink key={key} ends={[picked.from, picked.to]} />;
+    if (linkOrMessage && linkOrMessage.arrivesAt !== null)
+      return <OneMessage key={key} {...linkOrMessage} arrivesAt={linkOrMessage.arrivesAt} />;
+    if (linkOrMessage) return <OneLink key={key} ends={[linkOrMessage.from, linkOrMessage.to]} />;
     return isClient ? <OneClient key={key} name={selection} /> : <All />;
   };
   return (
     <div className="column details">
       <Back selection={selection} />
-      {shown()}
+      {renderSelection()}
     </div>
   );
 }

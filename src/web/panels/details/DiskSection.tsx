@@ -9,9 +9,9 @@ import { ReportLines } from './ReportSection';
 export function Disk({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const { number } = useWords();
   const { disk: texts } = useWords().details;
-  const seen = useLook({ kind: 'disk', name });
-  if (!seen) return null;
-  const { rdb, aof, child, inMemory, afterKill, afterOutage } = seen;
+  const disk = useLook({ kind: 'disk', name });
+  if (!disk) return null;
+  const { rdb, aof, child, inMemory, afterKill, afterOutage } = disk;
   const pairs: readonly (readonly [string, string])[] = [
     [texts.memory, texts.keys(number(inMemory))],
     [texts.afterKill, texts.keys(number(afterKill))],
@@ -24,8 +24,8 @@ export function Disk({ name, slotted }: { readonly name: string; readonly slotte
         : texts.none,
     ],
     ...(child ? [[texts.child, texts.writes(child.type, stamp(child.endsAt))] as const] : []),
-    ['save', seen.save || '""'],
-    ['appendonly', `${seen.appendonly ? 'yes' : 'no'}, appendfsync ${seen.appendfsync}`],
+    ['save', disk.save || '""'],
+    ['appendonly', `${disk.appendonly ? 'yes' : 'no'}, appendfsync ${disk.appendfsync}`],
   ];
   return (
     <>

@@ -16,13 +16,13 @@ const LOOK_EVERY_MS = 200;
 function useBelief(as: string, stores: RunStores): void {
   const beliefs = useLook({ kind: 'beliefs', as }, LOOK_EVERY_MS);
   const run = useRunState((state) => state.run);
-  const shown = useRef('');
+  const storedJson = useRef('');
   useEffect(() => {
     if (!beliefs || !run) return;
-    const { at: _, ...held } = beliefs;
-    const text = JSON.stringify(held);
-    if (text === shown.current && stores.state.getState().belief) return;
-    shown.current = text;
+    const { at: _, ...withoutTime } = beliefs;
+    const json = JSON.stringify(withoutTime);
+    if (json === storedJson.current && stores.state.getState().belief) return;
+    storedJson.current = json;
     controls.believe({ belief: asBelieved(beliefs, run.processes.length) }, stores);
   }, [beliefs, stores, run]);
   useEffect(() => () => controls.believe({ belief: null }, stores), [stores]);

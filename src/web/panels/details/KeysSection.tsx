@@ -19,14 +19,14 @@ function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolea
   const { keys: texts, facts } = words.details;
   const size = words.number(row.length);
   const { key, type, slot, ttl, value } = row;
-  const left = ttl === null ? texts.forever : ttl < 0 ? texts.over : words.length(ttl * 1000);
+  const ttlText = ttl === null ? texts.forever : ttl < 0 ? texts.over : words.length(ttl * 1000);
   return (
     <tbody className="details-key">
       <tr>
         <th scope="rowgroup">{printable(key)}</th>
         <td>{type}</td>
         {slotted && <td className="figure">{slot}</td>}
-        <td>{left}</td>
+        <td>{ttlText}</td>
       </tr>
       <tr>
         <td className="details-value" colSpan={slotted ? 4 : 3}>
@@ -63,15 +63,15 @@ function Table({ rows, slotted, label }: TableProps) {
 }
 
 interface TurningProps {
-  readonly seen: KeysPage;
-  readonly turn: (page: number) => void;
+  readonly keysPage: KeysPage;
+  readonly onPage: (page: number) => void;
 }
 
-function Turning({ seen: { page, pages }, turn }: TurningProps) {
+function Turning({ keysPage: { page, pages }, onPage }: TurningProps) {
   const { keys: texts } = useWords().details;
   return (
     <div className="details-tools">
-      <button type="button" disabled={page === 0} aria-label={texts.before} onClick={() => turn(page - 1)}>
+      <button type="button" disabled={page === 0} aria-label={texts.before} onClick={() => onPage(page - 1)}>
         ‹
       </button>
       <span>{texts.page(page + 1, pages)}</span>
@@ -79,7 +79,7 @@ function Turning({ seen: { page, pages }, turn }: TurningProps) {
         type="button"
         disabled={page + 1 === pages}
         aria-label={texts.next}
-        onClick={() => turn(page + 1)}
+        onClick={() => onPage(page + 1)}
       >
         ›
       </button>
@@ -93,9 +93,9 @@ export function Keys({ name, slotted }: { readonly name: string; readonly slotte
   const [match, setMatch] = useState('*');
   const [page, setPage] = useState(0);
   const [db, setDb] = useState(0);
-  const seen = useLook({ kind: 'keys', name, db, match: toBytes(match), page });
-  const databases = [...new Set([0, db, ...(seen?.databases ?? [])])].sort((a, b) => a - b);
-  const find = (pattern: string) => {
+  const keysPage = useLook({ kind: 'keys', name, db, match: toBytes(match), page });
+  const databases = [...new Set([0, db, ...(keysPage?.databases ?? [])])].sort((a, b) => a - b);
+  const changePattern = (pattern: string) => {
     setMatch(pattern);
     setPage(0);
   };
@@ -103,7 +103,8 @@ export function Keys({ name, slotted }: { readonly name: string; readonly slotte
     <>
       <div className="details-tools">
         <label>
-          {texts.match} <input value={match} size={10} onChange={(event) => find(event.target.value)} />
+          {texts.match}{' '}
+          <input value={match} size={10} onChange={(event) => changePattern(event.target.value)} />
         </label>
         {databases.length > 1 && (
           <label>
@@ -115,13 +116,13 @@ export function Keys({ name, slotted }: { readonly name: string; readonly slotte
             </select>
           </label>
         )}
-        {seen && <span>{texts.count(words.number(seen.count))}</span>}
+        {keysPage && <span>{texts.count(words.number(keysPage.count))}</span>}
       </div>
-      {seen?.count === 0 && <p className="muted">{texts.none}</p>}
-      {seen && seen.count > 0 && (
-        <Table rows={seen.rows} slotted={slotted} label={`${name} ${texts.match} ${match}`} />
+      {keysPage?.count === 0 && <p className="muted">{texts.none}</p>}
+      {keysPage && keysPage.count > 0 && (
+        <Table rows={keysPage.rows} slotted={slotted} label={`${name} ${texts.match} ${match}`} />
       )}
-      {seen && seen.pages > 1 && <Turning seen={seen} turn={setPage} />}
+      {keysPage && keysPage.pages > 1 && <Turning keysPage={keysPage} onPage={setPage} />}
     </>
   );
 }

@@ -6,9 +6,9 @@ import { Scrolling } from './Scrolling';
 
 export function Log({ name }: { readonly name: string }) {
   const { log: texts, sections } = useWords().details;
-  const seen = useLook({ kind: 'log', name });
-  if (!seen) return null;
-  const { lines, total } = seen;
+  const log = useLook({ kind: 'log', name });
+  if (!log) return null;
+  const { lines, total } = log;
   if (total === 0) return <p className="muted">{texts.empty}</p>;
   const dropped = total - lines.length;
   return (

@@ -48,7 +48,7 @@ function WatchFacts({ watch }: { readonly watch: SentinelView }) {
   const { slotless } = useWords();
   const { labels } = slotless;
   const { verdicts, vote, failover, follows, currentEpoch, tilt, quorum } = watch;
-  const held = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
+  const verdictsText = verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`).join(', ');
   return (
     <>
       <Fact name={labels.watches} term="sentinel">
@@ -56,7 +56,7 @@ function WatchFacts({ watch }: { readonly watch: SentinelView }) {
       </Fact>
       <Fact name={labels.knows}>{labels.known(watch.knownReplicas, watch.knownSentinels)}</Fact>
       <Fact name={labels.verdicts} term="sdown">
-        {held || labels.none}
+        {verdictsText || labels.none}
         {tilt && ' · TILT'}
       </Fact>
       <Fact name={labels.epoch} term="epoch">

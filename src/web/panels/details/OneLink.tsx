@@ -62,8 +62,8 @@ function Ways({ link: { ways } }: { readonly link: SeenLink }) {
 function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
   const words = useWords();
   const { link: texts } = words.details;
-  const ago = (ms: number | null, never: string) =>
-    ms === null ? never : texts.ago(words.length(ms * 1000));
+  const ago = (ms: number | null, fallback: string) =>
+    ms === null ? fallback : texts.ago(words.length(ms * 1000));
   return (end) => {
     switch (end.as) {
       case 'peer':
@@ -98,11 +98,11 @@ function Known({ link }: { readonly link: SeenLink }) {
   const factsOf = useFacts();
   return link.ends.map((name) => {
     const facts = link.known.filter((end) => end.name === name).flatMap(factsOf);
-    const [of = ''] = link.ends.filter((other) => other !== name);
+    const [peer = ''] = link.ends.filter((other) => other !== name);
     return (
       facts.length > 0 && (
         <section key={name}>
-          <h4>{texts.knows(name, of)}</h4>
+          <h4>{texts.knows(name, peer)}</h4>
           <dl className="facts">
             {facts.map(([term, value]) => (
               <div key={term}>
@@ -184,12 +184,12 @@ export function OneLink({ ends }: { readonly ends: Ends }) {
 /** The Links section of a process's details: a button for each of its links. */
 export function LinksPart({ name }: { readonly name: string }) {
   const { link: texts } = useWords().details;
-  const seen = useLook({ kind: 'links', of: [name] });
-  if (!seen) return null;
-  if (seen.links.length === 0) return <p className="muted">{texts.nobody}</p>;
+  const answer = useLook({ kind: 'links', of: [name] });
+  if (!answer) return null;
+  if (answer.links.length === 0) return <p className="muted">{texts.nobody}</p>;
   return (
     <ul className="details-wire">
-      {seen.links.map((link) => {
+      {answer.links.map((link) => {
         const [, other] = link.ends;
         const kinds = [...new Set(link.connections.map(({ what }) => texts.what[what]))];
         return (

@@ -32,15 +32,15 @@ interface Kept {
  * returned, with the instant of that as `lastAt`.
  */
 function useMessage({ from, to, arrivesAt, rank = 0 }: Props) {
-  const seen = useLook({ kind: 'wire', of: [from, to], count: MOST });
-  const [kept, setKept] = useState<Kept | null>(null);
-  const found = seen?.messages.filter((each) => each.from === from && each.arrivesAt === arrivesAt)[rank];
-  if (seen && found && seen.at !== kept?.at) setKept({ message: found, at: seen.at });
+  const wire = useLook({ kind: 'wire', of: [from, to], count: MOST });
+  const [snapshot, setSnapshot] = useState<Kept | null>(null);
+  const found = wire?.messages.filter((each) => each.from === from && each.arrivesAt === arrivesAt)[rank];
+  if (wire && found && wire.at !== snapshot?.at) setSnapshot({ message: found, at: wire.at });
   return {
-    message: found ?? kept?.message ?? null,
+    message: found ?? snapshot?.message ?? null,
     isThere: found !== undefined,
-    at: seen?.at,
-    lastAt: kept?.at,
+    at: wire?.at,
+    lastAt: snapshot?.at,
   };
 }
 
@@ -54,14 +54,14 @@ export function OneMessage(props: Props) {
   const { says, raw, change, wire: texts, link: linkTexts } = words.details;
   const { message, isThere, at, lastAt } = useMessage(props);
   const now = useRunLive((live) => live.at);
-  const isAhead = now < (lastAt ?? arrivesAt); // later it has arrived, or was removed
-  const where = isThere
+  const isNotSentYet = now < (lastAt ?? arrivesAt); // otherwise it has arrived or was dropped
+  const arrivalText = isThere
     ? texts.arrives(words.length(Math.max(0, arrivesAt - (at ?? now))))
-    : isAhead
+    : isNotSentYet
       ? texts.notYet(stamp(arrivesAt))
       : texts.there(stamp(arrivesAt));
   const suspects = message?.gossip.flatMap(({ about, flags }) => (flags.includes('fail') ? about : [])) ?? [];
-  const goBack = () => {
+  const seekBeforeArrival = () => {
     controls.pause();
     controls.seek(arrivesAt - 1);
   };
@@ -70,14 +70,14 @@ export function OneMessage(props: Props) {
       <h2>{message ? says.message({ ...message, about: aboutOf(message) }) : `${from} → ${to}`}</h2>
       {suspects.length > 0 && <p>{texts.suspects(suspects)}</p>}
       <p className="muted" role="status">
-        {where}
+        {arrivalText}
       </p>
       <div className="details-actions">
         <button type="button" onClick={() => controls.select(linkName(from, to))}>
           {linkTexts.open(from, to)}
         </button>
         {!isThere && now >= arrivesAt && (
-          <button type="button" onClick={goBack}>
+          <button type="button" onClick={seekBeforeArrival}>
             {texts.back}
           </button>
         )}

@@ -51,7 +51,7 @@ export function OneNode({ node }: { readonly node: NodeView }) {
   const { slotted } = world;
   const { name, role } = node;
   const isSentinel = role === 'sentinel';
-  const believes = slotted || isSentinel;
+  const hasBeliefs = slotted || isSentinel;
   return (
     <>
       <h2>
@@ -63,7 +63,7 @@ export function OneNode({ node }: { readonly node: NodeView }) {
       <div className="details-acting">
         <Said server={name} />
         {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
-        {believes && <SeeAs name={name} />}
+        {hasBeliefs && <SeeAs name={name} />}
         <Section name="offers" open>
           {() => <Offers node={node} />}
         </Section>
@@ -73,7 +73,7 @@ export function OneNode({ node }: { readonly node: NodeView }) {
         <Section name="log">{() => <Log name={name} />}</Section>
         {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
         <Section name="links">{() => <LinksPart name={name} />}</Section>
-        {believes && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
+        {hasBeliefs && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
         <Section name="wire">{() => <WirePart of={[name]} />}</Section>
       </div>
     </>

@@ -21,17 +21,17 @@ interface Props {
 function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
   const { wire: texts } = useWords().details;
   const [typed, setTyped] = useState('1000');
-  const [wrong, setWrong] = useState(false);
+  const [isInvalid, setInvalid] = useState(false);
   const id = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const ms = typedNumber(typed);
-    const isRight = ms >= SHORTEST && ms <= LONGEST;
-    setWrong(!isRight);
-    if (!isRight) return;
-    const by = Math.round(ms * US);
-    controls.tamper(number, 'delay', by);
-    onDelay?.(arrivesAt + by);
+    const isValid = ms >= SHORTEST && ms <= LONGEST;
+    setInvalid(!isValid);
+    if (!isValid) return;
+    const delayUs = Math.round(ms * US);
+    controls.tamper(number, 'delay', delayUs);
+    onDelay?.(arrivesAt + delayUs);
   };
   return (
     <form className="details-delay" onSubmit={submit}>
@@ -41,12 +41,12 @@ function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
         inputMode="decimal"
         size={7}
         value={typed}
-        aria-invalid={wrong}
-        aria-describedby={wrong ? `${id}-says` : undefined}
+        aria-invalid={isInvalid}
+        aria-describedby={isInvalid ? `${id}-says` : undefined}
         onChange={(event) => setTyped(event.target.value)}
       />
       <button type="submit">{texts.delay}</button>
-      {wrong && (
+      {isInvalid && (
         <p id={`${id}-says`} className="refused" role="alert">
           {texts.wrongDelay(String(SHORTEST), String(LONGEST))}
         </p>

@@ -34,7 +34,7 @@ export function ReportLines({ name, which }: { readonly name: string; readonly w
   const before = useBefore(text);
   const nodes = useRunState((state) => state.nodes);
   const names = useMemo(() => new Map(nodes.map((node) => [node.id, node.name])), [nodes]);
-  const old = useMemo(
+  const earlierLines = useMemo(
     () => new Map(linesOf(before ?? '').map((line) => parted(line, which))),
     [before, which],
   );
@@ -43,11 +43,15 @@ export function ReportLines({ name, which }: { readonly name: string; readonly w
   return (
     <Scrolling className="details-report" label={`${name} ${which}`}>
       {linesOf(text).map((line, at) => {
-        const [about, rest] = parted(line, which);
-        const isOther = old.size > 0 && old.get(about) !== rest;
+        const [lineName, rest] = parted(line, which);
+        const hasChanged = earlierLines.size > 0 && earlierLines.get(lineName) !== rest;
         return (
-          <span key={`${at} ${about}`} data-changed={isOther} title={isOther ? texts.changed : undefined}>
-            {names.has(about) && <b>{names.get(about)} </b>}
+          <span
+            key={`${at} ${lineName}`}
+            data-changed={hasChanged}
+            title={hasChanged ? texts.changed : undefined}
+          >
+            {names.has(lineName) && <b>{names.get(lineName)} </b>}
             {line}
           </span>
         );

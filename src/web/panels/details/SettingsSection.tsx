@@ -59,10 +59,10 @@ function Field({ id, value, words, commit, invalid }: FieldProps) {
 interface RowProps {
   readonly node: string;
   readonly row: SeenSetting;
-  readonly runs: boolean;
+  readonly isRunning: boolean;
 }
 
-function Row({ node, row, runs }: RowProps) {
+function Row({ node, row, isRunning }: RowProps) {
   const stores = useRunStores();
   const { settings: texts, was } = useWords().details;
   const { parameter, usual, inFile, fixed, words } = row;
@@ -72,18 +72,18 @@ function Row({ node, row, runs }: RowProps) {
   const [sent, setSent] = useState<string | null>(null);
   const id = `setting-${parameter}`;
   const commit = async (typed: string) => {
-    const given = toBytes(typed);
-    const objection = await controls.look(stores, { kind: 'objection', name: node, parameter, value: given });
+    const bytes = toBytes(typed);
+    const objection = await controls.look(stores, { kind: 'objection', name: node, parameter, value: bytes });
     setError(objection?.error ?? null);
     if (!objection || objection.error !== null) return;
-    controls.command(node, ['CONFIG', 'SET', parameter, given]);
+    controls.command(node, ['CONFIG', 'SET', parameter, bytes]);
     setSent(typed);
   };
-  const waits = sent !== null && sent !== value && before === value;
+  const isPending = sent !== null && sent !== value && before === value;
   return (
     <div className="details-setting" data-setting={parameter} data-changed={before !== value}>
       <label htmlFor={id}>{parameter}</label>
-      {fixed || !runs ? (
+      {fixed || !isRunning ? (
         <output id={id}>{value || texts.empty}</output>
       ) : (
         <Field
@@ -100,10 +100,10 @@ function Row({ node, row, runs }: RowProps) {
             (error) {readable(error)}
           </span>
         )}
-        {error === null && waits && (
+        {error === null && isPending && (
           <span>{texts.sent(`CONFIG SET ${parameter} ${quoteText(toBytes(sent))}`)}</span>
         )}
-        {error === null && !waits && before !== value && <span>{was(before || texts.empty)}</span>}
+        {error === null && !isPending && before !== value && <span>{was(before || texts.empty)}</span>}
         {fixed && <span className="muted">{texts.fixed}</span>}
         {value !== usual && <span className="muted">{texts.usual(usual || texts.empty)}</span>}
         {inFile !== null && <span className="muted">{texts.inFile(readable(inFile) || texts.empty)}</span>}
@@ -114,20 +114,20 @@ function Row({ node, row, runs }: RowProps) {
 
 export function Settings({ name }: { readonly name: string }) {
   const { settings: texts, notRunning } = useWords().details;
-  const seen = useLook({ kind: 'settings', name });
-  const [wanted, setWanted] = useState('');
+  const settings = useLook({ kind: 'settings', name });
+  const [filter, setFilter] = useState('');
   const [onlyChanged, setOnlyChanged] = useState(false);
-  if (!seen) return null;
-  const rows = seen.rows.filter(
+  if (!settings) return null;
+  const rows = settings.rows.filter(
     ({ parameter, value, usual }) =>
-      parameter.includes(wanted.trim().toLowerCase()) && (!onlyChanged || value !== usual),
+      parameter.includes(filter.trim().toLowerCase()) && (!onlyChanged || value !== usual),
   );
   return (
     <>
       <div className="details-tools">
         <label>
           {texts.find}{' '}
-          <input type="search" value={wanted} size={12} onChange={(event) => setWanted(event.target.value)} />
+          <input type="search" value={filter} size={12} onChange={(event) => setFilter(event.target.value)} />
         </label>
         <label>
           <input
@@ -138,11 +138,11 @@ export function Settings({ name }: { readonly name: string }) {
           {texts.onlyChanged}
         </label>
       </div>
-      {!seen.runs && <p className="muted">{notRunning(name)}</p>}
+      {!settings.runs && <p className="muted">{notRunning(name)}</p>}
       {rows.length === 0 && <p className="muted">{texts.none}</p>}
       <div className="details-settings">
         {rows.map((row) => (
-          <Row key={row.parameter} node={name} row={row} runs={seen.runs} />
+          <Row key={row.parameter} node={name} row={row} isRunning={settings.runs} />
         ))}
       </div>
     </>

@@ -10,9 +10,9 @@ const SHOWN = 20;
 export function Stream({ name }: { readonly name: string }) {
   const words = useWords();
   const { stream: texts } = words.details;
-  const seen = useLook({ kind: 'stream', name, count: SHOWN });
-  if (!seen) return null;
-  const { replid, offset, firstByte, commands, replicas } = seen;
+  const stream = useLook({ kind: 'stream', name, count: SHOWN });
+  if (!stream) return null;
+  const { replid, offset, firstByte, commands, replicas } = stream;
   return (
     <>
       <dl className="facts">

@@ -7,9 +7,9 @@ import { Scrolling } from './Scrolling';
 export function Watched({ name }: { readonly name: string }) {
   const words = useWords();
   const { watched: texts, notRunning, link } = words.details;
-  const seen = useLook({ kind: 'watched', name });
-  if (!seen) return null;
-  if (seen.rows === null) return <p className="muted">{notRunning(name)}</p>;
+  const answer = useLook({ kind: 'watched', name });
+  if (!answer) return null;
+  if (answer.rows === null) return <p className="muted">{notRunning(name)}</p>;
   return (
     <Scrolling className="details-table" label={texts.caption(name)}>
       <table>
@@ -20,20 +20,20 @@ export function Watched({ name }: { readonly name: string }) {
           </tr>
         </thead>
         <tbody>
-          {seen.rows.map(({ name: of, role, flags, okPing, replica, vote }) => {
-            const more = [
+          {answer.rows.map(({ name: instance, role, flags, okPing, replica, vote }) => {
+            const detailLines = [
               texts.okPing(link.ago(words.length(okPing * 1000))),
               replica && texts.replica(replica.linkUp, words.number(replica.offset), replica.priority),
               vote && texts.vote(vote.for, vote.epoch),
             ];
             return (
-              <tr key={`${role} ${of}`}>
+              <tr key={`${role} ${instance}`}>
                 <th scope="row">
-                  {of} <span className="muted">{role}</span>
+                  {instance} <span className="muted">{role}</span>
                 </th>
                 <td>
                   <Changing value={flags === '' ? texts.well : flags} />
-                  {more.map((line) => line && <small key={line}>{line}</small>)}
+                  {detailLines.map((line) => line && <small key={line}>{line}</small>)}
                 </td>
               </tr>
             );

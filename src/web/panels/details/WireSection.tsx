@@ -40,15 +40,15 @@ function Row({ message, now, isOpen, toggle }: RowProps) {
 export function WirePart({ of }: { readonly of: readonly string[] }) {
   const words = useWords();
   const { wire: texts } = words.details;
-  const [chosen, setChosen] = useState<number | null>(null);
-  const seen = useLook({ kind: 'wire', of, count: SHOWN });
-  if (!seen) return null;
-  const { messages, all, at } = seen;
-  const gone = chosen !== null && !messages.some(({ number }) => number === chosen);
+  const [expanded, setExpanded] = useState<number | null>(null);
+  const wire = useLook({ kind: 'wire', of, count: SHOWN });
+  if (!wire) return null;
+  const { messages, all, at } = wire;
+  const hasExpandedArrived = expanded !== null && !messages.some(({ number }) => number === expanded);
   return (
     <>
       <p className="muted" role="status">
-        {gone ? texts.arrived : all === 0 ? texts.none : texts.hint(words.number(all))}
+        {hasExpandedArrived ? texts.arrived : all === 0 ? texts.none : texts.hint(words.number(all))}
       </p>
       <ul className="details-wire">
         {messages.map((message) => (
@@ -56,8 +56,8 @@ export function WirePart({ of }: { readonly of: readonly string[] }) {
             key={message.number}
             message={message}
             now={at}
-            isOpen={message.number === chosen}
-            toggle={() => setChosen(message.number === chosen ? null : message.number)}
+            isOpen={message.number === expanded}
+            toggle={() => setExpanded(message.number === expanded ? null : message.number)}
           />
         ))}
       </ul>

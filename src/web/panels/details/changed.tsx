@@ -9,7 +9,7 @@ interface Kept<T> {
   readonly before: T;
   readonly now: T;
   /** Whether the value changed within the last `RECENT_CHANGE_MS`. */
-  readonly young: boolean;
+  readonly isRecent: boolean;
 }
 
 /** How long a change stays highlighted even if another note arrives. Several notes may come at once. */
@@ -21,16 +21,16 @@ const YOUNG_MS = 1500;
  */
 export function useBefore<T>(value: T): T {
   const note = useRunState(({ notes }) => notes.at(-1)?.n ?? 0);
-  const [kept, setKept] = useState<Kept<T>>({ note, before: value, now: value, young: false });
-  const { young } = kept;
+  const [tracked, setTracked] = useState<Kept<T>>({ note, before: value, now: value, isRecent: false });
+  const { isRecent } = tracked;
   useEffect(() => {
-    if (!young) return;
-    const timer = setTimeout(() => setKept((latest) => ({ ...latest, young: false })), YOUNG_MS);
+    if (!isRecent) return;
+    const timer = setTimeout(() => setTracked((latest) => ({ ...latest, isRecent: false })), YOUNG_MS);
     return () => clearTimeout(timer);
-  }, [young]);
-  if (kept.note === note && kept.now === value) return kept.before;
-  const before = kept.note === note || kept.young ? kept.before : kept.now;
-  setKept({ note, before, now: value, young: kept.young || kept.now !== value });
+  }, [isRecent]);
+  if (tracked.note === note && tracked.now === value) return tracked.before;
+  const before = tracked.note === note || tracked.isRecent ? tracked.before : tracked.now;
+  setTracked({ note, before, now: value, isRecent: tracked.isRecent || tracked.now !== value });
   return before;
 }
 

@@ -16,12 +16,12 @@ const LOOK_EVERY_MS = 300;
  */
 export function useDisputes(): Disputes | null {
   const stores = useRunStores();
-  const seen = useLook({ kind: 'disputes' }, LOOK_EVERY_MS);
-  const names = [...new Set(seen?.disputes.map(({ about }) => about))].filter(hasSeat);
+  const answer = useLook({ kind: 'disputes' }, LOOK_EVERY_MS);
+  const names = [...new Set(answer?.disputes.map(({ about }) => about))].filter(hasSeat);
   const disputed = names.join(' ');
   useEffect(() => {
     controls.believe({ disputed: disputed === '' ? [] : disputed.split(' ') }, stores);
     return () => controls.believe({ disputed: [] }, stores);
   }, [disputed, stores]);
-  return seen;
+  return answer;
 }

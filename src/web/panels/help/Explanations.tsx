@@ -10,12 +10,12 @@ export function KeysDialog() {
   return (
     <DialogFrame title={labels.page.keys}>
       <dl className="keys">
-        {useWords().reading.keys.map(([keys, what]) => (
+        {useWords().reading.keys.map(([keys, description]) => (
           <div key={keys}>
             <dt>
               <kbd>{keys}</kbd>
             </dt>
-            <dd>{what}</dd>
+            <dd>{description}</dd>
           </div>
         ))}
       </dl>
@@ -24,7 +24,7 @@ export function KeysDialog() {
 }
 
 function Times({ title, text, head, groups }: Fidelity['times']) {
-  const [what, ...whose] = head;
+  const [firstHeading, ...columnHeadings] = head;
   return (
     <section>
       <h3>{title}</h3>
@@ -35,9 +35,9 @@ function Times({ title, text, head, groups }: Fidelity['times']) {
           <thead>
             <tr>
               <th scope="col">
-                <span className="unseen">{what}</span>
+                <span className="unseen">{firstHeading}</span>
               </th>
-              {whose.map((each) => (
+              {columnHeadings.map((each) => (
                 <th key={each} scope="col" className="figure">
                   {each}
                 </th>
@@ -48,9 +48,9 @@ function Times({ title, text, head, groups }: Fidelity['times']) {
             {rows.map(([name, ...metrics]) => (
               <tr key={name}>
                 <th scope="row">{name}</th>
-                {metrics.map((figure, index) => (
-                  <td key={whose[index]} className="figure">
-                    {figure}
+                {metrics.map((value, index) => (
+                  <td key={columnHeadings[index]} className="figure">
+                    {value}
                   </td>
                 ))}
               </tr>

@@ -68,11 +68,22 @@ function useDraft(line: string): void {
     let isLatest = true;
     void controls
       .look(front, draftQuestionOf(line))
-      .then((known) => isLatest && controls.markDraft(known ? draftKeysOf(line, known) : []));
+      .then((answer) => isLatest && controls.markDraft(answer ? draftKeysOf(line, answer) : []));
     return () => void (isLatest = false);
   }, [line]);
   useEffect(() => () => controls.markDraft([]), []);
 }
+
+/** Returns the field's style for the stage's free corner, and whether the full hint is too wide for it. */
+function fitToCorner(layout: Layout | null) {
+  const width = layout && freeCorner(layout);
+  return {
+    isNarrow: layout !== null && width !== null && width < HINT_PX && hasCorner(layout),
+    cornerStyle: width === null ? undefined : ({ '--corner': `${width}px` } as CSSProperties),
+  };
+}
+
+const noTypingAids = { autoCapitalize: 'off', autoComplete: 'off', autoCorrect: 'off', spellCheck: false };
 
 interface Props {
   readonly layout: Layout | null;
@@ -84,59 +95,56 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
   const words = useWords();
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
-  const [last, setLast] = useState<{ readonly line: string; readonly typed: Typed } | null>(null);
+  const [submitted, setSubmitted] = useState<{ readonly line: string; readonly typed: Typed } | null>(null);
   const followed = useStore((state) => state.followed);
   const notes = useStore((state) => state.notes);
   const playing = useStore((state) => state.playing);
-  const reply = last && replyTo(last.typed, notes, words, !playing);
+  const reply = submitted && replyTo(submitted.typed, notes, words, !playing);
   useDraft(line);
 
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const known = await controls.look(front, questionOf(line));
-    if (!known) return;
-    const typed = inTransaction(readTyped(line, known));
-    setLast({ line, typed });
+    const answer = await controls.look(front, questionOf(line));
+    if (!answer) return;
+    const typed = inTransaction(readTyped(line, answer));
+    setSubmitted({ line, typed });
     if (typed.type === 'key')
       controls.readKey(typed.key, (argv) =>
-        setLast((now) => (now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now)),
+        setSubmitted((now) =>
+          now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now,
+        ),
       );
     else if (typed.type === 'command') send(typed);
     else if (typed.type === 'needsTerminal' && hasTerminal) {
-      setLast(null);
+      setSubmitted(null);
       continueInTerminal({ line });
     } else return;
-    setLine((now) => (now.startsWith(line) ? now.slice(line.length) : now)); // the person may have typed on
+    setLine((now) => (now.startsWith(line) ? now.slice(line.length) : now)); // keep what was typed meanwhile
   }
 
-  const corner = layout && freeCorner(layout);
-  const isShort = layout !== null && corner !== null && corner < HINT_PX && hasCorner(layout);
+  const { isNarrow, cornerStyle } = fitToCorner(layout);
   const isSqueezed = reply !== null && (layout === null || !hasCorner(layout)); // the reply shares the row
-  const hint = isShort ? texts.shortHint : texts.hint;
-  const name = followed === null ? null : keyText(followed);
-  const room = corner === null ? undefined : ({ '--corner': `${corner}px` } as CSSProperties);
+  const hint = isNarrow ? texts.shortHint : texts.hint;
+  const keyName = followed === null ? null : keyText(followed);
   return (
     <form
       className="key-field"
-      style={room}
+      style={cornerStyle}
       data-in-row={layout?.hasFooter === true && hasCorner(layout)}
       onSubmit={(event) => void submit(event)}
     >
       <div className="key-input">
         <input
           aria-label={texts.name}
-          placeholder={name === null ? hint : isShort || isSqueezed ? name : texts.following(name)}
+          placeholder={keyName === null ? hint : isNarrow || isSqueezed ? keyName : texts.following(keyName)}
           value={line}
           maxLength={LONGEST_LINE}
-          autoCapitalize="off"
-          autoComplete="off"
-          autoCorrect="off"
-          spellCheck={false}
+          {...noTypingAids}
           enterKeyHint="send"
           onChange={(event) => setLine(event.target.value)}
-          onKeyDown={({ key }) => key === 'ArrowUp' && line === '' && last && setLine(last.line)}
+          onKeyDown={({ key }) => key === 'ArrowUp' && line === '' && submitted && setLine(submitted.line)}
         />
-        {name !== null && <Stop name={texts.stop(name)} onStop={() => setLast(null)} />}
+        {keyName !== null && <Stop name={texts.stop(keyName)} onStop={() => setSubmitted(null)} />}
       </div>
       <Reply reply={reply} onHeight={onReply} />
     </form>

@@ -32,7 +32,7 @@ function useButtons({ located, place, state }: StepProps): Buttons {
   const dialogs = useDialogs();
   const acted = useStore(hasActed);
   const open = (name: string | undefined) => name && goTo(firstOf(name, place.seed));
-  const finishing = (act: () => unknown) => (): void => {
+  const markDoneThen = (act: () => unknown) => (): void => {
     if (!located.step.challenge) done(place); // a task is done when it is solved
     act();
   };
@@ -54,18 +54,18 @@ function useButtons({ located, place, state }: StepProps): Buttons {
     restart: [learn.startAgain, restart],
     yourTurn: [learn.puzzle.yourTurn, restart],
     tryFewer: [learn.puzzle.tryFewer, restart],
-    next: [learn.next, finishing(() => goTo({ ...place, step: place.step + 1 }))],
+    next: [learn.next, markDoneThen(() => goTo({ ...place, step: place.step + 1 }))],
     nextLesson: [
       next && puzzleNames.includes(next) ? learn.puzzle.next : learn.nextLesson,
-      finishing(() => {
+      markDoneThen(() => {
         if (next) cameFrom.set(next, place);
         return open(next);
       }),
     ],
-    handIn: [classTexts.handIn.open, finishing(() => dialogs.open('handIn'))],
-    playground: [tour.playground, finishing(() => leave('?scenario=grow'))],
-    lessons: [learn.lessons, finishing(() => controls.show('learn'))],
-    puzzles: [learn.groups.puzzles, finishing(() => open(puzzleNames[0]))],
+    handIn: [classTexts.handIn.open, markDoneThen(() => dialogs.open('handIn'))],
+    playground: [tour.playground, markDoneThen(() => leave('?scenario=grow'))],
+    lessons: [learn.lessons, markDoneThen(() => controls.show('learn'))],
+    puzzles: [learn.groups.puzzles, markDoneThen(() => open(puzzleNames[0]))],
   };
 }
 
@@ -87,13 +87,13 @@ const isDeadly = ({ part, step: { does } }: LocatedStep): boolean =>
  * Returns a ref for the main button. It takes the focus when `buttonsKey` changes and the focused control has
  * disappeared.
  */
-function useRefocus(shown: string) {
+function useRefocus(buttonsKey: string) {
   const button = useRef<HTMLButtonElement>(null);
-  const before = useRef(shown);
+  const before = useRef(buttonsKey);
   useEffect(() => {
-    if (before.current !== shown && document.activeElement === document.body) button.current?.focus();
-    before.current = shown;
-  }, [shown]);
+    if (before.current !== buttonsKey && document.activeElement === document.body) button.current?.focus();
+    before.current = buttonsKey;
+  }, [buttonsKey]);
   return button;
 }
 
@@ -108,10 +108,10 @@ export function Actions(props: StepProps) {
     hasNumber: place.seed !== null && !isPresenting,
     wasAnswered: useValue(work, (all) => firstAnswer(all, place) !== undefined),
   };
-  const isLeaving = leadsOn(context);
+  const advancesAutomatically = leadsOn(context);
   useEffect(() => {
-    if (isLeaving) void goTo({ ...place, step: place.step + 1 });
-  }, [isLeaving, place]);
+    if (advancesAutomatically) void goTo({ ...place, step: place.step + 1 });
+  }, [advancesAutomatically, place]);
   const buttons = useButtons(props);
   const [main, ...others] = pressesOf(context);
   const [label, act] = buttons[main];

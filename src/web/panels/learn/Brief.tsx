@@ -23,8 +23,12 @@ interface Props extends StepProps {
 export function Brief({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
   const { tabs: names } = useWords().learn;
   const hasBegun = useStore(hasActed);
-  const given = located.step.challenge?.hints.slice(0, hints) ?? [];
-  const tabs: StepState['tab'][] = ['task', ...given.keys(), ...(solution ? ['solution' as const] : [])];
+  const revealedHints = located.step.challenge?.hints.slice(0, hints) ?? [];
+  const tabs: StepState['tab'][] = [
+    'task',
+    ...revealedHints.keys(),
+    ...(solution ? ['solution' as const] : []),
+  ];
   return (
     <div className="brief" data-tab={tab} data-begun={hasBegun} aria-live="polite">
       {tabs.length > 1 && (
@@ -43,7 +47,7 @@ export function Brief({ located, place, state: { hints, tab }, text, goal, solut
       )}
       <Pane key={tab}>
         {tab === 'task' && <Prose text={text} />}
-        {typeof tab === 'number' && <Prose text={given.slice(tab, tab + 1)} wrap={wrap} />}
+        {typeof tab === 'number' && <Prose text={revealedHints.slice(tab, tab + 1)} wrap={wrap} />}
         {tab === 'solution' ? solution : goal}
       </Pane>
     </div>

@@ -10,11 +10,11 @@ import { buttonText } from './moveText';
 export function Buttons({ buttons }: { readonly buttons: readonly TaskButton[] }) {
   const words = useWords();
   const context = useOfferContext();
-  const firsts = buttons.flatMap(({ actions: [action] }) => (action ? { action, node: null } : []));
-  const now = possible(firsts, context).map(({ action }) => action);
+  const firstActions = buttons.flatMap(({ actions: [action] }) => (action ? { action, node: null } : []));
+  const possibleActions = possible(firstActions, context).map(({ action }) => action);
   const isOperating = context.servers.some(({ relations }) => relations.operated);
   const isPossible = ({ actions }: TaskButton): boolean =>
-    now.some((action) => action === actions[0]) &&
+    possibleActions.some((action) => action === actions[0]) &&
     !(isOperating && actions.some(({ type }) => type === 'operate'));
   return (
     <div className="lesson-buttons" data-many={buttons.length > 2}>

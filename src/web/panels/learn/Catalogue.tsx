@@ -40,8 +40,8 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
   const [isOpen, setOpen] = useState(false);
   const hasTerminal = useStore(({ presenting }) => !presenting);
   const { name, scenario, variants, article } = topic;
-  const own = lessons.filter((entry) => topic.lessons.includes(entry.name));
-  const done = own.filter(({ steps }) => steps.every(Boolean)).length;
+  const topicLessons = lessons.filter((entry) => topic.lessons.includes(entry.name));
+  const doneCount = topicLessons.filter(({ steps }) => steps.every(Boolean)).length;
   return (
     <li className="topic" data-open={isOpen}>
       <Scenario name={scenario}>
@@ -51,10 +51,10 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           {contentsOf(topic, texts)}
-          {done > 0 && ` · ✓ ${done}/${own.length}`}
+          {doneCount > 0 && ` · ✓ ${doneCount}/${topicLessons.length}`}
         </summary>
         <ul className="lesson-items">
-          {own.map((entry) => (
+          {topicLessons.map((entry) => (
             <LessonItem key={entry.name} entry={entry} />
           ))}
           {variants
@@ -79,7 +79,10 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
   );
 }
 
-/** `children` stand beside the two ways to begin. */
+/**
+ * The catalogue. `children` are shown beside the buttons for the tour and the first scenario. With
+ * `isInCourse`, the list in course order starts expanded.
+ */
 export function Catalogue({
   children,
   isInCourse = false,

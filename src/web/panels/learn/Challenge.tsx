@@ -52,10 +52,10 @@ function useInsert() {
  * previous step of a case, or the one that the whole goal is about.
  */
 function firstTargetOf({ goal }: Wanted, place: StepProps['place']): string | undefined {
-  const [subject, other] = new Set(
+  const [subject, secondSubject] = new Set(
     goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
   );
-  return stepStateAt({ ...place, step: place.step - 1 }).server ?? (other ? undefined : subject);
+  return stepStateAt({ ...place, step: place.step - 1 }).server ?? (secondSubject ? undefined : subject);
 }
 
 export function Challenge({ challenge, ...props }: StepProps & { readonly challenge: Wanted }) {
@@ -76,7 +76,7 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
   const status = useGoal(props, challenge);
   const goal = <Goal {...props} status={status} />;
   const result = <Result {...props} status={status} />;
-  const solution = state.isShown && (
+  const solution = state.isSolutionShown && (
     <Solution {...{ located, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
   );
   if (state.phase !== 'asked')

@@ -53,23 +53,27 @@ function Head() {
 export function Contents() {
   const { learn: texts } = useWords();
   const isPresenting = useStore(({ presenting }) => presenting);
-  const { lesson: asked } = parseQuery(location.search);
-  const all = useLessons();
+  const { lesson: requestedLesson } = parseQuery(location.search);
+  const lessons = useLessons();
   // Suggest the first unfinished lesson, starting from the one in the URL, or else from the last one that was
   // begun.
-  const from = all.findLastIndex(({ name, steps }) => (asked ? name === asked : steps.includes(true)));
-  const next = [...all.slice(Math.max(0, from)), ...all].find(({ steps }) => steps.includes(false));
+  const startIndex = lessons.findLastIndex(({ name, steps }) =>
+    requestedLesson ? name === requestedLesson : steps.includes(true),
+  );
+  const next = [...lessons.slice(Math.max(0, startIndex)), ...lessons].find(({ steps }) =>
+    steps.includes(false),
+  );
   useEffect(() => beginDetour(controls.goHome), []);
   useClicker(isPresenting ? { on: () => next && openLesson(next), back: controls.goHome } : null);
   return (
     <main className="lesson-list">
       <Head />
-      {asked && all.every(({ name }) => name !== asked) && (
+      {requestedLesson && lessons.every(({ name }) => name !== requestedLesson) && (
         <p className="refused" role="alert">
-          {texts.noLesson(asked)}
+          {texts.noLesson(requestedLesson)}
         </p>
       )}
-      <Catalogue isInCourse={Boolean(asked) || from >= 0}>
+      <Catalogue isInCourse={Boolean(requestedLesson) || startIndex >= 0}>
         {next && !next.lesson.isTour && (
           <LessonLink entry={next}>{texts.upNext(plainText(next.lesson.title))}</LessonLink>
         )}

@@ -40,7 +40,7 @@ function usePageKeys(): boolean {
   const [isBlank, setBlank] = useState(false);
   if (!isPresenting && isBlank) setBlank(false);
   useEffect(() => {
-    const presses: Readonly<Record<string, () => void>> = {
+    const shortcuts: Readonly<Record<string, () => void>> = {
       p: () => controls.present(!isPresenting),
       Escape: () =>
         panelOf(useStore.getState().settings) === 'learn' ? controls.goHome() : controls.present(false),
@@ -49,10 +49,10 @@ function usePageKeys(): boolean {
       '?': () => dialogs.open('keys'),
     };
     const onKey = (event: KeyboardEvent) => {
-      const press = event.key === ' ' && canPause(event) ? controls.toggle : presses[event.key];
-      if (!press || !isFree(event)) return;
+      const handler = event.key === ' ' && canPause(event) ? controls.toggle : shortcuts[event.key];
+      if (!handler || !isFree(event)) return;
       event.preventDefault();
-      press();
+      handler();
     };
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);

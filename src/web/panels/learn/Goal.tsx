@@ -26,7 +26,7 @@ const isGuard = (fact: Fact): boolean =>
   counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
 /** The message that an attempt has failed or reached the goal. Renders nothing while it is still open. */
-export function Result({ located, status: { failure }, state: { isReached, isOpen, phase } }: Props) {
+export function Result({ located, status: { failure }, state: { isReached, isGoalUnmet, phase } }: Props) {
   const texts = useWords().learn;
   const isPresenting = useStore(({ presenting }) => presenting);
   if (failure) {
@@ -40,12 +40,12 @@ export function Result({ located, status: { failure }, state: { isReached, isOpe
     );
   }
   if (!isReached) return null;
-  const isWon = phase === 'asked' && !isOpen;
-  const played = `${texts.played} ${isPresenting ? (located.isLast ? texts.over : '') : texts.repeat}`;
+  const isWon = phase === 'asked' && !isGoalUnmet;
+  const solutionPlayedText = `${texts.played} ${isPresenting ? (located.isLast ? texts.over : '') : texts.repeat}`;
   return (
     <p className={isWon ? 'over won' : 'over'} role="status">
       {isWon && <Badge />}
-      {isWon ? texts.reached : phase === 'asked' ? texts.reachedEarlier : played}
+      {isWon ? texts.reached : phase === 'asked' ? texts.reachedEarlier : solutionPlayedText}
     </p>
   );
 }
@@ -54,11 +54,11 @@ export function Result({ located, status: { failure }, state: { isReached, isOpe
 export function Goal({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
   const { learn: texts, classTexts } = useWords();
   const wasSolved = useValue(work, (all) => place.seed !== null && workAt(all, place).solved !== undefined);
-  const isRest = isSeen && facts.every(({ fact, holds }) => holds || isGuard(fact));
+  const onlyGuardsRemain = isSeen && facts.every(({ fact, holds }) => holds || isGuard(fact));
   const isAllGuards = facts.every(({ fact }) => isGuard(fact));
   const listed = facts.filter(
     ({ fact, holds }) =>
-      isAllGuards || !isGuard(fact) || (!holds && (isRest || (isSeen && counts(fact, 'deleted')))),
+      isAllGuards || !isGuard(fact) || (!holds && (onlyGuardsRemain || (isSeen && counts(fact, 'deleted')))),
   );
   const remark = wasSolved ? classTexts.student.solvedBefore : isInterrupted && texts.reloaded;
   return (

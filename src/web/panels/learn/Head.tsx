@@ -28,7 +28,7 @@ function Progress({ lesson, located, place, state }: Props) {
   const puzzle = located.step.challenge?.puzzle;
   if (puzzle)
     return <p className="lesson-score">{learn.puzzle.score(state.moves.length, puzzle.best.length)}</p>;
-  const [at, all, share] = lesson.isTour
+  const [current, total, currentFraction] = lesson.isTour
     ? [
         lesson.parts.indexOf(located.part),
         lesson.parts.length,
@@ -36,9 +36,12 @@ function Progress({ lesson, located, place, state }: Props) {
       ]
     : [place.step - 1, stepsOf(lesson).length, 1];
   return (
-    <div className="lesson-bars" role="img" aria-label={learn.step(at + 1, all)}>
-      {Array.from({ length: all }, (_, i) => (
-        <i key={i} style={{ backgroundSize: `${100 * (i < at ? 1 : i > at ? 0 : share)}%` }} />
+    <div className="lesson-bars" role="img" aria-label={learn.step(current + 1, total)}>
+      {Array.from({ length: total }, (_, i) => (
+        <i
+          key={i}
+          style={{ backgroundSize: `${100 * (i < current ? 1 : i > current ? 0 : currentFraction)}%` }}
+        />
       ))}
     </div>
   );
@@ -47,16 +50,18 @@ function Progress({ lesson, located, place, state }: Props) {
 function LessonMenu({ lesson, place, menu }: Props) {
   const { labels, classTexts, learn } = useWords();
   const dialogs = useDialogs();
-  const offersClass = useIsAdmitted(place) && place.seed === null && !lesson.isTour;
+  const offersHandIn = useIsAdmitted(place) && place.seed === null && !lesson.isTour;
   return (
     <PopoverButton name={labels.page.menu} label="•••" isDialog className="quiet">
       <h2>{plainText(lesson.title)}</h2>
       <Menu>
         <MenuItem onChoose={() => dialogs.open('share')}>{labels.page.share}</MenuItem>
         <MenuItem onChoose={() => dialogs.open('worlds')}>{learn.scenarios}</MenuItem>
-        {offersClass && <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>}
+        {offersHandIn && (
+          <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>
+        )}
       </Menu>
-      {offersClass && <NumberForm place={place} label={classTexts.student.offer} />}
+      {offersHandIn && <NumberForm place={place} label={classTexts.student.offer} />}
       {menu}
     </PopoverButton>
   );
@@ -68,7 +73,7 @@ export function Head(props: Props) {
   const dialogs = useDialogs();
   const isPresenting = useStore(({ presenting }) => presenting);
   const isAdmitted = useIsAdmitted(place) || lesson.isTour === true;
-  const out = lesson.isTour ? tour.skip : learn.allLessons;
+  const closeLabel = lesson.isTour ? tour.skip : learn.allLessons;
   return (
     <header className="lesson-head">
       <button
@@ -100,8 +105,8 @@ export function Head(props: Props) {
       <button
         type="button"
         className="quiet"
-        aria-label={out}
-        title={out}
+        aria-label={closeLabel}
+        title={closeLabel}
         onClick={() => (lesson.isTour ? void leave() : controls.show('learn'))}
       >
         ✕

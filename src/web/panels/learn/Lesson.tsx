@@ -53,23 +53,27 @@ function useSurroundings({ lesson, place: { seed } }: Props, located: LocatedSte
       document.title = labels.page.title;
     };
   }, [lesson, labels]);
-  const part = located && lesson.parts[lesson.parts.indexOf(located.part) + 1];
+  const nextPart = located && lesson.parts[lesson.parts.indexOf(located.part) + 1];
   useEffect(() => {
-    if (part) void rangeOf({ part, index: 0 }, { seed });
-  }, [part, seed]);
+    if (nextPart) void rangeOf({ part: nextPart, index: 0 }, { seed });
+  }, [nextPart, seed]);
 }
 
 /** Shows an error if a line of the lesson cannot be run, or if the URL names a step that does not exist. */
 function Mistakes({ lesson, place }: Props) {
   const texts = useWords().learn;
-  const wrong = useValue(playbackError);
-  if (wrong) return <p className="refused">{texts.cannotPlay(wrong.line, wrong.column, wrong.message)}</p>;
-  const asked = parseQuery(location.search).step;
+  const error = useValue(playbackError);
+  if (error) return <p className="refused">{texts.cannotPlay(error.line, error.column, error.message)}</p>;
+  const requestedStep = parseQuery(location.search).step;
   const versions = versionsFor(place.id, lesson);
-  if (asked === null || findStep(versions, asked) !== null) return null;
-  const nearest = nearestStep(versions, asked);
+  if (requestedStep === null || findStep(versions, requestedStep) !== null) return null;
+  const nearest = nearestStep(versions, requestedStep);
   if (place.step !== (nearest ?? 1)) return null;
-  return <p className="refused">{nearest ? texts.stepGone : texts.noStep(asked, stepsOf(lesson).length)}</p>;
+  return (
+    <p className="refused">
+      {nearest ? texts.stepGone : texts.noStep(requestedStep, stepsOf(lesson).length)}
+    </p>
+  );
 }
 
 function Body(props: StepProps) {
@@ -89,7 +93,7 @@ export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNo
     if (located?.isLast && located.isTour) done(place);
   }, [located, place]);
   if (!located) return null;
-  const step = { located, place, state };
+  const stepProps = { located, place, state };
   const { text, because, isCard } = located.step;
   return (
     <main
@@ -100,22 +104,22 @@ export function Lesson({ lesson, place, menu }: Props & { readonly menu: ReactNo
       data-phase={state.phase}
     >
       <Definitions value={lesson.definitions}>
-        <Title {...step} />
+        <Title {...stepProps} />
         {isCard ? (
           <Card text={state.phase === 'answered' && because.length > 0 ? because : text} lesson={lesson} />
         ) : (
-          <Picture {...step} isAdmitted={isAdmitted} />
+          <Picture {...stepProps} isAdmitted={isAdmitted} />
         )}
         <div className="lesson-side">
           <div className="lesson-body" aria-live={lesson.isTour && 'polite'}>
             <Mistakes lesson={lesson} place={place} />
             {!lesson.isTour && <Student place={place} isTask={located.step.challenge !== null} />}
-            {isAdmitted && <Body key={`${place.id} ${place.step}`} {...step} />}
+            {isAdmitted && <Body key={`${place.id} ${place.step}`} {...stepProps} />}
           </div>
-          {isAdmitted && <Actions {...step} />}
+          {isAdmitted && <Actions {...stepProps} />}
         </div>
         {/* Last, so that the keyboard reaches the step first. */}
-        <Head {...step} lesson={lesson} menu={menu} />
+        <Head {...stepProps} lesson={lesson} menu={menu} />
       </Definitions>
     </main>
   );

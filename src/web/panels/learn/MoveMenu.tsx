@@ -37,8 +37,8 @@ export function useTap({ located, place, state }: StepProps): (server: string) =
   const { board } = useBoard(located);
   return (server) => {
     if (board.length === 0 || !canMove(state)) return 'done';
-    const [move, other] = movesAt(board, server);
-    if (tapOf(board) === 'menu' || other) return 'menu';
+    const [move, secondMove] = movesAt(board, server);
+    if (tapOf(board) === 'menu' || secondMove) return 'menu';
     if (move) void makeMove(located, place, move.index);
     return 'done';
   };

@@ -34,23 +34,23 @@ const LETTERS = 12;
  * beside them.
  */
 function useZoom(size: typeof FULL_SIZE) {
-  const frame = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const isPresenting = useStore(({ presenting }) => presenting);
   useLayoutEffect(() => {
-    const box = frame.current;
+    const box = container.current;
     if (!box) return;
     const scale = (): void => {
-      const fitting = Math.min(box.clientWidth / size.width, box.clientHeight / size.height) || 1;
-      const words = parseFloat(getComputedStyle(box).fontSize);
-      const least = isPresenting && words > 17 ? words / LETTERS : size === PLAIN_SIZE ? 0 : 1;
-      box.style.setProperty('--zoom', `${Math.max(least, fitting)}`);
+      const fitZoom = Math.min(box.clientWidth / size.width, box.clientHeight / size.height) || 1;
+      const textSize = parseFloat(getComputedStyle(box).fontSize);
+      const minZoom = isPresenting && textSize > 17 ? textSize / LETTERS : size === PLAIN_SIZE ? 0 : 1;
+      box.style.setProperty('--zoom', `${Math.max(minZoom, fitZoom)}`);
     };
     const observer = new ResizeObserver(scale);
     observer.observe(box);
     scale();
     return () => observer.disconnect();
   }, [size, isPresenting]);
-  return frame;
+  return container;
 }
 
 interface Props extends StepProps {
@@ -72,16 +72,16 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
   const tap = useTap(props);
   const close = useCallback(() => setPressed(null), []);
   // The stage is rebuilt when `onPress` changes, so it gets a stable callback that reads this ref.
-  const latest = useRef((_name: string | null): void => undefined);
+  const latestOnPress = useRef((_name: string | null): void => undefined);
   useLayoutEffect(() => {
-    latest.current = (name) => {
+    latestOnPress.current = (name) => {
       const isNew = name !== null && name !== node?.name && isAdmitted;
       const opensMenu = isNew && (isTask ? !isStoryHidden : tap(name) === 'menu');
       setPressed(opensMenu ? name : null);
       if (challenge?.puzzle && !opensMenu) controls.select(null);
     };
   });
-  const onPress = useCallback((name: string | null) => latest.current(name), []);
+  const onPress = useCallback((name: string | null) => latestOnPress.current(name), []);
   return (
     <>
       <Stage looks={false} hasField={false} name={view} onLayout={setLayout} onPress={onPress} />
@@ -116,27 +116,28 @@ export function Picture(props: Props) {
   const { located, state } = props;
   const { isTour = false, step } = located;
   const deployment = useDeployment();
-  const chosen = useStore(({ view }) => view);
+  const chosenView = useStore(({ view }) => view);
   const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
-  const usual = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
+  const stepView = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
   useStepDirection(props);
   // No sequence diagram while a question or task needs the servers, or while it would give away a case.
-  const isSequence = (step.isSequence || chosen === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
+  const isSequence =
+    (step.isSequence || chosenView === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   // The second of two sequence diagrams in a row starts where the first one ended.
-  const isSequel = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
-  const range = useRange(isSequel ? located : undefined, props.place);
-  const frame = useZoom(isTour ? (usual === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);
+  const continuesSequence = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
+  const range = useRange(continuesSequence ? located : undefined, props.place);
+  const container = useZoom(isTour ? (stepView === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);
   const subject = useValue(subjects, () => subjectIn(front));
   return (
-    <div ref={frame} className="lesson-picture" inert={isTour} {...subjectAttributes(subject)}>
+    <div ref={container} className="lesson-picture" inert={isTour} {...subjectAttributes(subject)}>
       <div className="stage-frame" tabIndex={-1}>
         <ErrorBoundary>
           {isTour ? (
-            <TourStage deployment={deployment} view={usual} />
+            <TourStage deployment={deployment} view={stepView} />
           ) : isSequence ? (
-            <Sequence looks={false} from={isSequel ? range?.begin.from : null} />
+            <Sequence looks={false} from={continuesSequence ? range?.begin.from : null} />
           ) : (
-            <LessonStage {...props} view={chosen === 'sequence' ? usual : (chosen ?? usual)} />
+            <LessonStage {...props} view={chosenView === 'sequence' ? stepView : (chosenView ?? stepView)} />
           )}
         </ErrorBoundary>
       </div>

@@ -17,8 +17,8 @@ function replayOf({ located, place, state }: StepProps): (() => Promise<void>) |
   if (state.phase === 'playing') return null;
   if (state.moves.length > 0) return () => watchLastMove(located, place);
   if (state.phase === 'answered') return step.does && (() => run(place));
-  const before = part.steps[index - 1];
-  return isTour && before?.does ? () => run({ ...place, step: place.step - 1 }) : null;
+  const previousStep = part.steps[index - 1];
+  return isTour && previousStep?.does ? () => run({ ...place, step: place.step - 1 }) : null;
 }
 
 /**
@@ -31,11 +31,11 @@ export function Playback({ mayRestart, ...props }: StepProps & { readonly mayRes
   const acted = useStore(hasActed);
   const { challenge } = located.step;
   const isTask = challenge !== null && !challenge.puzzle;
-  const restarts = acted || (isTask && state.phase === 'answered');
-  const replay = !restarts && replayOf(props);
+  const offersRestart = acted || (isTask && state.phase === 'answered');
+  const replay = !offersRestart && replayOf(props);
   return (
     <>
-      {restarts && mayRestart && (
+      {offersRestart && mayRestart && (
         <button type="button" className="soft" onClick={() => void goTo(place)}>
           {learn.startAgain}
         </button>

@@ -72,11 +72,11 @@ export function Prose({ text, wrap, hasTerms = true }: Props) {
   const definitions = use(Definitions);
   const terms = useMemo(() => termsOf(glossary), [glossary]);
   const blocks = useMemo(() => parseBlocks(text, { definitions }), [text, definitions]);
-  const known = new Set<TermId>();
+  const markedTerms = new Set<TermId>();
   return (
     blocks.length > 0 && (
       <div className="prose">
-        {render(blocks, hasTerms ? (each) => markTerms(each, terms, known) : undefined, wrap)}
+        {render(blocks, hasTerms ? (each) => markTerms(each, terms, markedTerms) : undefined, wrap)}
       </div>
     )
   );

@@ -39,25 +39,25 @@ function Dare({ located, puzzle, place, moves }: Props & { readonly moves: reado
 /**
  * Says what is true in place of the first unmet fact of the goal. It skips a sentence that equals `headline`.
  */
-function Standing({ located, said }: Pick<Props, 'located'> & { readonly said: string }) {
+function Standing({ located, headline }: Pick<Props, 'located'> & { readonly headline: string }) {
   const { learn } = useWords();
   const goal = (located.step.challenge?.goal ?? []).map(({ fact }) => fact);
-  const seen = useLook({ kind: 'facts', facts: goal })?.facts;
+  const results = useLook({ kind: 'facts', facts: goal })?.facts;
   const nodes = useStore((state) => state.nodes);
   const isCluster = useStore(({ run }) => run?.config.deployment === 'cluster');
   const [first] = goal
-    .flatMap((fact, i) => (seen?.[i]?.holds === false && standingOf(fact, seen[i].number, nodes)) || [])
+    .flatMap((fact, i) => (results?.[i]?.holds === false && standingOf(fact, results[i].number, nodes)) || [])
     .map((fact) => learn.standing(fact, isCluster))
-    .filter((text) => text !== said);
-  return <span aria-busy={!seen}> {first}</span>;
+    .filter((text) => text !== headline);
+  return <span aria-busy={!results}> {first}</span>;
 }
 
 /** Returns the author's remark on the current position, if it is one of the puzzle's dead ends. */
 function useRemark({ step }: Props['located']): string | undefined {
   const { deadEnds = [] } = step.challenge ?? {};
   const all = deadEnds.flatMap(({ facts }) => facts);
-  const seen = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
-  return deadEnds.find(({ facts }) => facts.every((one) => seen?.[all.indexOf(one)]?.holds))?.text;
+  const results = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
+  return deadEnds.find(({ facts }) => facts.every((one) => results?.[all.indexOf(one)]?.holds))?.text;
 }
 
 /**
@@ -66,15 +66,15 @@ function useRemark({ step }: Props['located']): string | undefined {
  */
 function Outcome({ located, state: { phase, moves } }: Props) {
   const move = useBoard(located).labels[moves.at(-1) ?? -1];
-  const news = useHeadline(false)?.headline ?? '';
-  const headline = useSteady(news, phase === 'playing', move && `${move} …`);
+  const latestHeadline = useHeadline(false)?.headline ?? '';
+  const headline = useSteady(latestHeadline, phase === 'playing', move && `${move} …`);
   const isOver = phase !== 'playing' && moves.length > 0;
   const remark = useRemark(located);
-  const said = isOver ? headline.replace(/(?<![.!?])$/, '.') : headline;
+  const sentence = isOver ? headline.replace(/(?<![.!?])$/, '.') : headline;
   return (
     <p className="puzzle-outcome" data-begun={moves.length > 0} role="status" aria-busy={phase === 'playing'}>
-      {isOver && remark ? <Line text={remark} /> : said}
-      {isOver && !remark && <Standing located={located} said={said} />}
+      {isOver && remark ? <Line text={remark} /> : sentence}
+      {isOver && !remark && <Standing located={located} headline={sentence} />}
     </p>
   );
 }
@@ -83,15 +83,15 @@ function Moves({ located, place, state, puzzle }: Props) {
   const texts = useWords().learn.puzzle;
   const { board, labels } = useBoard(located);
   const names = useStore(({ nodes }) => nodes).map(({ name }) => name);
-  const open = names.filter((name) => movesAt(board, name).length > 0);
+  const serversWithMoves = names.filter((name) => movesAt(board, name).length > 0);
   const isEverywhere = names.every((name) => board.some(({ servers }) => servers.includes(name)));
   if (state.isReplay) return <p className="muted">{state.moves.map((move) => labels[move]).join(' → ')}</p>;
   if (state.moves.length >= MOST_MOVES) return <p className="muted">{texts.noMoves}</p>;
   return (
     <>
-      {open.length > 0 && (
+      {serversWithMoves.length > 0 && (
         <p className="muted">
-          {texts.tap[tapOf(board)](isEverywhere ? null : open)} {texts.wait(puzzle.waitUs / 1e6)}
+          {texts.tap[tapOf(board)](isEverywhere ? null : serversWithMoves)} {texts.wait(puzzle.waitUs / 1e6)}
         </p>
       )}
       <div className="lesson-buttons">
@@ -115,7 +115,7 @@ function Moves({ located, place, state, puzzle }: Props) {
 
 export function Puzzle(props: Props) {
   const { step } = props.located;
-  const { phase, moves, isReached, dare } = props.state;
+  const { phase, moves, isReached, challengeMoves } = props.state;
   const texts = useWords().learn.puzzle;
   if (isReached && phase === 'asked') return <Solved {...props} />;
   if (phase === 'answered')
@@ -131,8 +131,8 @@ export function Puzzle(props: Props) {
   return (
     <>
       <Brief {...props} text={step.text} />
-      {dare && moves.length === 0 ? (
-        <Dare {...props} moves={dare} />
+      {challengeMoves && moves.length === 0 ? (
+        <Dare {...props} moves={challengeMoves} />
       ) : (
         <Outcome key={moves.length} {...props} />
       )}

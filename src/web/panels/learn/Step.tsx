@@ -17,7 +17,7 @@ import { useFirstAct, useRange } from './useLesson';
 function Verdict({ located: { step }, state }: StepProps) {
   const texts = useWords().learn;
   if (!step.question) return null;
-  if (state.isOther) return <p className="refused">{texts.other}</p>;
+  if (state.hasOtherOutcome) return <p className="refused">{texts.other}</p>;
   const { text, answers } = step.question;
   const chosen = answers[state.chosen ?? -1];
   const right = answers.find(({ isRight }) => isRight);
@@ -52,7 +52,7 @@ function Answer(props: StepProps) {
   const { question, text, because } = located.step;
   const { length, learn: texts } = useWords();
   const missed = useRange(located, place)?.missed ?? [];
-  const showsMissed = !question || state.isOther; // else the lesson means it: nobody is promoted
+  const showsMissed = !question || state.hasOtherOutcome; // otherwise the lesson intends it, as when no replica is promoted
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!located.isTour && !document.activeElement?.closest('.lesson-head'))
@@ -93,7 +93,7 @@ export function Step(props: StepProps) {
   const terminal = !located.isTour && state.phase !== 'asked' && usesTerminal(located) && (
     <StepTerminal isReadOnly />
   );
-  const isSearch = isInvestigation(located);
+  const isInvestigating = isInvestigation(located);
   if (state.phase === 'answered')
     return (
       <>
@@ -112,8 +112,8 @@ export function Step(props: StepProps) {
         </Pane>
       )}
       <Traffic {...props} />
-      {isSearch && <Investigation {...props} />}
-      {question && (!isSearch || state.isDiagnosing) && (
+      {isInvestigating && <Investigation {...props} />}
+      {question && (!isInvestigating || state.isDiagnosing) && (
         <Question {...props} question={question} onSubmit={() => (does ? void run(place) : check(place))} />
       )}
       {terminal}

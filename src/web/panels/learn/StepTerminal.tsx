@@ -27,13 +27,13 @@ const SKIPPED_S = 5;
 function useTarget(follows: boolean, subject: string | undefined) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
-  const [wish, choose] = useState(follows ? ANY : null);
-  const [selected, setSelected] = useState(selection);
-  if (selection !== selected) {
-    setSelected(selection);
+  const [studentChoice, choose] = useState(follows ? ANY : null);
+  const [lastSelection, setLastSelection] = useState(selection);
+  if (selection !== lastSelection) {
+    setLastSelection(selection);
     if (nodes.some(({ name }) => name === selection)) choose(selection);
   }
-  const [usual, setUsual] = useState<string | null>(null);
+  const [defaultServer, setDefaultServer] = useState<string | null>(null);
   const acted = useStore(hasActed);
   const [hadActed, setHadActed] = useState(acted);
   if (acted !== hadActed) {
@@ -41,10 +41,11 @@ function useTarget(follows: boolean, subject: string | undefined) {
     if (!acted) choose(follows ? ANY : null);
   }
   const running = nodes.filter(({ process }) => process === 'up').map(({ name }) => name);
-  const first =
-    [acted ? usual : null, subject, ...running].find((name) => name && running.includes(name)) ?? null;
-  if (first !== usual) setUsual(first);
-  const chosen = wish ?? usualTarget(nodes, first);
+  const firstRunning =
+    [acted ? defaultServer : null, subject, ...running].find((name) => name && running.includes(name)) ??
+    null;
+  if (firstRunning !== defaultServer) setDefaultServer(firstRunning);
+  const chosen = studentChoice ?? usualTarget(nodes, firstRunning);
   const server = nodes.find(({ name }) => name === (chosen === ANY ? usualTarget(nodes, null) : chosen));
   return { nodes, follows, choose, chosen, server };
 }
@@ -96,9 +97,9 @@ interface Props {
 }
 
 export function StepTerminal(props: Props) {
-  const { follows = false, subject, isReadOnly = false, isHidden, chips, input: given, onSend } = props;
-  const own = useRef<Input>(null);
-  const input = given ?? own;
+  const { follows = false, subject, isReadOnly = false, isHidden, chips, input: parentInput, onSend } = props;
+  const ownInput = useRef<Input>(null);
+  const input = parentInput ?? ownInput;
   const { labels, learn, terminal } = useWords();
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
   const { screens, generation } = useScreens(useRunStores());
@@ -106,7 +107,7 @@ export function StepTerminal(props: Props) {
   const isLab = useRunState(({ run }) => run?.config.lab === true);
   const acted = useStore(hasActed);
   const target = useTarget(follows, subject);
-  const asked = useRef<string>(undefined);
+  const lastServer = useRef<string>(undefined);
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
     screens.find(({ name, closed }) => !closed && !isClientName(name)) ?? nextWindow(screens, null, false);
@@ -115,9 +116,11 @@ export function StepTerminal(props: Props) {
   const type = (text: string): void => {
     const { nodes, chosen, server } = target;
     const to = isShell && !isLab && isCommand(text) ? server : undefined;
-    const isInVain = nodes.some(({ name, process }) => name === asked.current && process !== 'up');
-    if (screen.prompt === null && isInVain) interrupt(); // a machine without power never refuses the connection
-    asked.current = to?.name;
+    const isLastServerDown = nodes.some(
+      ({ name, process }) => name === lastServer.current && process !== 'up',
+    );
+    if (screen.prompt === null && isLastServerDown) interrupt(); // a machine without power never refuses the connection
+    lastServer.current = to?.name;
     target.choose(chosen);
     onSend?.(chosen);
     const line = to ? `${openingLine(to, chosen === ANY)} ${text.trim()}` : text;

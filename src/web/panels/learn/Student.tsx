@@ -47,19 +47,20 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
   const texts = useWords().classTexts.student;
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
-  const [isWrong, setWrong] = useState(false);
+  const [isInvalid, setInvalid] = useState(false);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (typed.trim() === '' || typedNumber(typed) === place.seed) return;
     const number = typedNumber(typed.replace(/번\s*$/, ''));
     const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
-    setWrong(!isSeed);
+    setInvalid(!isSeed);
     if (!isSeed) return;
     setTyped(String(number));
     onTyped?.(String(number));
-    const all = work.getState();
+    const storedWork = work.getState();
     // Claim the work at once, because an answer may be given before the run with this seed has opened.
-    if (isOwnWork ? numberOf(all) === null : Object.keys(all.steps).length === 0) claimWork(number);
+    if (isOwnWork ? numberOf(storedWork) === null : Object.keys(storedWork.steps).length === 0)
+      claimWork(number);
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
   return (
@@ -71,7 +72,7 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
           inputMode="numeric"
           autoComplete="off"
           value={typed}
-          aria-invalid={isWrong}
+          aria-invalid={isInvalid}
           onChange={({ target: { value } }) => {
             setTyped(value);
             onTyped?.(value);
@@ -82,7 +83,7 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
       <button type="submit" disabled={typed.trim() === '' || typedNumber(typed) === place.seed}>
         {texts.set}
       </button>
-      {isWrong && (
+      {isInvalid && (
         <p className="refused" role="alert">
           {texts.wrongNumber(MAX_SEED)}
         </p>
@@ -97,7 +98,7 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
  */
 export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () => void }) {
   const texts = useWords().classTexts.student;
-  const [isAsked, setAsked] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const begin = () => {
     eraseWork(place.seed);
     eraseProgress();
@@ -106,11 +107,11 @@ export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () =
   };
   return (
     <div className="student-anew">
-      <p role="alert">{isAsked && texts.anewWarning}</p>
-      <button type="button" className="soft" onClick={() => setAsked(!isAsked)}>
-        {isAsked ? texts.cancel : texts.anew}
+      <p role="alert">{isConfirming && texts.anewWarning}</p>
+      <button type="button" className="soft" onClick={() => setConfirming(!isConfirming)}>
+        {isConfirming ? texts.cancel : texts.anew}
       </button>
-      {isAsked && (
+      {isConfirming && (
         <button type="button" onClick={begin}>
           {texts.erase}
         </button>
@@ -124,7 +125,9 @@ export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () =
  * 'none' means work without a number, and null means no conflict.
  */
 export function useOtherNumber({ seed }: LessonPlace): number | 'none' | null {
-  const number = useValue(work, (all) => (Object.keys(all.steps).length > 0 ? (all.number ?? 'none') : null));
+  const number = useValue(work, (storedWork) =>
+    Object.keys(storedWork.steps).length > 0 ? (storedWork.number ?? 'none') : null,
+  );
   return seed !== null && number !== seed ? number : null;
 }
 
@@ -138,26 +141,26 @@ export function WhoseWork({
   onBegun,
 }: Props & { readonly number: number | 'none'; readonly onBegun?: () => void }) {
   const texts = useWords().classTexts.student;
-  const onPage = place.seed ?? 0;
-  const goOnAs = (seed: number): void => {
+  const currentNumber = place.seed ?? 0;
+  const continueAs = (seed: number): void => {
     onBegun?.();
     void goTo({ ...place, seed });
   };
   const claim = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
-    currentTarget.closest('.hand-in')?.querySelector('input')?.focus(); // this button goes
+    currentTarget.closest('.hand-in')?.querySelector('input')?.focus(); // this button disappears
     claimWork(place.seed);
   };
   return (
     <div className="student-whose">
-      <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, onPage)}</p>
-      {hasHandedIn(onPage) && <p>{texts.hasHandedIn(onPage)}</p>}
+      <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, currentNumber)}</p>
+      {hasHandedIn(currentNumber) && <p>{texts.hasHandedIn(currentNumber)}</p>}
       {number !== 'none' && (
-        <button type="button" className="soft" onClick={() => goOnAs(number)}>
+        <button type="button" className="soft" onClick={() => continueAs(number)}>
           {texts.goOnAs(number)}
         </button>
       )}
       <button type="button" className="soft" onClick={claim}>
-        {texts.mine(onPage)}
+        {texts.mine(currentNumber)}
       </button>
       <NewStudent place={place} {...(onBegun && { onBegun })} />
     </div>
@@ -165,13 +168,13 @@ export function WhoseWork({
 }
 
 /** Moves the focus to the lesson's title when `formKey` changes and the focused control has disappeared. */
-function useRefocus(shown: string): void {
-  const before = useRef(shown);
+function useRefocus(formKey: string): void {
+  const before = useRef(formKey);
   useEffect(() => {
-    if (before.current !== shown && document.activeElement === document.body)
+    if (before.current !== formKey && document.activeElement === document.body)
       document.querySelector<HTMLElement>('.lesson-title h1')?.focus();
-    before.current = shown;
-  }, [shown]);
+    before.current = formKey;
+  }, [formKey]);
 }
 
 /**
@@ -179,10 +182,10 @@ function useRefocus(shown: string): void {
  * or while it is unclear whose work the browser has. In Present it is always true.
  */
 export function useIsAdmitted(place: LessonPlace): boolean {
-  const other = useOtherNumber(place);
+  const conflictingNumber = useOtherNumber(place);
   const isPresenting = useStore(({ presenting }) => presenting);
   const lacksNumber = place.seed === null && new URLSearchParams(location.search).has(NUMBERED);
-  return isPresenting || (other === null && !lacksNumber);
+  return isPresenting || (conflictingNumber === null && !lacksNumber);
 }
 
 /**
@@ -191,14 +194,14 @@ export function useIsAdmitted(place: LessonPlace): boolean {
  */
 export function Student({ place, isTask }: Props & { readonly isTask: boolean }) {
   const texts = useWords().classTexts.student;
-  const other = useOtherNumber(place);
+  const conflictingNumber = useOtherNumber(place);
   const isAdmitted = useIsAdmitted(place);
   const isPresenting = useStore(({ presenting }) => presenting);
   const { chosen, phase, moves } = useStepState(place);
   const first = firstAnswer(useValue(work), place);
-  useRefocus(`${place.seed} ${other}`);
+  useRefocus(`${place.seed} ${conflictingNumber}`);
   if (isPresenting) return null;
-  if (other !== null) return <WhoseWork place={place} number={other} />;
+  if (conflictingNumber !== null) return <WhoseWork place={place} number={conflictingNumber} />;
   if (!isAdmitted)
     return (
       <>

@@ -33,11 +33,11 @@ function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
 }
 
 export function Title({ located, place, state }: StepProps) {
-  const said = useHeadline(false);
+  const story = useHeadline(false);
   const isPlaying = useStore(hasActed) || state.phase === 'playing';
   const title = plainText(located.title);
-  const headline = useSteady(said?.headline || title, isPlaying);
-  useSubject(front, headline === said?.headline ? said.subject : null);
+  const headline = useSteady(story?.headline || title, isPlaying);
+  useSubject(front, headline === story?.headline ? story.subject : null);
   const text = located.step.challenge?.puzzle ? title : headline; // a puzzle has its headline beside the picture
   const heading = useRef<HTMLHeadingElement>(null);
   useFit(heading, text);

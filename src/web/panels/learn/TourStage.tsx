@@ -50,27 +50,27 @@ export function TourStage({ deployment, view }: Props) {
   const words = useWords();
   const texts = usePlainWords();
   const [bend] = useState(createBend);
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!place.current) return;
-    const diagram = createDiagram(place.current, {
+    if (!container.current) return;
+    const diagram = createDiagram(container.current, {
       view: view === 'flow' ? plainFlow : stageViews[view],
-      onLayout: (layout, input) => bend(place.current, layout, input),
+      onLayout: (layout, input) => bend(container.current, layout, input),
       onSelect: () => undefined,
       onWanted: (wanted) => wantData(front, wanted),
     });
     const still = stills.pop();
-    if (still) place.current.after(still);
+    if (still) container.current.after(still);
     let generation = 0;
     const draw = (latest: Latest | null): void => {
       if (!latest) return;
-      const now = useStore.getState();
-      const isOnItsWay = latest.at < (now.opened?.world.from ?? 0); // it would not fit the text
-      if (isOnItsWay || !now.run || configAtStart(now.run.config).deployment !== deployment) return;
-      const input = stageInputOf(now, latest, {
-        texts: texts[now.run.config.deployment],
+      const state = useStore.getState();
+      const isStillSeeking = latest.at < (state.opened?.world.from ?? 0); // this frame would not match the text
+      if (isStillSeeking || !state.run || configAtStart(state.run.config).deployment !== deployment) return;
+      const input = stageInputOf(state, latest, {
+        texts: texts[state.run.config.deployment],
         generation,
-        reducedMotion: isReduced(now.settings.motion),
+        reducedMotion: isReduced(state.settings.motion),
       });
       still?.remove();
       const exchanges = input.exchanges.filter(({ key }) => key !== null); // the others are not the app's
@@ -82,17 +82,17 @@ export function TourStage({ deployment, view }: Props) {
         selection: null,
         hasMesh: useDirection.getState().hasMesh,
         subject: subjectIn(front),
-        key: stageKeyOf(now.keyView, words),
+        key: stageKeyOf(state.keyView, words),
       });
     };
-    const stop = frames.subscribe((latest) => {
+    const stopFrames = frames.subscribe((latest) => {
       if (latest.reset) generation++;
       draw(latest);
     });
     const stopSubjects = subjects.subscribe(() => draw(frames.current()));
     const stopDirection = useDirection.subscribe(() => draw(frames.current()));
     return () => {
-      stop();
+      stopFrames();
       stopDirection();
       stopSubjects();
       diagram.destroy();
@@ -100,5 +100,5 @@ export function TourStage({ deployment, view }: Props) {
     };
   }, [deployment, view, bend, texts, words]);
   useEffect(() => () => wantData(front, null), []);
-  return <div ref={place} className="stage" />;
+  return <div ref={container} className="stage" />;
 }

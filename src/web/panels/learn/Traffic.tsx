@@ -7,11 +7,11 @@ import { keepsRunning } from './lessons';
 import type { StepProps } from './lessons';
 
 export function Traffic({ located, state: { phase } }: StepProps) {
-  const runsOn = keepsRunning(located) && (phase === 'asked' || !located.step.does);
+  const keepsPlaying = keepsRunning(located) && (phase === 'asked' || !located.step.does);
   const opened = useStore((state) => state.opened);
   useEffect(() => {
-    if (runsOn) controls.play();
-  }, [runsOn, opened]);
+    if (keepsPlaying) controls.play();
+  }, [keepsPlaying, opened]);
   const { hasSlider = false, challenge } = located.step;
-  return <TrafficRow isShown={hasSlider && (runsOn || phase === (challenge ? 'asked' : 'answered'))} />;
+  return <TrafficRow isShown={hasSlider && (keepsPlaying || phase === (challenge ? 'asked' : 'answered'))} />;
 }

@@ -27,8 +27,8 @@ export async function goBack({ located, place, state }: StepProps): Promise<void
     });
   const origin = place.step === 1 && cameFrom.get(place.id);
   if (origin) return resume({ ...origin, seed: place.seed });
-  const before = { ...place, step: place.step - 1 };
-  const step = (await stepAt(before))?.step;
+  const previousPlace = { ...place, step: place.step - 1 };
+  const step = (await stepAt(previousPlace))?.step;
   // Restart a tour step without an explanation, because its end would advance straight back here.
-  if (step) await (located.isTour && step.because.length === 0 ? goTo : resume)(before);
+  if (step) await (located.isTour && step.because.length === 0 ? goTo : resume)(previousPlace);
 }

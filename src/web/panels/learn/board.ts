@@ -24,7 +24,7 @@ function namesIn(action: Action): readonly string[] {
  * now.
  */
 export function boardOf(actions: readonly Action[], context: OfferContext): readonly BoardMove[] {
-  const now = possible(
+  const possibleNow = possible(
     actions.map((action) => ({ action, node: null })),
     context,
   );
@@ -32,7 +32,7 @@ export function boardOf(actions: readonly Action[], context: OfferContext): read
     index,
     action,
     servers: namesIn(action).filter((name) => context.nodes.some((node) => node.name === name)),
-    isPossible: now.some((one) => one.action === action),
+    isPossible: possibleNow.some((one) => one.action === action),
   }));
 }
 

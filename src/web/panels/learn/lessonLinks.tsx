@@ -33,7 +33,7 @@ export function LessonLink({ entry, children }: { readonly entry: Entry; readonl
   const { name } = entry;
   const step = stepOf(entry);
   const onClick = (event: MouseEvent) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // a tab of its own
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // let the browser open a new tab
     event.preventDefault();
     event.currentTarget.closest('dialog')?.close();
     openLesson(entry);

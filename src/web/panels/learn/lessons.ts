@@ -45,8 +45,8 @@ async function writtenLesson(id: string, language: Language): Promise<Lesson | S
     return builtInLesson(language, id);
   }
   if (!isLessonLink(id)) return null;
-  const known = ownLessons.get(id);
-  if (known) return known;
+  const cached = ownLessons.get(id);
+  if (cached) return cached;
   const text = await readLessonLink(id);
   if (isRefusal(text)) return text;
   const lesson = readLesson(text.text);

@@ -109,12 +109,15 @@ export async function run(place: LessonPlace): Promise<void> {
  * another outcome.
  */
 async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> {
-  const right = step.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
-  const seen =
-    right.length > 0
-      ? await controls.look(front, { kind: 'facts', facts: right.map(({ fact }) => fact) })
+  const rightFacts = step.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
+  const result =
+    rightFacts.length > 0
+      ? await controls.look(front, { kind: 'facts', facts: rightFacts.map(({ fact }) => fact) })
       : null;
-  updateStepState(place, { phase: 'answered', isOther: seen?.facts.some(({ holds }) => !holds) === true });
+  updateStepState(place, {
+    phase: 'answered',
+    hasOtherOutcome: result?.facts.some(({ holds }) => !holds) === true,
+  });
   done(place);
 }
 
@@ -122,7 +125,7 @@ async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> 
 export function watch(
   place: LessonPlace,
   { begin, end }: TimeRange,
-  over: () => void,
+  onEnd: () => void,
   { isAgain = false, isBrief = false } = {},
 ): void {
   controls.replaceTimeline(
@@ -130,7 +133,7 @@ export function watch(
     end.from,
     isBrief,
   );
-  whenOver(end, place, over);
+  whenOver(end, place, onEnd);
 }
 
 export const isOnPage = ({ id, step }: LessonPlace): boolean =>
@@ -146,22 +149,22 @@ export function stopWaiting(): void {
 }
 
 /** Calls `onEnd` when the run has paused at `end`, unless the student goes to another step first. */
-function whenOver(end: Moment, place: LessonPlace, over: () => void): void {
+function whenOver(end: Moment, place: LessonPlace, onEnd: () => void): void {
   let hasBegun = false;
-  let isKnown = false; // the frame before the jump
+  let isSubscribed = false; // ignores the frame from before the jump
   stopWaiting();
   const unsubscribe = frames.subscribe(({ at, playing, reset }) => {
-    if (!isKnown) return;
+    if (!isSubscribed) return;
     hasBegun ||= reset || at < end.from;
-    if (hasBegun && playing && at > end.from) standAt(end.from); // a person went on, or the engine began anew
+    if (hasBegun && playing && at > end.from) standAt(end.from); // the user pressed Play, or the engine restarted
     const isOver = hasBegun && !playing && at >= end.from;
     if (!isOver && isOnPage(place)) return;
     queueMicrotask(unsubscribe);
     delete waiting.end;
-    if (isOver) over();
+    if (isOver) onEnd();
   });
   Object.assign(waiting, { stop: unsubscribe, end });
-  isKnown = true;
+  isSubscribed = true;
 }
 
 /** Jumps to the end of the range that is playing, if any. */
@@ -182,7 +185,7 @@ export function check(place: LessonPlace): void {
 
 /** Shows a task's solution, and restarts the task, because the solution fits only its initial state. */
 export async function showSolution(place: LessonPlace): Promise<void> {
-  updateStepState(place, { isShown: true, tab: 'solution' });
+  updateStepState(place, { isSolutionShown: true, tab: 'solution' });
   await goTo(place);
 }
 
@@ -216,11 +219,11 @@ function tryFreely(place: LessonPlace): void {
  */
 export function toPlayground(located: LocatedStep, place: LessonPlace): void {
   const { challenge } = located.step;
-  const goesOn =
+  const staysOpen =
     (challenge ? !challenge.puzzle : hidesStory(located)) && stepStateAt(place).phase === 'asked';
   wanted.place = place;
   beginDetour(() => void backToLesson(placeNow() ?? place));
-  if (goesOn && !useStore.getState().presenting) controls.show(hidesStory(located) ? 'terminal' : 'story');
+  if (staysOpen && !useStore.getState().presenting) controls.show(hidesStory(located) ? 'terminal' : 'story');
   else tryFreely(place);
 }
 
@@ -236,18 +239,18 @@ export async function backToLesson(place: LessonPlace): Promise<void> {
  * before it.
  */
 export async function resume(place: LessonPlace): Promise<void> {
-  const here = withStored({ ...place, isFree: false });
-  const located = await stepAt(here);
-  const state = stepStateAt(here);
+  const target = withStored({ ...place, isFree: false });
+  const located = await stepAt(target);
+  const state = stepStateAt(target);
   const isPlaying = state.phase === 'playing';
   const moves = isPlaying ? state.moves.slice(0, state.isReplay ? 0 : -1) : state.moves;
-  if (!located || (moves.length === 0 && state.phase !== 'answered')) return goTo(here);
+  if (!located || (moves.length === 0 && state.phase !== 'answered')) return goTo(target);
   const range = await (moves.length > 0
     ? lastMoveOf(located, moves)
-    : (located.step.challenge ? solutionOf : rangeOf)(located, here));
+    : (located.step.challenge ? solutionOf : rangeOf)(located, target));
   if (isMistake(range)) return;
-  if (isPlaying) updateStepState(here, { phase: 'asked', moves, isReached: false });
-  controls.replaceTimeline({ ...range.end, lesson: here });
+  if (isPlaying) updateStepState(target, { phase: 'asked', moves, isReached: false });
+  controls.replaceTimeline({ ...range.end, lesson: target });
 }
 
 /**

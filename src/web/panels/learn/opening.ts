@@ -30,7 +30,7 @@ async function placeOf(
   if (!lesson || isRefusal(lesson)) return lesson;
   const found = step === null ? null : nearestStep(versionsFor(id, lesson), step);
   const place = { ...firstOf(id, seed), step: found ?? 1 };
-  if (moves) updateStepState(place, { dare: moves });
+  if (moves) updateStepState(place, { challengeMoves: moves });
   return place;
 }
 
@@ -42,8 +42,8 @@ export async function begin(query: Query, link: string): Promise<Opening | Share
   const place = await placeOf(query, link);
   if (!place || isRefusal(place)) return place;
   const opening = await beginningOf(place);
-  const wrong = playbackError.getState();
-  return opening ?? (wrong && wrongLine('', wrong));
+  const error = playbackError.getState();
+  return opening ?? (error && wrongLine('', error));
 }
 
 /** Goes to the lesson step that a URL names. Returns false if it names no valid lesson. */

@@ -27,9 +27,9 @@ const configs = new Map<string, Config>();
 function sharedConfig(written: Config): Config {
   const config = onPage(written);
   const key = JSON.stringify(config);
-  const known = configs.get(key) ?? config;
-  configs.set(key, known);
-  return known;
+  const cached = configs.get(key) ?? config;
+  configs.set(key, cached);
+  return cached;
 }
 
 /**
@@ -38,13 +38,13 @@ function sharedConfig(written: Config): Config {
  */
 function carryOut(script: Script): Promise<CarriedOut> {
   const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
-  const known = results.get(key);
-  if (known) return known;
+  const cached = results.get(key);
+  if (cached) return cached;
   const result = later(async () => {
-    const done = await carryOutScript(script);
-    return 'mistake' in done
-      ? done
-      : { ...done, triple: { ...done.triple, config: sharedConfig(done.triple.config) } };
+    const outcome = await carryOutScript(script);
+    return 'mistake' in outcome
+      ? outcome
+      : { ...outcome, triple: { ...outcome.triple, config: sharedConfig(outcome.triple.config) } };
   }, sayMissing);
   results.set(key, result);
   return result;
@@ -53,9 +53,9 @@ function carryOut(script: Script): Promise<CarriedOut> {
 async function play(part: Part, upto: Upto): Promise<Played | Mistake> {
   const script = scriptOf(part, upto);
   if (isMistake(script)) return script;
-  const done = await carryOut(script);
-  if (!('mistake' in done)) return done;
-  return { ...done.mistake, line: lineOf(part, upto, done.mistake.line) };
+  const outcome = await carryOut(script);
+  if (!('mistake' in outcome)) return outcome;
+  return { ...outcome.mistake, line: lineOf(part, upto, outcome.mistake.line) };
 }
 
 /** A run at one instant, without any later actions. */

@@ -54,11 +54,12 @@ function onward({ located, after, hasNumber }: PressContext): Presses {
 
 function inPuzzle(context: PressContext, { hints }: Challenge, { best }: Puzzle): Presses {
   const { state, isPresenting } = context;
-  const again = state.phase === 'answered' ? 'yourTurn' : state.moves.length > best.length && 'tryFewer';
+  const retryButton =
+    state.phase === 'answered' ? 'yourTurn' : state.moves.length > best.length && 'tryFewer';
   if (state.isReached) {
     const [next] = onward({ ...context, hasNumber: false });
-    if (!again) return onward(context);
-    return isPresenting ? [next, again] : [again, next];
+    if (!retryButton) return onward(context);
+    return isPresenting ? [next, retryButton] : [retryButton, next];
   }
   if (state.phase === 'answered') return ['yourTurn'];
   if (state.moves.length >= MOST_MOVES) return ['restart', 'undo'];
@@ -74,7 +75,7 @@ function inTask(context: PressContext, { hints }: Challenge): Presses {
     return mustRepeat ? ['restart', ...onward({ ...context, hasNumber: false })] : onward(context);
   }
   if (state.hasFailed) return ['restart'];
-  return [state.hints < hints.length ? 'hint' : state.isShown ? 'playSolution' : 'showSolution'];
+  return [state.hints < hints.length ? 'hint' : state.isSolutionShown ? 'playSolution' : 'showSolution'];
 }
 
 /** Whether the step advances without a press: a tour's event has played, and has no explanation to show. */

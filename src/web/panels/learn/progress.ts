@@ -15,9 +15,9 @@ const isDone = (value: unknown): boolean =>
 
 export function readProgress(text: string | null): Progress {
   try {
-    const kept: unknown = JSON.parse(text ?? '{}');
-    if (typeof kept !== 'object' || kept === null) return {};
-    return Object.fromEntries(Object.entries(kept).filter(([, steps]) => isDone(steps)));
+    const stored: unknown = JSON.parse(text ?? '{}');
+    if (typeof stored !== 'object' || stored === null) return {};
+    return Object.fromEntries(Object.entries(stored).filter(([, steps]) => isDone(steps)));
   } catch {
     return {};
   }
@@ -48,11 +48,11 @@ export function eraseProgress(): void {
  * tab may have got further in other lessons.
  */
 export function markDone(lesson: string, steps: number): void {
-  const known = { ...progress.getState(), ...load() };
-  const now = { ...known, [lesson]: doneUpTo(versionsOf(lesson), known[lesson] ?? 0, steps) };
-  progress.setState(now, true);
+  const merged = { ...progress.getState(), ...load() };
+  const updated = { ...merged, [lesson]: doneUpTo(versionsOf(lesson), merged[lesson] ?? 0, steps) };
+  progress.setState(updated, true);
   try {
-    localStorage.setItem(KEY, JSON.stringify(now));
+    localStorage.setItem(KEY, JSON.stringify(updated));
   } catch {
     // The progress then lasts only until the page is closed.
   }

@@ -18,23 +18,23 @@ async function playLast(
   located: LocatedStep,
   place: LessonPlace,
   moves: readonly number[],
-  over: (isSolved: boolean) => void,
+  onEnd: (isSolved: boolean) => void,
 ): Promise<void> {
-  const isWanted = (): boolean => isOnPage(place) && stepStateAt(place).moves === moves;
+  const isCurrent = (): boolean => isOnPage(place) && stepStateAt(place).moves === moves;
   const isAgain = stepStateAt(place).moves === moves;
   updateStepState(place, { phase: 'playing', moves, queued: null, isSkipped: false, tab: 'task' });
   const range = await lastMoveOf(located, moves);
-  if (!isWanted()) return;
+  if (!isCurrent()) return;
   if (isMistake(range)) {
     updateStepState(place, { moves: moves.slice(0, -1) });
-    return over(false);
+    return onEnd(false);
   }
-  const judge = async (): Promise<void> => {
+  const checkGoal = async (): Promise<void> => {
     const goal = located.step.challenge?.goal ?? [];
-    const seen = await controls.look(front, { kind: 'facts', facts: goal.map(({ fact }) => fact) });
-    if (isWanted()) over(goal.every((_, i) => seen?.facts[i]?.holds));
+    const result = await controls.look(front, { kind: 'facts', facts: goal.map(({ fact }) => fact) });
+    if (isCurrent()) onEnd(goal.every((_, i) => result?.facts[i]?.holds));
   };
-  watch(place, range, () => void judge(), { isAgain });
+  watch(place, range, () => void checkGoal(), { isAgain });
   const { queued, isSkipped } = stepStateAt(place);
   if (isSkipped || queued !== null) toEnd(place);
 }
@@ -90,7 +90,7 @@ export function replay(
 }
 
 export function playBest(located: LocatedStep, place: LessonPlace): Promise<void> {
-  updateStepState(place, { isShown: true });
+  updateStepState(place, { isSolutionShown: true });
   return replay(located, place, located.step.challenge?.puzzle?.best ?? []);
 }
 

@@ -29,19 +29,27 @@ export interface RunNow {
  */
 export async function runNow(located: LocatedStep | undefined): Promise<RunNow | null> {
   const facts = (located?.step.challenge?.goal ?? []).map(({ fact }) => fact);
-  const [record, seen] = await Promise.all([
+  const [record, result] = await Promise.all([
     controls.record(),
     controls.look(front, { kind: 'facts', facts }),
   ]);
   if (!record) return null;
   const { config, seed, timeline, end: at } = record.triple;
   const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
-  const done = timeline.filter((action) => action.at <= at);
-  const link = await printLink({ rules: RULES, config, seed, timeline: done, at, hash: record.hash, view });
+  const pastActions = timeline.filter((action) => action.at <= at);
+  const link = await printLink({
+    rules: RULES,
+    config,
+    seed,
+    timeline: pastActions,
+    at,
+    hash: record.hash,
+    view,
+  });
   const range = located && (await rangeOf(located, { seed }));
   const isInTask =
-    range !== undefined && !isMistake(range) && at >= range.end.from && leadsTo(range.end, done);
-  return { link, seed, holds: isInTask && (seen?.facts.every(({ holds }) => holds) ?? false) };
+    range !== undefined && !isMistake(range) && at >= range.end.from && leadsTo(range.end, pastActions);
+  return { link, seed, holds: isInTask && (result?.facts.every(({ holds }) => holds) ?? false) };
 }
 
 async function keep(place: LessonPlace): Promise<void> {

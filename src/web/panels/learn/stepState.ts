@@ -22,22 +22,22 @@ export interface StepState {
   /** Which text of a task is shown. A number is the index of a hint. */
   readonly tab: 'task' | 'solution' | number;
   /** Whether the solution has been shown. */
-  readonly isShown: boolean;
+  readonly isSolutionShown: boolean;
   readonly isReached: boolean;
   /** Whether this attempt can no longer reach the goal. */
   readonly hasFailed: boolean;
   /**
    * Whether some fact of the goal does not hold at the instant shown, even if the goal was reached earlier.
    */
-  readonly isOpen: boolean;
+  readonly isGoalUnmet: boolean;
   /** Whether the right answer did not come true in this run. Lessons hold under most seeds, but not all. */
-  readonly isOther: boolean;
+  readonly hasOtherOutcome: boolean;
   /** In a puzzle: the indexes of the moves so far. */
   readonly moves: readonly number[];
   /** In a puzzle: a move that waits for the playing one to end. */
   readonly queued: number | null;
   /** In a puzzle: the moves from a friend's challenge link. */
-  readonly dare: readonly number[] | null;
+  readonly challengeMoves: readonly number[] | null;
   /** Whether Skip was pressed for the last move, perhaps before it began to play. */
   readonly isSkipped: boolean;
   /** Whether the moves are a replayed solution, and not the player's own. */
@@ -54,14 +54,14 @@ const fresh: StepState = {
   isDiagnosing: false,
   hints: 0,
   tab: 'task',
-  isShown: false,
+  isSolutionShown: false,
   isReached: false,
   hasFailed: false,
-  isOpen: false,
-  isOther: false,
+  isGoalUnmet: false,
+  hasOtherOutcome: false,
   moves: [],
   queued: null,
-  dare: null,
+  challengeMoves: null,
   isSkipped: false,
   isReplay: false,
   undone: [],
@@ -97,8 +97,8 @@ function printEntry({ id, step, seed }: LessonPlace, chosen: number): readonly [
  */
 export function readPredictions(text: string | null): ReadonlyMap<string, StepState> {
   try {
-    const kept: unknown = JSON.parse(text ?? '{}');
-    return new Map(Object.entries(kept ?? {}).flatMap(readEntry));
+    const stored: unknown = JSON.parse(text ?? '{}');
+    return new Map(Object.entries(stored ?? {}).flatMap(readEntry));
   } catch {
     return new Map();
   }
@@ -125,8 +125,8 @@ function load(): ReadonlyMap<string, Visited> {
   try {
     const owner = sessionStorage.getItem(OWNER_KEY);
     if (owner !== null && owner !== studentNow().by) return new Map();
-    const kept = [...readPredictions(sessionStorage.getItem(KEY))];
-    const visited = kept.map(([key, state]) => ({ place: placeIn(key), state }));
+    const stored = [...readPredictions(sessionStorage.getItem(KEY))];
+    const visited = stored.map(([key, state]) => ({ place: placeIn(key), state }));
     if (owner === null) for (const { place, state } of visited) noteAnswer(place, state.chosen);
     return new Map(visited.map((each) => [keyOf(each.place), each]));
   } catch {
@@ -166,12 +166,12 @@ export const useStepState = (place: LessonPlace): StepState =>
 export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
   const state = { ...stepStateAt(place), ...change };
   if (change.phase !== undefined && change.phase !== 'asked') noteAnswer(place, state.chosen);
-  if (change.isShown) noteSolutionSeen(place);
+  if (change.isSolutionShown) noteSolutionSeen(place);
   all.setState(new Map(all.getState()).set(keyOf(place), { place, state }), true);
   if (change.chosen !== undefined) keep(all.getState());
 }
 
-const isSolved = ({ isReached, isOpen }: StepState): boolean => isReached && !isOpen;
+const isSolved = ({ isReached, isGoalUnmet }: StepState): boolean => isReached && !isGoalUnmet;
 
 /**
  * Calls `listener` whenever the student has made a task's goal hold. A played solution does not count, since

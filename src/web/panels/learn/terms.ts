@@ -41,13 +41,13 @@ export function termsOf(glossary: Glossary): Terms {
  * Splits a text into plain pieces and glossary terms. Each term is marked only once: `alreadyMarked` has
  * those from earlier text, and the new ones are added to it.
  */
-export function markTerms(text: string, { pattern, ids }: Terms, known: Set<TermId>): Text {
+export function markTerms(text: string, { pattern, ids }: Terms, alreadyMarked: Set<TermId>): Text {
   const pieces: Text[number][] = [];
   let from = 0;
   for (const { 0: word, index } of text.matchAll(pattern)) {
     const term = ids.get(word) ?? (isUpperCase(word) ? undefined : ids.get(word.toLowerCase()));
-    if (!term || known.has(term)) continue;
-    known.add(term);
+    if (!term || alreadyMarked.has(term)) continue;
+    alreadyMarked.add(term);
     pieces.push(text.slice(from, index), { term, word });
     from = index + word.length;
   }

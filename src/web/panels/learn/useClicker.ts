@@ -23,16 +23,16 @@ function isMeant(event: KeyboardEvent): boolean {
 }
 
 /** Calls `on` for the forward keys and `back` for the back keys. Null turns them off. */
-export function useClicker(moves: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
+export function useClicker(handlers: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
   useLayoutEffect(() => {
-    if (!moves) return;
+    if (!handlers) return;
     const onKey = (event: KeyboardEvent) => {
-      const way = ways[event.key];
-      if (!way || !isMeant(event)) return;
+      const direction = ways[event.key];
+      if (!direction || !isMeant(event)) return;
       event.preventDefault(); // else the page would scroll
-      if (!event.repeat) moves[way]();
+      if (!event.repeat) handlers[direction]();
     };
     addEventListener('keydown', onKey);
     return () => removeEventListener('keydown', onKey);
-  }, [moves]);
+  }, [handlers]);
 }

@@ -35,8 +35,8 @@ export function useLesson(place: LessonPlace | null): Found | null {
  * Returns the seed of the run on the page. It differs from the student number if that was entered in the
  * middle of a step.
  */
-const seedOnPage = ({ seed }: LessonPlace, onPage: number | undefined): number | null =>
-  seed === null ? null : (onPage ?? seed);
+const seedOnPage = ({ seed }: LessonPlace, runSeed: number | undefined): number | null =>
+  seed === null ? null : (runSeed ?? seed);
 
 /** Returns the time range of a step's event. Null while it is computed, or if the step cannot be played. */
 export function useRange(located: LocatedStep | undefined, place: LessonPlace): TimeRange | null {

@@ -31,8 +31,8 @@ const fixed = (headline: string | null): StepScene => ({ ...noStep, headline, is
 /** Chooses the step's headline, and whether it overrides the story's or hides the story. */
 function sceneOf(
   located: LocatedStep,
-  { phase, isReached, isOther, moves }: StepState,
-  isInPlace: boolean,
+  { phase, isReached, hasOtherOutcome: isOther, moves }: StepState,
+  isAtStepInstant: boolean,
 ): StepScene {
   const { headline, outcome = null, question, does, challenge } = located.step;
   const title = plainText(located.title);
@@ -41,11 +41,11 @@ function sceneOf(
   if (isReached) return hidesStory(located) ? noStep : fixed(title);
   if (hidesStory(located)) return { ...fixed(headline ?? title), isStoryHidden: true };
   if (phase === 'asked' || !does || challenge) {
-    const own = headline ?? (located.index === 0 ? title : null);
-    const isAsking = phase === 'asked' && question !== null && isInPlace;
-    return isInPlace ? { ...fixed(own), isAsking } : { ...noStep, headline: own };
+    const stepHeadline = headline ?? (located.index === 0 ? title : null);
+    const isAsking = phase === 'asked' && question !== null && isAtStepInstant;
+    return isAtStepInstant ? { ...fixed(stepHeadline), isAsking } : { ...noStep, headline: stepHeadline };
   }
-  return fixed(phase === 'answered' && !isOther && isInPlace ? outcome : null);
+  return fixed(phase === 'answered' && !isOther && isAtStepInstant ? outcome : null);
 }
 
 /**
@@ -54,16 +54,16 @@ function sceneOf(
 export function useSceneSetup(located: LocatedStep | undefined, place: LessonPlace): void {
   const stepState = useStepState(place);
   const { phase } = stepState;
-  const shown = place.isFree ? undefined : located;
-  const isInPlace = useIsInPlace(shown, place, phase === 'answered');
+  const activeStep = place.isFree ? undefined : located;
+  const isAtStepInstant = useIsInPlace(activeStep, place, phase === 'answered');
   useLayoutEffect(() => {
-    if (!shown) return;
+    if (!activeStep) return;
     useStepScene.setState({
-      ...sceneOf(shown, stepState, isInPlace),
-      question: shown.step.question?.text ?? '',
+      ...sceneOf(activeStep, stepState, isAtStepInstant),
+      question: activeStep.step.question?.text ?? '',
     });
     return () => useStepScene.setState(noStep);
-  }, [shown, stepState, isInPlace]);
+  }, [activeStep, stepState, isAtStepInstant]);
   const key = located && followedKey(located);
   useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);
 }

@@ -11,18 +11,18 @@ const STAY_MS = 1000;
  * Returns `text`, debounced while `isPlaying` and at once otherwise. `initial` is returned until the first
  * update.
  */
-export function useSteady(text: string, isPlaying: boolean, first = text): string {
-  const [shown, setShown] = useState(first);
-  const [read, setRead] = useState<string | null>(null);
+export function useSteady(text: string, isPlaying: boolean, initial = text): string {
+  const [shown, setShown] = useState(initial);
+  const [shownLongEnough, setShownLongEnough] = useState<string | null>(null);
   if (!isPlaying && shown !== text) setShown(text);
   useEffect(() => {
-    const timer = setTimeout(setRead, STAY_MS - SETTLE_MS, shown);
+    const timer = setTimeout(setShownLongEnough, STAY_MS - SETTLE_MS, shown);
     return () => clearTimeout(timer);
   }, [shown]);
   useEffect(() => {
-    if (read !== shown) return;
+    if (shownLongEnough !== shown) return;
     const timer = setTimeout(setShown, SETTLE_MS, text);
     return () => clearTimeout(timer);
-  }, [text, read, shown]);
+  }, [text, shownLongEnough, shown]);
   return shown;
 }

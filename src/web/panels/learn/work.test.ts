@@ -60,7 +60,11 @@ test('the predictions of an earlier release count', async () => {
 test('a new student gets nothing of the last one, in no tab', async () => {
   const local = storageOf();
   const session = storageOf();
-  (await openTab(local, session)).updateStepState(place, { chosen: 1, phase: 'answered', isShown: true });
+  (await openTab(local, session)).updateStepState(place, {
+    chosen: 1,
+    phase: 'answered',
+    isSolutionShown: true,
+  });
   (await openTab(local)).eraseWork(13);
   const tab = await openTab(local, session);
   expect([tab.workAt(tab.work.getState(), place), tab.stepStateAt(place).chosen]).toEqual([{}, null]);

@@ -126,8 +126,8 @@ export const wasErased = ({ erased }: Work, id: string): boolean => erased.inclu
  * Returns the index of the student's first answer, or null if the question was passed without one. Undefined
  * if it is unanswered, or if the lesson no longer has that answer.
  */
-export function firstAnswer(all: Work, place: Place): number | null | undefined {
-  const { first } = workAt(all, place);
+export function firstAnswer(stored: Work, place: Place): number | null | undefined {
+  const { first } = workAt(stored, place);
   if (first === undefined || first === null) return first;
   return findAnswer(versionsOf(place.id), place.step, first) ?? undefined;
 }
@@ -137,9 +137,9 @@ export const numberOf = ({ number, steps }: Work): number | null =>
   Object.keys(steps).length > 0 ? number : null;
 
 function note(place: LessonPlace, change: StepWork): void {
-  const all = current();
-  const steps = { ...all.steps, [keyOf(place)]: { ...workAt(all, place), ...change } };
-  save({ ...all, number: numberOf(all) ?? place.seed ?? all.number, steps });
+  const stored = current();
+  const steps = { ...stored.steps, [keyOf(place)]: { ...workAt(stored, place), ...change } };
+  save({ ...stored, number: numberOf(stored) ?? place.seed ?? stored.number, steps });
 }
 
 /** Records an answer if it is the student's first to this question. Later ones do not count. */

@@ -10,10 +10,10 @@ const { rate: RATE } = actionTable.chaos.takes;
 export function Chaos({ texts }: { readonly texts: NetworkTexts }) {
   const { chaos } = texts;
   const [rate, setRate] = useState('6');
-  const [may, setMay] = useState<readonly ChaosAction[]>(chaosActions);
-  const faults = valueIn(RATE, rate);
-  const isRight = faults !== null && may.length > 0;
-  const inOrder = chaosActions.filter((action) => may.includes(action));
+  const [allowed, setAllowed] = useState<readonly ChaosAction[]>(chaosActions);
+  const faultsPerMinute = valueIn(RATE, rate);
+  const isValid = faultsPerMinute !== null && allowed.length > 0;
+  const inOrder = chaosActions.filter((action) => allowed.includes(action));
   return (
     <>
       <div className="fields">
@@ -25,13 +25,16 @@ export function Chaos({ texts }: { readonly texts: NetworkTexts }) {
           <Check
             key={action}
             name={chaos.actions[action]}
-            checked={may.includes(action)}
-            toggle={() => setMay(toggled(may, action))}
+            checked={allowed.includes(action)}
+            toggle={() => setAllowed(toggled(allowed, action))}
           />
         ))}
       </fieldset>
-      {may.length === 0 && <p className="refused">{chaos.cannot}</p>}
-      <Send name={chaos.start} actions={isRight ? [{ type: 'chaos', rate: faults, may: inOrder }] : []} />
+      {allowed.length === 0 && <p className="refused">{chaos.cannot}</p>}
+      <Send
+        name={chaos.start}
+        actions={isValid ? [{ type: 'chaos', rate: faultsPerMinute, may: inOrder }] : []}
+      />
       <Send name={chaos.stop} actions={[{ type: 'chaos', rate: 0 }]} />
     </>
   );

@@ -40,43 +40,43 @@ interface Props {
 }
 
 export function Cut({ texts, names }: Props) {
-  const [sides, choose] = useState(none);
-  const [other, setOther] = useState<'others' | 'chosen'>('others');
-  const isApart = useRunState(({ cuts }) => cuts.length > 0);
-  const meant = other === 'others' ? { ...sides, b: [] } : sides.b.length > 0 ? sides : none;
-  const cut = cutOf(meant);
-  const heal = healOf(meant);
+  const [sides, setSides] = useState(none);
+  const [sideBMode, setSideBMode] = useState<'others' | 'chosen'>('others');
+  const hasCuts = useRunState(({ cuts }) => cuts.length > 0);
+  const effectiveSides = sideBMode === 'others' ? { ...sides, b: [] } : sides.b.length > 0 ? sides : none;
+  const cut = cutOf(effectiveSides);
+  const heal = healOf(effectiveSides);
   return (
     <>
       <Side
         name={texts.sideA}
         names={names}
         members={sides.a}
-        choose={(a) => choose(filled(sides, 'a', a))}
+        choose={(a) => setSides(filled(sides, 'a', a))}
       />
       <Pick
         name={texts.sideB}
-        value={other}
+        value={sideBMode}
         options={(['others', 'chosen'] as const).map((each) => [each, texts[each]])}
-        choose={setOther}
+        choose={setSideBMode}
       />
-      {other === 'chosen' && (
+      {sideBMode === 'chosen' && (
         <Side
           name={texts.sideB}
           names={names}
           members={sides.b}
-          choose={(b) => choose(filled(sides, 'b', b))}
+          choose={(b) => setSides(filled(sides, 'b', b))}
         />
       )}
       <Pick
         name={texts.way}
         value={sides.way}
         options={(['both', 'to', 'from'] as const).map((way) => [way, texts.ways[way]])}
-        choose={(way) => choose({ ...sides, way })}
+        choose={(way) => setSides({ ...sides, way })}
       />
       {!cut && sides.a.length > 0 && <p className="refused">{texts.cannot}</p>}
-      <Send name={texts.cut} tone="primary" actions={cut ? [cut] : []} onSent={() => choose(none)} />
-      {isApart && <Send name={texts.heal} actions={heal ? [heal] : []} />}
+      <Send name={texts.cut} tone="primary" actions={cut ? [cut] : []} onSent={() => setSides(none)} />
+      {hasCuts && <Send name={texts.heal} actions={heal ? [heal] : []} />}
     </>
   );
 }

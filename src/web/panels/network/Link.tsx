@@ -9,7 +9,7 @@ interface Props {
   readonly texts: NetworkTexts;
   readonly names: readonly string[];
   /** The defaults of the whole network, to which the link can be reset. */
-  readonly usual: {
+  readonly defaults: {
     readonly latency: number;
     readonly jitter: number;
     readonly loss: number;
@@ -30,9 +30,9 @@ const link = (from: string, to: string, values: Readonly<Record<Field, number>>)
   duplicate: values.duplicate,
 });
 
-export function Link({ texts, names, usual }: Props) {
+export function Link({ texts, names, defaults }: Props) {
   const [ends, setEnds] = useState({ from: '', to: '' });
-  const [given, setGiven] = useState<Readonly<Record<Field, string>>>({
+  const [inputs, setInputs] = useState<Readonly<Record<Field, string>>>({
     latency: '100',
     jitter: '20',
     loss: '10',
@@ -40,9 +40,9 @@ export function Link({ texts, names, usual }: Props) {
   });
   const from = names.includes(ends.from) ? ends.from : (names[0] ?? '');
   const to = names.includes(ends.to) ? ends.to : (names[1] ?? '');
-  const read = fields.map((field) => [field, valueIn(configFields[field], given[field])] as const);
-  const isRight = from !== to && read.every(([, value]) => value !== null);
-  const values = Object.fromEntries(read) as Record<Field, number>;
+  const parsed = fields.map((field) => [field, valueIn(configFields[field], inputs[field])] as const);
+  const isValid = from !== to && parsed.every(([, value]) => value !== null);
+  const values = Object.fromEntries(parsed) as Record<Field, number>;
   const options = names.map((name) => [name, name] as const);
   return (
     <>
@@ -63,16 +63,16 @@ export function Link({ texts, names, usual }: Props) {
           <NumberField
             key={field}
             name={texts.link[field]}
-            value={given[field]}
+            value={inputs[field]}
             rule={configFields[field]}
             texts={texts}
-            choose={(value) => setGiven({ ...given, [field]: value })}
+            choose={(value) => setInputs({ ...inputs, [field]: value })}
           />
         ))}
       </div>
       {from === to && <p className="refused">{texts.link.same}</p>}
-      <Send name={texts.link.set} actions={isRight ? [link(from, to, values)] : []} />
-      <Send name={texts.link.usual} actions={from === to ? [] : [link(from, to, usual)]} />
+      <Send name={texts.link.set} actions={isValid ? [link(from, to, values)] : []} />
+      <Send name={texts.link.usual} actions={from === to ? [] : [link(from, to, defaults)]} />
     </>
   );
 }

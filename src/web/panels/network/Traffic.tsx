@@ -27,28 +27,28 @@ export function Traffic({ texts, usual }: TrafficProps) {
   const changes = useRunState((state) => state.strip.actions).filter(
     ({ action }) => action.type === 'workload',
   );
-  const past = useRunLive((live) => changes.filter(({ at }) => at <= live.at).length);
+  const pastCount = useRunLive((live) => changes.filter(({ at }) => at <= live.at).length);
   const current = changes
-    .slice(0, past)
+    .slice(0, pastCount)
     .reduce<Workload>((before, { action }) => ({ ...before, ...action }), usual);
   return <WorkloadForm texts={texts} usual={current} />;
 }
 
 function WorkloadForm({ texts, usual }: TrafficProps) {
   const [typed, setTyped] = useState<Partial<Record<Field, string>>>({});
-  const [picked, distribute] = useState<Distribution>();
+  const [picked, setPicked] = useState<Distribution>();
   const distribution = picked ?? usual.distribution;
-  const given = {
+  const inputs = {
     rate: String(usual.rate),
     keys: String(usual.keys),
     reads: typedAs(configFields.reads, usual.reads),
     ...typed,
   };
   const { traffic } = texts;
-  const named = useWords().slotless.labels.distributions;
-  const read = fields.map((field) => [field, valueIn(configFields[field], given[field])] as const);
-  const isRight = read.every(([, value]) => value !== null);
-  const { rate, keys, reads } = Object.fromEntries(read) as Record<Field, number>;
+  const distributionLabels = useWords().slotless.labels.distributions;
+  const parsed = fields.map((field) => [field, valueIn(configFields[field], inputs[field])] as const);
+  const isValid = parsed.every(([, value]) => value !== null);
+  const { rate, keys, reads } = Object.fromEntries(parsed) as Record<Field, number>;
   return (
     <>
       <div className="fields">
@@ -56,7 +56,7 @@ function WorkloadForm({ texts, usual }: TrafficProps) {
           <NumberField
             key={field}
             name={traffic[field]}
-            value={given[field]}
+            value={inputs[field]}
             rule={configFields[field]}
             texts={texts}
             choose={(value) => setTyped({ ...typed, [field]: value })}
@@ -65,13 +65,13 @@ function WorkloadForm({ texts, usual }: TrafficProps) {
         <Pick
           name={traffic.distribution}
           value={distribution}
-          options={distributions.map((each) => [each, named[each]])}
-          choose={distribute}
+          options={distributions.map((each) => [each, distributionLabels[each]])}
+          choose={setPicked}
         />
       </div>
       <Send
         name={traffic.set}
-        actions={isRight ? [{ type: 'workload', rate, keys, reads, distribution }] : []}
+        actions={isValid ? [{ type: 'workload', rate, keys, reads, distribution }] : []}
       />
     </>
   );

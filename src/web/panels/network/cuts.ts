@@ -22,7 +22,7 @@ export const healOf = (sides: Sides): Action | null => {
 };
 
 /** Returns the sides with new members for one of them. These members are removed from the other side. */
-export function filled(sides: Sides, onto: 'a' | 'b', members: readonly string[]): Sides {
-  const other = onto === 'a' ? 'b' : 'a';
-  return { ...sides, [onto]: members, [other]: sides[other].filter((name) => !members.includes(name)) };
+export function filled(sides: Sides, side: 'a' | 'b', members: readonly string[]): Sides {
+  const other = side === 'a' ? 'b' : 'a';
+  return { ...sides, [side]: members, [other]: sides[other].filter((name) => !members.includes(name)) };
 }

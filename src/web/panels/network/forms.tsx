@@ -19,7 +19,7 @@ export function LinkForm({ names }: { readonly names: readonly string[] }) {
   const config = useRunState(({ run }) => run?.config);
   return (
     <Fold id="network lines" name={texts.link.title}>
-      {() => config && <Link texts={texts} names={names} usual={config} />}
+      {() => config && <Link texts={texts} names={names} defaults={config} />}
     </Fold>
   );
 }
@@ -42,12 +42,12 @@ const useIsNamed = (...tools: readonly string[]): boolean =>
   useStore(({ settings }) => tools.some((tool) => settings.panels[tool]));
 
 export function SlotsForm() {
-  const isNamed = useIsNamed('slots');
+  const startsOpen = useIsNamed('slots');
   const { move } = useWords().details.slots;
   const isSlotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     isSlotted && (
-      <Fold id="inspect moves" name={move} open={isNamed}>
+      <Fold id="inspect moves" name={move} open={startsOpen}>
         {() => <Slots />}
       </Fold>
     )
@@ -60,12 +60,12 @@ export function SlotsForm() {
  */
 export function WorldForms() {
   const texts = useWords().network;
-  const isNamed = useIsNamed('network', 'steer');
+  const startsOpen = useIsNamed('network', 'steer');
   const processes = useRunState(({ run }) => run?.processes) ?? [];
   const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isTrafficName(name));
   return (
     <>
-      <Fold id="network names" name={texts.cut.byName} open={isNamed}>
+      <Fold id="network names" name={texts.cut.byName} open={startsOpen}>
         {() => <Cut texts={texts.cut} names={names} />}
       </Fold>
       <LinkForm names={names} />

@@ -93,21 +93,21 @@ interface NumberProps {
 
 export function NumberField({ name, value, rule, texts, choose }: NumberProps) {
   const id = useId();
-  const isWrong = valueIn(rule, value) === null;
-  const [least, most] = rule.kind === 'integer' ? [rule.min, rule.max] : [0, 1];
+  const isInvalid = valueIn(rule, value) === null;
+  const [min, max] = rule.kind === 'integer' ? [rule.min, rule.max] : [0, 1];
   return (
     <label className="field">
       <span>{name}</span>
       <input
         inputMode="decimal"
         value={value}
-        aria-invalid={isWrong}
-        aria-describedby={isWrong ? id : undefined}
+        aria-invalid={isInvalid}
+        aria-describedby={isInvalid ? id : undefined}
         onChange={(event) => choose(event.target.value)}
       />
-      {isWrong && (
+      {isInvalid && (
         <span id={id} className="refused">
-          {texts.range(typedAs(rule, least), typedAs(rule, most))}
+          {texts.range(typedAs(rule, min), typedAs(rule, max))}
         </span>
       )}
     </label>

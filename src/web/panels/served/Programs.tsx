@@ -44,9 +44,9 @@ function usePrograms(): readonly ProgramView[] {
 export function ProgramsInBrief() {
   const texts = useWords().served.programs;
   const all = usePrograms();
-  const own = all.filter((program) => !isHelper(program));
-  const connected = own.filter(({ connections }) => connections > 0);
-  const programs = [connected, own].find(({ length }) => length > 0) ?? all;
+  const applications = all.filter((program) => !isHelper(program));
+  const connected = applications.filter(({ connections }) => connections > 0);
+  const programs = [connected, applications].find(({ length }) => length > 0) ?? all;
   const names = programs.map(({ name }) => name || texts.unnamed).join(', ');
   const count = programs.reduce((sum, { connections }) => sum + connections, 0);
   return (

@@ -48,8 +48,8 @@ export function ServedNotices() {
   const { over, notSent, repointed, isBehind } = useFollowing();
   const [isClosed, setClosed] = useState(false);
   const isLive = useStore((state) => state.isLive);
-  const isOfTiming = notSent === 'behind' || notSent === 'past';
-  const isOutdated = isOfTiming && (over !== null || (isLive && !isBehind));
+  const isAboutTiming = notSent === 'behind' || notSent === 'past';
+  const isOutdated = isAboutTiming && (over !== null || (isLive && !isBehind));
   useEffect(() => {
     const timer = isOutdated ? setTimeout(forget, LINGERS_MS) : undefined;
     return () => clearTimeout(timer);

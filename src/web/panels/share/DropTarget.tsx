@@ -17,17 +17,17 @@ function pasted({ target, clipboardData }: ClipboardEvent): string {
  * browser would navigate to a dropped file.
  */
 export function DropTarget() {
-  const [held, setHeld] = useState(false);
+  const [isDragging, setDragging] = useState(false);
   useEffect(() => {
-    const over = new AbortController();
-    const on = (type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', hear: (event: DragEvent) => void) =>
-      addEventListener(type, (event) => hasFiles(event) && hear(event), { signal: over.signal });
-    on('dragenter', () => setHeld(true));
+    const listeners = new AbortController();
+    const on = (type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', handler: (event: DragEvent) => void) =>
+      addEventListener(type, (event) => hasFiles(event) && handler(event), { signal: listeners.signal });
+    on('dragenter', () => setDragging(true));
     on('dragover', (event) => event.preventDefault());
-    on('dragleave', (event) => event.relatedTarget === null && setHeld(false));
+    on('dragleave', (event) => event.relatedTarget === null && setDragging(false));
     on('drop', (event) => {
       event.preventDefault();
-      setHeld(false);
+      setDragging(false);
       const [file, ...others] = event.dataTransfer?.files ?? [];
       if (file) void openFile(file, others);
     });
@@ -35,8 +35,8 @@ export function DropTarget() {
       const text = pasted(event);
       if (text !== '') void openPasted(text);
     };
-    addEventListener('paste', paste, { signal: over.signal });
-    return () => over.abort();
+    addEventListener('paste', paste, { signal: listeners.signal });
+    return () => listeners.abort();
   }, []);
-  return held && <DropPlace />;
+  return isDragging && <DropPlace />;
 }

@@ -76,27 +76,29 @@ export function FigurePart({ run, isRecorded, attempt }: Props) {
   const { share, language } = useWords();
   const [options] = useState(firstOptions);
   /** The figure's source, and its link for the editor. `link` is null if the editor cannot take the run. */
-  const [made, setMade] = useState<{ readonly source: Source; readonly link: string | null } | null>(null);
-  const [isOpen, open] = useState(false);
-  const editor = isRecorded ? undefined : metaContent(EDITOR_META);
-  const isWanted = editor !== undefined || isOpen;
+  const [prepared, setPrepared] = useState<{ readonly source: Source; readonly link: string | null } | null>(
+    null,
+  );
+  const [isOpen, setOpen] = useState(false);
+  const editorUrl = isRecorded ? undefined : metaContent(EDITOR_META);
+  const needsSource = editorUrl !== undefined || isOpen;
   useEffect(() => {
-    if (!isWanted) return;
+    if (!needsSource) return;
     attempt(async () => {
       const source = await sourceOf(run);
-      setMade({ source, link: source.transcript && (await printTranscriptLink(source.transcript)) });
+      setPrepared({ source, link: source.transcript && (await printTranscriptLink(source.transcript)) });
     });
-  }, [run, isWanted, attempt]);
-  if (!editor || made?.link === null)
+  }, [run, needsSource, attempt]);
+  if (!editorUrl || prepared?.link === null)
     return (
-      <Part heading={share.figure.make} onOpen={open}>
-        {isOpen && made && <FigureInShare source={made.source} first={options} />}
+      <Part heading={share.figure.make} onOpen={setOpen}>
+        {isOpen && prepared && <FigureInShare source={prepared.source} first={options} />}
       </Part>
     );
   const query = new URLSearchParams({ ...options, lang: language });
   return (
     <section className="share-part share-editor">
-      <a href={made ? `${editor}?${query}#${made.link}` : undefined} target="_blank">
+      <a href={prepared ? `${editorUrl}?${query}#${prepared.link}` : undefined} target="_blank">
         {share.figure.make} <span aria-hidden="true">↗</span>
       </a>
       <p className="muted">{share.figure.hint}</p>

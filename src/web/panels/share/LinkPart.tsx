@@ -23,13 +23,13 @@ interface Props {
 function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt']): string | null | undefined {
   const [address, setAddress] = useState<string | null>();
   useEffect(() => {
-    let wanted = true;
+    let isCurrent = true;
     attempt(async () => {
-      const made = await addressOf({ ...run, view: { ...run.view, playing: plays } });
-      if (wanted) setAddress(made);
+      const url = await addressOf({ ...run, view: { ...run.view, playing: plays } });
+      if (isCurrent) setAddress(url);
     });
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [run, plays, attempt]);
   return address;

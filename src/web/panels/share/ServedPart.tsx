@@ -21,14 +21,14 @@ export function ServedPart({ run, serversAt, catchUp }: Props) {
   const served = useStore(({ opened }) => opened?.world.served);
   const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed');
   const at = useRunLive((live) => minutes(live.at));
-  const said = [
+  const sentences = [
     served && !hasEnded && texts.copy,
     texts.data,
     served && run && !isAnonymous(run.config) && texts.names,
   ];
   return (
     <>
-      <p className="share-warning">{said.filter(Boolean).join(' ')}</p>
+      <p className="share-warning">{sentences.filter(Boolean).join(' ')}</p>
       {served && !run && <p>{texts.waiting(at, minutes(Math.max(serversAt, served.now)))}</p>}
       {served && run && serversAt - run.at > BEHIND_US && (
         <p className="notice share-earlier">

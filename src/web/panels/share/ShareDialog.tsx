@@ -61,11 +61,11 @@ function FilePart({
   isFirst = false,
 }: PartProps & { readonly isFirst?: boolean }) {
   const { tooLarge } = useWords().served.share;
-  const [opens, setOpens] = useState(true);
+  const [canReopen, setCanReopen] = useState(true);
   const [progress, setProgress] = useState<number | null>(null);
   const save = () =>
     saveRun(run, setProgress)
-      .then(setOpens)
+      .then(setCanReopen)
       .finally(() => setProgress(null));
   const content = (
     <>
@@ -80,7 +80,7 @@ function FilePart({
         <OpenFile label={file.open} />
         {progress !== null && <progress value={progress} aria-label={file.saving} />}
       </div>
-      {opens ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
+      {canReopen ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
     </>
   );
   return isFirst ? (
@@ -148,15 +148,17 @@ interface LinkChoice {
  * unless the user has left a built-in one to experiment.
  */
 function useLinkChoice(): LinkChoice {
-  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const [isLesson, setLesson] = useState(place !== null && (isLessonLink(place.id) || !place.isFree));
+  const lessonPlace = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const [isLesson, setLesson] = useState(
+    lessonPlace !== null && (isLessonLink(lessonPlace.id) || !lessonPlace.isFree),
+  );
   return { isLesson, setLesson };
 }
 
-function Links({ isLesson, setLesson, ...parts }: PartProps & LinkChoice) {
-  const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const { what, lesson, run } = parts.texts.lesson;
-  if (!place) return <LinkPart {...parts} />;
+function Links({ isLesson, setLesson, ...sectionProps }: PartProps & LinkChoice) {
+  const lessonPlace = useStore(({ opened }) => opened?.world.lesson ?? null);
+  const { what, lesson, run } = sectionProps.texts.lesson;
+  if (!lessonPlace) return <LinkPart {...sectionProps} />;
   return (
     <>
       <Choice
@@ -168,7 +170,11 @@ function Links({ isLesson, setLesson, ...parts }: PartProps & LinkChoice) {
         value={isLesson}
         onChange={setLesson}
       />
-      {isLesson ? <LessonLink id={place.id} copying={parts.copying} /> : <LinkPart {...parts} />}
+      {isLesson ? (
+        <LessonLink id={lessonPlace.id} copying={sectionProps.copying} />
+      ) : (
+        <LinkPart {...sectionProps} />
+      )}
     </>
   );
 }
@@ -177,25 +183,25 @@ interface WaysProps extends PartProps {
   /** Whether the real names of a pasted deployment's servers are included. */
   readonly isNamed: boolean;
   /** Whether the page shows an audit verdict. */
-  readonly isJudged: boolean;
+  readonly hasVerdict: boolean;
   readonly isFileFirst: boolean;
   readonly link: LinkChoice;
 }
 
-function Ways({ isNamed, isJudged, isFileFirst, link, ...parts }: WaysProps) {
-  const { run, copying } = parts;
+function Ways({ isNamed, hasVerdict, isFileFirst, link, ...sectionProps }: WaysProps) {
+  const { run, copying } = sectionProps;
   return (
     <>
-      {isFileFirst && <FilePart {...parts} isFirst />}
-      {isJudged ? (
+      {isFileFirst && <FilePart {...sectionProps} isFirst />}
+      {hasVerdict ? (
         <VerdictLink run={run} isNamed={isNamed} copying={copying} />
       ) : (
-        <Links {...parts} {...link} />
+        <Links {...sectionProps} {...link} />
       )}
       <Outcome copying={copying} />
       <FigurePart run={run} isRecorded={isFileFirst} attempt={copying.attempt} />
-      {!isFileFirst && <FilePart {...parts} />}
-      <TextPart {...parts} isNamed={isNamed} />
+      {!isFileFirst && <FilePart {...sectionProps} />}
+      <TextPart {...sectionProps} isNamed={isNamed} />
     </>
   );
 }
@@ -205,30 +211,30 @@ export function ShareDialog() {
   const isServed = useIsServed();
   const copying = useCopying();
   const [isNamed, setNamed] = useState(false);
-  const { isOwn, shared, ...reach } = useShared(isNamed);
-  const isJudged = useStore(({ verdict }) => verdict !== null);
+  const { hasRealNames, shared, ...servedProps } = useShared(isNamed);
+  const hasVerdict = useStore(({ verdict }) => verdict !== null);
   const link = useLinkChoice();
-  const isRunLinked = !isJudged && !link.isLesson;
+  const isRunLinked = !hasVerdict && !link.isLesson;
   const run = shared?.run;
   const isRecorded = isServed || (run !== undefined && hasPrograms(run));
-  const parts = shared && { run: shared.run, shared, texts, copying };
+  const sectionProps = shared && { run: shared.run, shared, texts, copying };
   return (
     <DialogFrame title={texts.title}>
-      {isRecorded && <ServedPart run={run} {...reach} />}
+      {isRecorded && <ServedPart run={run} {...servedProps} />}
       {!run && !isServed && <p>{texts.computing}</p>}
-      {isOwn && (
+      {hasRealNames && (
         <label className="check">
           <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
           {texts.names}
         </label>
       )}
-      {/* A link, a code or a picture with names must not stay while the one without is made. */}
-      {parts && (
+      {/* The key remounts the sections, so nothing with names stays while it is anonymized. */}
+      {sectionProps && (
         <Ways
           key={`${isNamed}`}
-          {...parts}
+          {...sectionProps}
           isNamed={isNamed}
-          isJudged={isJudged}
+          hasVerdict={hasVerdict}
           isFileFirst={isRecorded}
           link={link}
         />

@@ -11,7 +11,7 @@ import { useWords } from '../../ui/words';
 /** Returns the text of the notice about an opened run, or null if none is needed. */
 function bannerOf(
   { from, rules, verdict, hints, idle, isPasted }: Shared,
-  { banner, transcript, verdict: pasted }: ShareTexts,
+  { banner, transcript, verdict: verdictTexts }: ShareTexts,
 ): string | null {
   if (from === 'transcript') {
     if (verdict === 'other') return banner.otherTranscript;
@@ -20,9 +20,9 @@ function bannerOf(
     return [transcript.hint(first), ...(rest.length > 0 ? [transcript.more(rest.length)] : [])].join(' ');
   }
   if (verdict === 'pending') return null;
-  const other = rules === RULES ? banner.changed : `${banner.rules(rules, RULES)} ${banner.differs}`;
+  const mismatchText = rules === RULES ? banner.changed : `${banner.rules(rules, RULES)} ${banner.differs}`;
   return (
-    [isPasted && pasted.opened, verdict === 'other' && other, idle && banner.idle(idle)]
+    [isPasted && verdictTexts.opened, verdict === 'other' && mismatchText, idle && banner.idle(idle)]
       .filter(Boolean)
       .join(' ') || null
   );

@@ -22,17 +22,17 @@ interface Props {
  * says so.
  */
 async function linkedRun(
-  present: SharedRun,
+  current: SharedRun,
   isNamed: boolean,
 ): Promise<{ run: SharedRun; hasLoss: boolean }> {
   const opening = await (
     await later(() => import('../yourCluster/stage'), whenMissing('yours'))
   ).fatalOpening();
-  const view = { ...present.view, selection: null, panels: ['yours'] };
-  if (!opening) return { run: { ...present, view }, hasLoss: false };
+  const view = { ...current.view, selection: null, panels: ['yours'] };
+  if (!opening) return { run: { ...current, view }, hasLoss: false };
   const { config, seed, timeline, from, setUp } = opening;
   const run = {
-    ...present,
+    ...current,
     config,
     seed,
     timeline,

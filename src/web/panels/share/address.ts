@@ -42,14 +42,14 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
   const isRefused = arrival && 'why' in arrival;
   if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
   const { opening, beside, ...pace } = arrival?.start ?? (await startOf(query, panes));
-  if (location.href !== href) return; // the person has gone on meanwhile
+  if (location.href !== href) return; // the user has navigated meanwhile
   dress(query);
   const { playing = true, speed = 1, director = true } = pace;
-  const hasReturned = panes === 'two' && !opening.served && returnToRun(opening);
-  if (!hasReturned) controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
+  const hasResumed = panes === 'two' && !opening.served && returnToRun(opening);
+  if (!hasResumed) controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
   followed.opened = useStore.getState().opened;
-  if (useStore.getState().settings.panels['yours']) controls.goHome(); // its rows are about another world
-  if (!hasReturned) arrival?.follow();
+  if (useStore.getState().settings.panels['yours']) controls.goHome(); // the audit is about another world
+  if (!hasResumed) arrival?.follow();
 }
 
 /**
@@ -60,7 +60,7 @@ async function followYours(): Promise<boolean> {
   const entry = presentEntry();
   if (!entry) return false;
   const { returnTo } = await later(() => import('../yourCluster/controls'), whenMissing('yours'));
-  if (presentEntry()?.yours !== entry.yours) return true; // the person has gone on meanwhile
+  if (presentEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
   if (!returnTo(entry.yours)) return false;
   controls.show('yours');
   return true;
@@ -70,8 +70,8 @@ async function followYours(): Promise<boolean> {
  * Whether the audit needs a new history entry. A pasted deployment has one entry for its verdict, and one for
  * all its runs.
  */
-const isAnotherEntry = (present: YoursEntry | null, next: YoursEntry | null): boolean =>
-  present?.yours !== next?.yours || (next?.isRun === true && !present?.isRun);
+const isAnotherEntry = (current: YoursEntry | null, next: YoursEntry | null): boolean =>
+  current?.yours !== next?.yours || (next?.isRun === true && !current?.isRun);
 
 /**
  * Returns the start of a run, for its URL. A saved run resumes where it was left, but its URL names the world
@@ -86,9 +86,9 @@ function runStartOf({ branches, ...opening }: Opening): RunStart {
 
 /** Returns the query string and the fragment of a lesson step's URL. */
 function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
-  const isOurs = !isLessonLink(id);
-  const query = printQuery({ lesson: isOurs ? id : null, step: step === 1 ? null : stored, seed });
-  return [id === TOUR ? query.replace('lesson=', '') : query, isOurs ? '' : `#${id}`];
+  const isBuiltIn = !isLessonLink(id);
+  const query = printQuery({ lesson: isBuiltIn ? id : null, step: step === 1 ? null : stored, seed });
+  return [id === TOUR ? query.replace('lesson=', '') : query, isBuiltIn ? '' : `#${id}`];
 }
 
 /** Whether two opened runs differ enough to get separate history entries. */
@@ -104,11 +104,11 @@ function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNul
  * never has the names of a user's servers.
  */
 async function linkWithoutNames(run: SharedRun): Promise<string | null> {
-  const held: { engine?: Promise<Remote> } = {};
+  const lazy: { engine?: Promise<Remote> } = {};
   try {
-    return await printLink(await withoutNames(run, () => (held.engine ??= startEngine())));
+    return await printLink(await withoutNames(run, () => (lazy.engine ??= startEngine())));
   } finally {
-    (await held.engine)?.close();
+    (await lazy.engine)?.close();
   }
 }
 
@@ -122,14 +122,14 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
   const { strip, branches, playing, speed, director, settings } = useStore.getState();
   const first = runStartOf(world);
   const second = other && runStartOf(other);
-  const done = second ? ownActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
-  const front = { ...first, timeline: [...first.timeline, ...done].toSorted((a, b) => a.at - b.at) };
-  const authored = authoredUpTo(world, done[0]?.at ?? Infinity);
-  const query = authored.marks ? null : queryOf(front, second);
+  const userActions = second ? ownActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
+  const mainRun = { ...first, timeline: [...first.timeline, ...userActions].toSorted((a, b) => a.at - b.at) };
+  const authored = authoredUpTo(world, userActions[0]?.at ?? Infinity);
+  const query = authored.marks ? null : queryOf(mainRun, second);
   if (query) return [printQuery(query), ''];
   const panels = Object.keys(settings.panels).filter((name) => withoutDetails(settings).panels[name]);
   const view = { playing, speed, director, selection: null, panels };
-  const run = runOf(front, view);
+  const run = runOf(mainRun, view);
   const beside = second && runOf(second, view);
   const link = run && (await linkWithoutNames({ ...run, ...authored, ...(beside && { beside }) }));
   return ['', link ? `#${link}` : ''];
@@ -144,35 +144,37 @@ const printRest = (params: URLSearchParams): string =>
 
 async function write(before: State): Promise<void> {
   const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
-  const given = parseQuery(location.search);
+  const urlQuery = parseQuery(location.search);
   const params = new URLSearchParams(location.search);
-  if (presenting !== (given.present ?? false)) params.delete('present');
-  if (presenting && !given.present) params.set('present', 'yes');
+  if (presenting !== (urlQuery.present ?? false)) params.delete('present');
+  if (presenting && !urlQuery.present) params.set('present', 'yes');
   if (view === null) params.delete('view');
   else params.set('view', view);
-  if (given.lang !== settings.lang) params.delete('lang');
-  if (given.theme !== settings.theme) params.delete('theme');
+  if (urlQuery.lang !== settings.lang) params.delete('lang');
+  if (urlQuery.theme !== settings.theme) params.delete('theme');
   const key = isLessonKey ? null : followedKey;
   if (key === null) params.delete('follow');
-  else if (key !== given.follow) params.set('follow', printKey(key));
+  else if (key !== urlQuery.follow) params.set('follow', printKey(key));
   const { href } = location;
-  const present = presentEntry();
+  const currentEntry = presentEntry();
   let { hash } = location;
-  let names = '';
-  const isNew = opened && opened !== before.opened && opened !== followed.opened;
-  if (isNew) {
+  let runQuery = '';
+  const isNewRun = opened && opened !== before.opened && opened !== followed.opened;
+  if (isNewRun) {
     for (const field of [...namingFields, LIVE, TOUR]) params.delete(field);
-    [names, hash] = await namesOf(opened);
+    [runQuery, hash] = await namesOf(opened);
   }
-  const search = [names, printRest(params)].filter((part) => part !== '').join('&');
+  const search = [runQuery, printRest(params)].filter((part) => part !== '').join('&');
   const address = `${location.pathname}${search && `?${search}`}${hash}`;
-  if (location.href !== href || presentEntry()?.yours !== present?.yours) return; // Back was pressed meanwhile
-  const next = isNew && before.opened ? (yoursEntries.get(opened.world.timeline) ?? null) : present;
-  const isOtherEntry = isAnotherEntry(present, next);
+  if (location.href !== href || presentEntry()?.yours !== currentEntry?.yours) return; // Back was pressed meanwhile
+  const nextEntry =
+    isNewRun && before.opened ? (yoursEntries.get(opened.world.timeline) ?? null) : currentEntry;
+  const isOtherEntry = isAnotherEntry(currentEntry, nextEntry);
   if (!isOtherEntry && address === location.pathname + location.search + location.hash) return;
-  const isAnother = isOtherEntry || (!next && isNew && before.opened && isAnotherThan(before.opened, opened));
-  history[isAnother ? 'pushState' : 'replaceState'](isOtherEntry ? next : present, '', address);
-  isOtherAddress(); // it is known from now on
+  const isPush =
+    isOtherEntry || (!nextEntry && isNewRun && before.opened && isAnotherThan(before.opened, opened));
+  history[isPush ? 'pushState' : 'replaceState'](isOtherEntry ? nextEntry : currentEntry, '', address);
+  isOtherAddress(); // records the new URL
 }
 
 const writing: { last: Promise<void> } = { last: Promise.resolve() };

@@ -29,16 +29,16 @@ export function presetOf(config: Config, timeline: readonly TimedAction[]): stri
   if (config.lab) return 'lab';
   const { parameters, preload: _, version: _version, ...fields } = config;
   const shape = JSON.stringify(fields);
-  const fitting = presets.filter((preset) => {
+  const matching = presets.filter((preset) => {
     const parsed = parseConfig(preset.config);
     if (isConfigError(parsed) || !beginsWith(timeline, preset.timeline)) return false;
-    const { parameters: own, preload: __, version: _own, ...others } = parsed;
-    const isSame = Object.entries(own).every(([name, value]) => parameters[name] === value);
+    const { parameters: presetParameters, preload: __, version: _own, ...others } = parsed;
+    const isSame = Object.entries(presetParameters).every(([name, value]) => parameters[name] === value);
     return isSame && JSON.stringify(others) === shape;
   });
-  const directives = (preset: (typeof presets)[number]): number =>
+  const countDirectives = (preset: (typeof presets)[number]): number =>
     Object.keys(preset.config.parameters ?? {}).length;
-  return fitting.toSorted((a, b) => directives(b) - directives(a))[0]?.name ?? null;
+  return matching.toSorted((a, b) => countDirectives(b) - countDirectives(a))[0]?.name ?? null;
 }
 
 const servers = ['deployment', 'masters', 'replicas', 'spares', 'zones', 'sentinels'] as const;

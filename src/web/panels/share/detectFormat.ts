@@ -103,12 +103,12 @@ export async function detectFormat(bytes: Uint8Array, isPasted = false): Promise
   if (run || isTopology(text)) return { report: text };
   const transcript = unfenced(tidy(unfenced(text)));
   if (beginsWithWorld(transcript)) return scriptOf(transcript);
-  const [, shared] = link.exec(text) ?? [];
-  if (shared !== undefined && isLessonLink(shared)) {
-    const unpacked = await readLessonLink(shared);
+  const [, linkText] = link.exec(text) ?? [];
+  if (linkText !== undefined && isLessonLink(linkText)) {
+    const unpacked = await readLessonLink(linkText);
     return isRefusal(unpacked) ? unpacked : { lesson: unpacked.text };
   }
-  if (shared !== undefined) return opened(await readLink(shared));
+  if (linkText !== undefined) return opened(await readLink(linkText));
   if (!/^[^\S\r\n]*(?:run|at|client|node|kill)\b/m.test(text)) return { why: 'notARun' };
   return scriptOf(text);
 }
@@ -123,11 +123,11 @@ export async function figureOf(form: Form, tidy = tidyIfWrong): Promise<Playable
   const search = new URLSearchParams(figure.options).toString();
   if ('run' in figure) return { run: figure.run, search };
   const text = transcriptOf(figure);
-  const read = 'hash' in form ? scriptOf(text, parseFigureScript) : scriptOf(tidy(text));
-  if (isRefusal(read)) return read;
-  if (!figure.wrongOption || form.form !== 'block') return { ...read, search };
+  const parsed = 'hash' in form ? scriptOf(text, parseFigureScript) : scriptOf(tidy(text));
+  if (isRefusal(parsed)) return parsed;
+  if (!figure.wrongOption || form.form !== 'block') return { ...parsed, search };
   const hint = { line: form.line, column: 1, why: 'ignored', what: form.info } as const;
-  return { script: { ...read.script, hints: [hint, ...read.script.hints] } };
+  return { script: { ...parsed.script, hints: [hint, ...parsed.script.hints] } };
 }
 
 function scriptOf(text: string, parse = parseTranscript): { readonly script: Script } | ShareRefusal {

@@ -48,10 +48,10 @@ async function arriveAtFigure(hash: string): Promise<Arrival | ShareRefusal> {
   const figure = await (await formats()).figureOf({ form: 'link', hash, search });
   if (!('script' in figure)) return isRefusal(figure) ? figure : { why: 'damaged' };
   const { script } = figure;
-  const done = await carryOutScript(script).catch(() => null);
-  if (!done) return { why: 'unreadable' };
-  if ('mistake' in done) return refusalOf(script, done.mistake);
-  return { start: startOfScript(script, done, search), follow: () => tellHints(script, done) };
+  const result = await carryOutScript(script).catch(() => null);
+  if (!result) return { why: 'unreadable' };
+  if ('mistake' in result) return refusalOf(script, result.mistake);
+  return { start: startOfScript(script, result, search), follow: () => tellHints(script, result) };
 }
 
 async function arriveAtLesson(
@@ -183,21 +183,21 @@ async function openCopy(opening: Opening, verdict: Shared['verdict']): Promise<v
 async function openScript(name: string, script: Script, search = ''): Promise<void> {
   const isCopy = isServedCopy(script);
   const computing: Shared = { from: 'transcript', rules: RULES, verdict: 'pending', hints: [] };
-  let shown = isCopy ? { ...computing, percent: 0 } : computing;
-  useStore.setState({ shared: shown, problem: null });
-  const done = await carryOutScript(script, (percent) => {
-    if (isCopy && useStore.getState().shared === shown)
-      useStore.setState({ shared: (shown = { ...computing, percent }) });
+  let status = isCopy ? { ...computing, percent: 0 } : computing;
+  useStore.setState({ shared: status, problem: null });
+  const result = await carryOutScript(script, (percent) => {
+    if (isCopy && useStore.getState().shared === status)
+      useStore.setState({ shared: (status = { ...computing, percent }) });
   });
-  if (useStore.getState().shared !== shown) return; // something else has been opened meanwhile
+  if (useStore.getState().shared !== status) return; // something else has been opened meanwhile
   useStore.setState({ shared: null });
-  if ('mistake' in done) return refuse(name, refusalOf(script, done.mistake));
-  const { end } = done.triple;
-  if (isCopy) return openCopy({ ...worldOf(done), end, from: end }, verdictOnScript(script, done));
-  const { opening, ...pace } = startOfScript(script, done, search);
+  if ('mistake' in result) return refuse(name, refusalOf(script, result.mistake));
+  const { end } = result.triple;
+  if (isCopy) return openCopy({ ...worldOf(result), end, from: end }, verdictOnScript(script, result));
+  const { opening, ...pace } = startOfScript(script, result, search);
   controls.openAt(pace, opening);
   showChoices(search);
-  tellHints(script, done);
+  tellHints(script, result);
 }
 
 type Done = Exclude<CarriedOut, { readonly mistake: Mistake }>;
@@ -215,21 +215,23 @@ const worldOf = ({ triple: { config, seed, timeline } }: Done) => ({
 const verdictOnScript = (script: Script, { hash }: Done): Shared['verdict'] =>
   isSameRun(hash, hashNamedIn(script) ?? hash) ? 'same' : 'other';
 
-function startOfScript(script: Script, done: Done, search: string) {
-  const authored = authoredOf(script, done.instants);
+function startOfScript(script: Script, result: Done, search: string) {
+  const authored = authoredOf(script, result.instants);
   const { t, speed, autoplay, present } = parseQuery(search, authored.marks);
-  const opening = { ...worldOf(done), ...authored, from: t ?? 0 };
+  const opening = { ...worldOf(result), ...authored, from: t ?? 0 };
   return { opening, playing: autoplay ?? !present, speed: speed ?? 1, director: speed === null };
 }
 
 /** Shows the notice about a transcript's doubtful lines, or about a hash that differs. */
-function tellHints(script: Script, done: Done): void {
-  const verdict = verdictOnScript(script, done);
-  const odd = script.hints.filter(({ why }) => why !== 'outputLimit'); // that has its own notice
+function tellHints(script: Script, result: Done): void {
+  const verdict = verdictOnScript(script, result);
+  const parserHints = script.hints.filter(({ why }) => why !== 'outputLimit'); // that has its own notice
   // If a line has a parser hint, that explains why its command failed, so the failure is not reported too.
   const hints = [
-    ...done.hints.filter(({ line, why }) => why !== 'command' || !odd.some((hint) => hint.line === line)),
-    ...odd,
+    ...result.hints.filter(
+      ({ line, why }) => why !== 'command' || !parserHints.some((hint) => hint.line === line),
+    ),
+    ...parserHints,
   ];
   if (hints.length > 0 || verdict === 'other')
     useStore.setState({ shared: { from: 'transcript', rules: RULES, verdict, hints } });
@@ -263,17 +265,17 @@ function follow(run: SharedRun, from: Shared['from'], stored = run): void {
   const idle = from === 'file' ? idleAction(run) : null;
   // A link never has the text of a pasted deployment, so the audit's panel would be an empty form.
   const isPasted = run.view.panels.includes('yours') && run.config.servers.length > 0;
-  const shown = run.view.panels.filter((name) => name !== 'yours' && name !== 'learn'); // that list would hide the run
+  const panelNames = run.view.panels.filter((name) => name !== 'yours' && name !== 'learn'); // that list would hide the run
   const shared: Shared = { from, rules: run.rules, verdict: 'pending', idle, ...(isPasted && { isPasted }) };
   const { settings } = useStore.getState();
-  const panels = Object.fromEntries(shown.map((name) => [name, true]));
+  const panels = Object.fromEntries(panelNames.map((name) => [name, true]));
   useStore.setState({ shared, settings: { ...settings, panels } }); // for this visit only
   let isOver = false;
-  const stop = frames.subscribe((picture) => {
+  const unsubscribe = frames.subscribe((frame) => {
     const { shared: current, run: opened } = useStore.getState();
-    if (isOver || (current === shared && (opened?.number !== picture.run || picture.at < run.at))) return;
+    if (isOver || (current === shared && (opened?.number !== frame.run || frame.at < run.at))) return;
     isOver = true;
-    queueMicrotask(() => stop());
+    queueMicrotask(() => unsubscribe());
     if (current === shared) void settle(run, shared, stored);
   });
 }
@@ -289,11 +291,11 @@ const verdictOn = ({ at, hash }: SharedRun, record: RunRecord | null): Shared['v
 async function settle(run: SharedRun, shared: Shared, stored: SharedRun): Promise<void> {
   const { view } = run;
   controls.select(view.selection);
-  const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
+  const [record, comparedRecord] = await Promise.all([controls.record(), controls.record(beside)]);
   if (useStore.getState().shared !== shared) return; // another run has been opened meanwhile
   if (view.as && useStore.getState().run?.processes.includes(view.as)) controls.seeAs(view.as);
-  const isChanged = run.beside && verdictOn(run.beside, other) === 'other';
-  const verdict = isChanged ? 'other' : verdictOn(run, record);
+  const hasComparedChanged = run.beside && verdictOn(run.beside, comparedRecord) === 'other';
+  const verdict = hasComparedChanged ? 'other' : verdictOn(run, record);
   const settled = { ...shared, verdict };
   useStore.setState({ shared: settled });
   if (view.playing) controls.play();
@@ -309,6 +311,6 @@ async function hasOtherHash({ config, seed, timeline, at, hash }: SharedRun): Pr
   if (hash === null) return false;
   const before = timeline.filter((action) => action.at <= at);
   const script = parseTranscript(copyRun({ config, seed, timeline: before, end: at as Instant }));
-  const done = isMistake(script) ? null : await carryOutScript(script).catch(() => null);
-  return done !== null && 'hash' in done && !isSameRun(done.hash, hash);
+  const result = isMistake(script) ? null : await carryOutScript(script).catch(() => null);
+  return result !== null && 'hash' in result && !isSameRun(result.hash, hash);
 }

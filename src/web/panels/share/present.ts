@@ -11,15 +11,15 @@ const LOOK_EVERY_MS = 50;
  */
 export async function reachPresent(served: ServedRun, signal: AbortSignal): Promise<void> {
   const began = performance.now();
-  let goal = 0;
-  let sought = 0;
+  let target = 0;
+  let lastSeek = 0;
   while (!signal.aborted) {
     // A tab that lags may have read a stale server time, so the target is corrected as newer times arrive.
-    goal = Math.max(goal, served.now - Math.round((performance.now() - began) * 1000));
-    if (served.isOver) goal = served.until;
-    if ((front.frames.current()?.at ?? 0) >= goal) return;
-    const next = Math.min(goal, served.until);
-    if (next > sought) controls.seek((sought = next));
+    target = Math.max(target, served.now - Math.round((performance.now() - began) * 1000));
+    if (served.isOver) target = served.until;
+    if ((front.frames.current()?.at ?? 0) >= target) return;
+    const next = Math.min(target, served.until);
+    if (next > lastSeek) controls.seek((lastSeek = next));
     await new Promise((done) => setTimeout(done, LOOK_EVERY_MS));
   }
 }

@@ -36,7 +36,7 @@ export async function currentRun(): Promise<SharedRun | null> {
   const { speed, director, selection, as, settings } = useStore.getState();
   const panels = Object.entries(settings.panels).flatMap(([name, isOpen]) => (isOpen ? [name] : []));
   const view = { playing: isPlaying(), speed, director, selection, panels, ...(as !== null && { as }) };
-  const shared = (
+  const toSharedRun = (
     { hash, triple: { config, seed, timeline, end: at } }: RunRecord,
     { state }: typeof front,
   ): SharedRun => ({
@@ -49,17 +49,17 @@ export async function currentRun(): Promise<SharedRun | null> {
     view: { ...view, ...setUpIn(state.getState().run?.setUp) },
   });
   return {
-    ...shared(record, front),
+    ...toSharedRun(record, front),
     ...authored,
     ...(received && { timeline: received }),
-    ...(other && { beside: shared(other, beside) }),
+    ...(other && { beside: toSharedRun(other, beside) }),
   };
 }
 
 /** Returns the URL's `view` parameter. It is null for the ring where the ring is the default anyway. */
 function namedOnPage(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
-  const usual = config.lab ? 'ring' : defaultView({ config, scenario: presetOf(config, timeline) });
-  return view === 'ring' && view === usual ? null : view;
+  const defaultName = config.lab ? 'ring' : defaultView({ config, scenario: presetOf(config, timeline) });
+  return view === 'ring' && view === defaultName ? null : view;
 }
 
 /** Returns the URL that shares a run, or null if the run is too large for a link. */
@@ -80,7 +80,7 @@ const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
  * is too large for the page to open again.
  */
 export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<boolean> {
-  function draw(share: number): Promise<void> | null {
+  function reportAndYield(share: number): Promise<void> | null {
     onProgress(share);
     return document.hidden ? null : new Promise((resume) => setTimeout(resume)); // a hidden tab slows its timers down
   }
@@ -90,7 +90,7 @@ export async function saveRun(run: SharedRun, onProgress: (share: number) => voi
     ? new Blob([printFile({ ...run, view })], { type: 'application/json' })
     : null;
   const fits = json !== null && json.size <= limits.fileBytes;
-  const file = fits ? json : new Blob(await transcriptInParts(run, draw), { type: 'text/plain' });
+  const file = fits ? json : new Blob(await transcriptInParts(run, reportAndYield), { type: 'text/plain' });
   saveBlob(nameOf(run, fits ? FILE_ENDING : '.txt'), file);
   return file.size <= limits.transcriptBytes;
 }
@@ -103,8 +103,8 @@ export async function saveCompose(shared: Replay, words: Catalogue, hasNames: bo
   const { opened } = useStore.getState();
   const deployment = await deploymentOf(shared);
   if (opened && yoursEntries.has(opened.world.timeline)) {
-    const taking = await later(() => import('../yourCluster/taking'), whenMissing('export'));
-    taking.saveCompose(words, { config: shared.run.config, deployment, hasNames });
+    const auditExports = await later(() => import('../yourCluster/taking'), whenMissing('export'));
+    auditExports.saveCompose(words, { config: shared.run.config, deployment, hasNames });
   } else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(deployment, words.language).compose));
 }
 

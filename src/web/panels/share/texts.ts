@@ -37,16 +37,16 @@ export async function transcriptInParts(
   run: SharedRun,
   onProgress: (share: number) => unknown,
 ): Promise<string[]> {
-  const parts: string[] = [];
-  let letters = 0;
+  const lines: string[] = [];
+  let chunkLength = 0;
   for (const line of linesOf(run)) {
-    parts.push(line);
-    letters += line.length;
-    if (letters < LETTERS_AT_ONCE) continue;
-    letters = 0;
-    await onProgress(Math.min(1, parts.length / run.timeline.length));
+    lines.push(line);
+    chunkLength += line.length;
+    if (chunkLength < LETTERS_AT_ONCE) continue;
+    chunkLength = 0;
+    await onProgress(Math.min(1, lines.length / run.timeline.length));
   }
-  return parts;
+  return lines;
 }
 
 export async function notesOf({ run, look }: Asked, format: 'text' | 'json'): Promise<string> {

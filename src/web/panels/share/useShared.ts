@@ -12,7 +12,7 @@ import { currentRun } from './sharing';
 
 interface Sharing {
   /** Whether the run has real server names that can be hidden. */
-  readonly isOwn: boolean;
+  readonly hasRealNames: boolean;
   /**
    * The run to share. It is null while it is being computed: the run with real names is never used as a
    * placeholder.
@@ -35,35 +35,40 @@ const onPage = (run: SharedRun): Replay => ({
  * another engine.
  */
 export function useShared(isNamed: boolean): Sharing {
-  const [whole, setWhole] = useState<Replay | null>(null);
-  const [hidden, setHidden] = useState<Replay | null>(null);
-  const [failure, fail] = useState<Error | null>(null);
+  const [original, setOriginal] = useState<Replay | null>(null);
+  const [anonymized, setAnonymized] = useState<Replay | null>(null);
+  const [failure, setFailure] = useState<Error | null>(null);
   const served = useStore(({ opened }) => opened?.world.served);
-  const [asked, ask] = useState(() => ({ isPresent: isFollowing(), serversAt: served?.now ?? 0 }));
+  const [request, setRequest] = useState(() => ({ isPresent: isFollowing(), serversAt: served?.now ?? 0 }));
   // A served run is never anonymized. Its programs' commands depend on the real addresses, so it would become
   // another run.
-  const isOwn = whole !== null && !served && hasNames(whole.run);
+  const hasRealNames = original !== null && !served && hasNames(original.run);
   useEffect(() => {
     const control = new AbortController();
-    (served && asked.isPresent ? reachPresent(served, control.signal) : controls.arrival())
+    (served && request.isPresent ? reachPresent(served, control.signal) : controls.arrival())
       .then(() => (control.signal.aborted ? null : currentRun()))
-      .then((run) => control.signal.aborted || setWhole(run && onPage(run)), fail);
+      .then((run) => control.signal.aborted || setOriginal(run && onPage(run)), setFailure);
     return () => control.abort();
-  }, [served, asked]);
+  }, [served, request]);
   function catchUp(): void {
-    setWhole(null);
-    ask({ isPresent: true, serversAt: served?.now ?? 0 });
+    setOriginal(null);
+    setRequest({ isPresent: true, serversAt: served?.now ?? 0 });
   }
   useEffect(() => {
-    if (!isOwn) return;
+    if (!hasRealNames) return;
     const starting = startEngine();
-    starting.then((engine) => replayWithoutNames(whole.run, engine)).then(setHidden, fail);
+    starting.then((engine) => replayWithoutNames(original.run, engine)).then(setAnonymized, setFailure);
     return () =>
       void starting.then(
         (engine) => engine.close(),
         () => undefined,
       );
-  }, [whole, isOwn]);
+  }, [original, hasRealNames]);
   if (failure) throw failure; // the dialog's error boundary says so
-  return { isOwn, shared: isOwn && !isNamed ? hidden : whole, serversAt: asked.serversAt, catchUp };
+  return {
+    hasRealNames,
+    shared: hasRealNames && !isNamed ? anonymized : original,
+    serversAt: request.serversAt,
+    catchUp,
+  };
 }

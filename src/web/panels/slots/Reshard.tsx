@@ -60,16 +60,16 @@ function Ends({ texts, move, owners, targets, choose }: EndsProps) {
 
 interface WhichProps extends Pick<EndsProps, 'texts' | 'move' | 'choose'> {
   readonly map: Mapped;
-  readonly wrong: boolean;
+  readonly isInvalid: boolean;
   /** The id of the element with the error message. */
-  readonly says: string;
+  readonly messageId: string;
 }
 
 /** The text field for a slot range. */
-function Which({ texts, map, move, choose, wrong, says }: WhichProps) {
+function Which({ texts, map, move, choose, isInvalid, messageId }: WhichProps) {
   const [typed, setTyped] = useState('');
-  const isTyped = String(readRange(typed)) === String(move.range);
-  const name = (text: string) => {
+  const matchesMove = String(readRange(typed)) === String(move.range);
+  const onType = (text: string) => {
     const range = readRange(text);
     setTyped(text);
     choose({ ...move, range, count: range ? countOf(map, { ...move, range }) : move.count });
@@ -79,27 +79,32 @@ function Which({ texts, map, move, choose, wrong, says }: WhichProps) {
       {texts.which}
       <input
         name="which"
-        value={isTyped ? typed : (move.range?.join('-') ?? '')}
+        value={matchesMove ? typed : (move.range?.join('-') ?? '')}
         placeholder={texts.whichHelp}
-        aria-invalid={wrong}
-        aria-describedby={says}
-        onChange={({ target }) => name(target.value)}
+        aria-invalid={isInvalid}
+        aria-describedby={messageId}
+        onChange={({ target }) => onType(target.value)}
       />
     </label>
   );
 }
 
 /** Returns the line below the form: an error, or which slots will move. */
-function saidOf(texts: SlotTexts, wrong: 'count' | 'range' | null, from: Owner, isNamed: boolean): string {
-  if (wrong === 'range') return texts.wrongRange(slotsText(from.ranges));
-  if (wrong === 'count') return texts.wrongCount(String(from.count));
-  return isNamed ? texts.named(from.name) : texts.lowest;
+function saidOf(
+  texts: SlotTexts,
+  invalidField: 'count' | 'range' | null,
+  from: Owner,
+  hasRange: boolean,
+): string {
+  if (invalidField === 'range') return texts.wrongRange(slotsText(from.ranges));
+  if (invalidField === 'count') return texts.wrongCount(String(from.count));
+  return hasRange ? texts.named(from.name) : texts.lowest;
 }
 
 export function Reshard({ texts, map, masters, onMove, children, after }: Props) {
   const { owners } = map;
-  const [wrong, setWrong] = useState<'count' | 'range' | null>(null);
-  const [chosen, choose] = useState<Move | null>(null);
+  const [invalidField, setInvalidField] = useState<'count' | 'range' | null>(null);
+  const [chosen, setChosen] = useState<Move | null>(null);
   const id = useId();
   const isAtomic = useAtomicMoves((state) => state.isChosen);
   const from = owners.find(({ name }) => name === chosen?.from) ?? owners[0];
@@ -110,39 +115,43 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
   const move: Move = { from: from.name, to, count: chosen?.count ?? 100, range };
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const isRight = Number.isInteger(move.count) && move.count >= 1 && move.count <= from.count;
-    const isNamed = new FormData(event.currentTarget).get('which') !== '';
-    setWrong(isNamed && !(range && isRight) ? 'range' : isRight ? null : 'count');
-    if (!isRight || (isNamed && !range) || to === '') return;
+    const isCountValid = Number.isInteger(move.count) && move.count >= 1 && move.count <= from.count;
+    const hasRange = new FormData(event.currentTarget).get('which') !== '';
+    setInvalidField(hasRange && !(range && isCountValid) ? 'range' : isCountValid ? null : 'count');
+    if (!isCountValid || (hasRange && !range) || to === '') return;
     onMove(move);
-    choose(null);
+    setChosen(null);
   };
   return (
     <form className="slots-reshard" aria-label={texts.reshard} onSubmit={submit}>
       <h3>{texts.reshard}</h3>
       <div className="fields">
-        <Ends texts={texts} move={move} owners={owners} targets={targets} choose={choose} />
+        <Ends texts={texts} move={move} owners={owners} targets={targets} choose={setChosen} />
         <label className="field">
           {texts.count}
           <input
             inputMode="numeric"
             value={Number.isNaN(move.count) ? '' : move.count}
-            aria-invalid={wrong === 'count'}
+            aria-invalid={invalidField === 'count'}
             aria-describedby={`${id}-says`}
-            onChange={({ target }) => choose({ ...move, range: null, count: typedNumber(target.value) })}
+            onChange={({ target }) => setChosen({ ...move, range: null, count: typedNumber(target.value) })}
           />
         </label>
         <Which
           texts={texts}
           map={map}
           move={move}
-          choose={choose}
-          wrong={wrong === 'range'}
-          says={`${id}-says`}
+          choose={setChosen}
+          isInvalid={invalidField === 'range'}
+          messageId={`${id}-says`}
         />
       </div>
-      <p id={`${id}-says`} className={wrong ? 'refused' : 'muted'} role={wrong ? 'alert' : undefined}>
-        {(wrong || !isAtomic || !range) && saidOf(texts, wrong, from, range !== null)}
+      <p
+        id={`${id}-says`}
+        className={invalidField ? 'refused' : 'muted'}
+        role={invalidField ? 'alert' : undefined}
+      >
+        {(invalidField || !isAtomic || !range) && saidOf(texts, invalidField, from, range !== null)}
       </p>
       {children}
       <button type="submit" className="primary" disabled={to === ''}>

@@ -83,7 +83,7 @@ function Table({ map: { owners, unowned }, open, texts }: TableProps) {
 }
 
 interface BodyProps {
-  readonly seen: SlotMap;
+  readonly slotMap: SlotMap;
   readonly texts: SlotTexts;
 }
 
@@ -129,16 +129,16 @@ function Sent({ move, texts }: { readonly move: Move; readonly texts: SlotTexts 
   );
 }
 
-function Body({ seen, texts }: BodyProps) {
+function Body({ slotMap, texts }: BodyProps) {
   const nodes = useRunState((state) => state.nodes);
   const servers = useMemo(() => nodes.filter(isServer), [nodes]);
-  const map = useMemo(() => mapped(seen, servers), [seen, servers]);
+  const map = useMemo(() => mapped(slotMap, servers), [slotMap, servers]);
   const { sent, order, send } = useMoving(map, servers);
   const masters = nodes.filter(({ role, process }) => role === 'master' && process === 'up');
   return (
     <>
       <section>
-        <Table map={map} open={seen.open} texts={texts} />
+        <Table map={map} open={slotMap.open} texts={texts} />
       </section>
       <Reshard
         texts={texts}
@@ -163,11 +163,11 @@ function Body({ seen, texts }: BodyProps) {
 export function Slots() {
   const texts = useWords().slots;
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
-  const seen = useLook(slotted ? { kind: 'slots' } : null);
-  if (!seen) return null;
+  const slotMap = useLook(slotted ? { kind: 'slots' } : null);
+  if (!slotMap) return null;
   return (
     <div className="column slots">
-      <Body seen={seen} texts={texts} />
+      <Body slotMap={slotMap} texts={texts} />
     </div>
   );
 }

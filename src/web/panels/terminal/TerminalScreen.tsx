@@ -67,13 +67,13 @@ const sizeOf = (box: HTMLElement | null): string => `${box?.clientWidth} ${box?.
  * Keeps the output scrolled to the bottom when `content` changes or the window is resized, unless the user
  * has scrolled up.
  */
-function useEnd(moved: unknown) {
+function useEnd(content: unknown) {
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
   const size = useRef('');
   useLayoutEffect(() => {
     if (log.current && atEnd.current) log.current.scrollTop = log.current.scrollHeight;
-  }, [moved]);
+  }, [content]);
   useEffect(() => {
     const { current } = log;
     const observer = new ResizeObserver(() => {
@@ -85,7 +85,7 @@ function useEnd(moved: unknown) {
   }, []);
   const onScroll = () => {
     const { current } = log;
-    if (sizeOf(current) !== size.current) return; // a new size has scrolled it, not a person
+    if (sizeOf(current) !== size.current) return; // a resize has scrolled it, not the user
     if (current) atEnd.current = current.scrollHeight - current.scrollTop - current.clientHeight < 24;
   };
   return { log, onScroll };
@@ -106,21 +106,22 @@ export function TerminalScreen(props: Props) {
   const lines = screen.lines.filter(({ key }) => key > clearedTo).slice(-SHOWN);
   const { log, onScroll } = useEnd(`${lines.at(-1)?.key} ${prompt}`);
   const entry = useRef<HTMLLabelElement>(null);
-  const [odd, setOdd] = useState<Hint | null>(null);
+  const [inputHint, setInputHint] = useState<Hint | null>(null);
   const [skipped, setSkipped] = useState(0);
   const isCatchingUp = useCatchingUp();
-  const waiting = playing ? texts.waiting : texts.waitingStill;
-  const still = playing ? '' : texts.still;
-  const typeAll = (typed: readonly string[], output = 0): void => {
-    setSkipped(output);
+  const waitingText = playing ? texts.waiting : texts.waitingStill;
+  const pausedText = playing ? '' : texts.still;
+  const typeAll = (typed: readonly string[], skippedCount = 0): void => {
+    setSkipped(skippedCount);
     const isShell = !/.> $/.test(prompt ?? '');
     const hintsFor = (line: string) =>
       (isShell || /^\s*(?:\$ |(?:redis|valkey)-cli )/.test(line) ? hintsOnShell : hintsOn)(line);
-    setOdd(typed.flatMap(hintsFor)[0] ?? null);
+    setInputHint(typed.flatMap(hintsFor)[0] ?? null);
     for (const line of typed) props.type(line);
   };
-  const held = screen.held && texts.held(screen.held.server, screen.held.waiting);
-  const status = held ?? (odd ? texts.odd(odd) : awaitsAnswer(screen) ? waiting : still);
+  const heldText = screen.held && texts.held(screen.held.server, screen.held.waiting);
+  const status =
+    heldText ?? (inputHint ? texts.odd(inputHint) : awaitsAnswer(screen) ? waitingText : pausedText);
   return (
     <>
       {/* A click anywhere in a window focuses its input, unless text is being selected. */}
@@ -146,7 +147,7 @@ export function TerminalScreen(props: Props) {
           </label>
         )}
       </div>
-      <p className="terminal-status" role="status" data-quiet={held !== undefined}>
+      <p className="terminal-status" role="status" data-quiet={heldText !== undefined}>
         {skipped > 0 && <span>{texts.skipped(skipped)} </span>}
         {isCatchingUp || isReadOnly ? '' : status}
       </p>
@@ -182,28 +183,28 @@ function useLine(isNew: boolean, input: Props['input']) {
 function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }: EntryProps) {
   const { field, line, setLine } = useLine(isNew, input);
   const help = useHelp(screen.prompt);
-  const done = (press: () => void) => () => {
-    press();
+  const thenClearLine = (handler: () => void) => () => {
+    handler();
     setLine(emptyLine);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
-    const typed = screen.typed.map(readable);
-    const enter = done(() => typeAll([line.text]));
-    const stop = done(interrupt);
-    const press = pressFor(event, {
+    const history = screen.typed.map(readable);
+    const enter = thenClearLine(() => typeAll([line.text]));
+    const stop = thenClearLine(interrupt);
+    const handler = pressFor(event, {
       line,
       prompt: screen.prompt,
       help,
-      typed,
+      history,
       set: setLine,
       enter,
       stop,
       clear,
     });
-    if (!press) return;
+    if (!handler) return;
     event.preventDefault();
-    press();
+    handler();
   };
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
     const { selectionStart: from, selectionEnd: to } = event.currentTarget;
@@ -239,7 +240,7 @@ interface Doing {
   readonly line: Line;
   readonly prompt: string | null;
   readonly help: CommandHelp;
-  readonly typed: readonly string[];
+  readonly history: readonly string[];
   readonly set: (line: Line) => void;
   readonly enter: () => void;
   readonly stop: () => void;
@@ -249,7 +250,7 @@ interface Doing {
 /** Returns the terminal's handler for a key press, or null to leave the key to the browser. */
 function pressFor(
   event: KeyboardEvent,
-  { line, prompt, help, typed, set, enter, stop, clear }: Doing,
+  { line, prompt, help, history, set, enter, stop, clear }: Doing,
 ): (() => void) | null {
   const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
   if (altKey || metaKey) return null;
@@ -262,13 +263,13 @@ function pressFor(
       return enter;
     case 'ArrowUp':
     case 'ArrowDown':
-      return () => set(recall(line, typed, key === 'ArrowUp'));
+      return () => set(recall(line, history, key === 'ArrowUp'));
     case 'Tab': {
-      const offered = shiftKey || prompt === '> ' ? null : complete(line, prompt === '$ ' ? 'shell' : help);
-      return offered && (() => set(offered));
+      const completed = shiftKey || prompt === '> ' ? null : complete(line, prompt === '$ ' ? 'shell' : help);
+      return completed && (() => set(completed));
     }
     case 'Escape':
-      return () => set(line.offer ? lineOf(line.offer.all.at(-1) ?? '') : emptyLine);
+      return () => set(line.completion ? lineOf(line.completion.all.at(-1) ?? '') : emptyLine);
     default:
       return null;
   }

@@ -18,14 +18,14 @@ import { useWords } from '../../ui/words';
 type Windows = ReturnType<typeof useWindows>;
 
 interface Props {
-  readonly of: Windows;
+  readonly terminal: Windows;
   readonly texts: TerminalTexts;
 }
 
 /**
  * The button that opens another window. It is hidden while the current one still waits for its first line.
  */
-function More({ of: { isWaiting, more }, texts }: Props) {
+function More({ terminal: { isWaiting, more }, texts }: Props) {
   if (isWaiting) return null;
   return (
     <button type="button" className="quiet terminal-more" onClick={more}>
@@ -34,8 +34,8 @@ function More({ of: { isWaiting, more }, texts }: Props) {
   );
 }
 
-function Tabs({ of, texts }: Props) {
-  const { windows, names, current, choose, close } = of;
+function Tabs({ terminal, texts }: Props) {
+  const { windows, names, current, choose, close } = terminal;
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0;
     const at = windows.findIndex((screen) => screen === current);
@@ -74,13 +74,13 @@ function Tabs({ of, texts }: Props) {
           ×
         </button>
       )}
-      <More of={of} texts={texts} />
+      <More terminal={terminal} texts={texts} />
     </div>
   );
 }
 
 /** The controls that choose the process to which the first line connects, and whether to follow redirects. */
-function Connection({ of: { targets, target, wish, setWish }, texts }: Props) {
+function Connection({ terminal: { targets, target, wish, setWish }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     <>
@@ -108,18 +108,18 @@ function Connection({ of: { targets, target, wish, setWish }, texts }: Props) {
   );
 }
 
-function Head({ of, texts }: Props) {
-  const { windows, current, names, isWaiting, isLab } = of;
+function Head({ terminal, texts }: Props) {
+  const { windows, current, names, isWaiting, isLab } = terminal;
   const choosesServer = isWaiting && !isLab;
   if (!choosesServer && windows.length > 1) return null;
   return (
     <div className="terminal-head">
       {choosesServer ? (
-        <Connection of={of} texts={texts} />
+        <Connection terminal={terminal} texts={texts} />
       ) : (
         <span>{current && names.get(current.name)}</span>
       )}
-      {windows.length === 1 && <More of={of} texts={texts} />}
+      {windows.length === 1 && <More terminal={terminal} texts={texts} />}
     </div>
   );
 }
@@ -170,7 +170,7 @@ const worthTrying = {
 } as const;
 
 /** Buttons with suggested first commands. */
-function Suggestions({ of: { target, type, isLab }, texts }: Props) {
+function Suggestions({ terminal: { target, type, isLab }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const kind = slotted ? 'cluster' : isSentinelName(target.name) ? 'sentinels' : 'servers';
   const prefix = useRunState(({ run }) => (run ? traitsOf(run.config).programPrefix : 'redis'));
@@ -206,13 +206,13 @@ interface WindowProps extends Props {
   readonly isNew: boolean;
 }
 
-function Window({ of, screen, isNew, texts }: WindowProps) {
+function Window({ terminal, screen, isNew, texts }: WindowProps) {
   const { name } = screen;
-  const { generation, names, type } = of;
+  const { generation, names, type } = terminal;
   const playing = useRunState((state) => state.playing);
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const interrupt = () => {
-    if (!isClientName(name) && !of.isWaiting) controls.interrupt(name);
+    if (!isClientName(name) && !terminal.isWaiting) controls.interrupt(name);
   };
   const [hasEdited, setEdited] = useState(false);
   const { editor } = screen;
@@ -240,7 +240,7 @@ function Window({ of, screen, isNew, texts }: WindowProps) {
           type={type}
           interrupt={interrupt}
         />
-        {of.isWaiting && <Suggestions of={of} texts={texts} />}
+        {terminal.isWaiting && <Suggestions terminal={terminal} texts={texts} />}
         <p className="terminal-keys">
           <span id="terminal-keys">{texts.keys}</span>
           <TouchKeys texts={texts} interrupt={interrupt} />
@@ -252,18 +252,18 @@ function Window({ of, screen, isNew, texts }: WindowProps) {
 
 export function TerminalTool({ showsClients = false }: { readonly showsClients?: boolean }) {
   const texts = useWords().terminal;
-  const of = useWindows(showsClients);
-  useTerminalRequests(of);
+  const terminal = useWindows(showsClients);
+  useTerminalRequests(terminal);
   const [isNew, setNew] = useState(takesKeyboard);
-  const { windows, current } = of;
+  const { windows, current } = terminal;
   const isOpen = useRunState(({ run }) => run !== null);
   if (!current || !isOpen) return null;
-  const anew = { ...of, more: () => (setNew(true), of.more()) };
+  const focusingTerminal = { ...terminal, more: () => (setNew(true), terminal.more()) };
   return (
     <div className="terminal">
-      {windows.length > 1 && <Tabs of={of} texts={texts} />}
-      <Head of={anew} texts={texts} />
-      <Window key={current.name} of={of} screen={current} isNew={isNew} texts={texts} />
+      {windows.length > 1 && <Tabs terminal={terminal} texts={texts} />}
+      <Head terminal={focusingTerminal} texts={texts} />
+      <Window key={current.name} terminal={terminal} screen={current} isNew={isNew} texts={texts} />
     </div>
   );
 }

@@ -15,8 +15,8 @@ import { usualTarget } from './windows';
 export async function followKeyOf(line: string): Promise<void> {
   const { run, opened } = useStore.getState();
   if (run?.config.lab || opened?.world.lesson) return;
-  const known = await controls.look(front, questionOf(line));
-  const typed = known && readTyped(line, known);
+  const answer = await controls.look(front, questionOf(line));
+  const typed = answer && readTyped(line, answer);
   if (typed?.type === 'command' && typed.key !== null) controls.followKey(typed.key);
 }
 
@@ -31,16 +31,16 @@ interface Opener {
  * Handles requests to show a client's window, or to run a line from the key field. Such a line occupies its
  * connection, so it gets a new window. The lines of an open transaction stay in one window.
  */
-export function useTerminalRequests(opener: Opener): void {
+export function useTerminalRequests(windows: Opener): void {
   const request = useTerminalRequest();
   useEffect(() => {
     if (!request || request !== useTerminalRequest.getState()) return;
     useTerminalRequest.setState(null, true);
-    if ('client' in request) return opener.chooseClient(request.client);
-    const open = fieldTransaction(controls.pastActions(front)) && useFieldWindow.getState();
-    if (open) {
-      controls.type(open, toBytes(request.line));
-      return opener.choose(open);
+    if ('client' in request) return windows.chooseClient(request.client);
+    const transactionWindow = fieldTransaction(controls.pastActions(front)) && useFieldWindow.getState();
+    if (transactionWindow) {
+      controls.type(transactionWindow, toBytes(request.line));
+      return windows.choose(transactionWindow);
     }
     const { run, nodes } = useStore.getState();
     const numbers = (run?.processes ?? []).map((each) => Number(/^t(\d+)$/.exec(each)?.[1] ?? 0));
@@ -50,7 +50,7 @@ export function useTerminalRequests(opener: Opener): void {
     controls.type(name, openingLine(server, run?.config.deployment === 'cluster'));
     controls.type(name, toBytes(request.line));
     useFieldWindow.setState(name, true);
-    opener.connect(name);
-    opener.choose(name);
+    windows.connect(name);
+    windows.choose(name);
   });
 }

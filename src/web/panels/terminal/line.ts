@@ -8,14 +8,14 @@ import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
 export interface Line {
   readonly text: string;
   /** The position in the history: 1 is the latest line, and 0 is a new line. */
-  readonly back: number;
+  readonly historyIndex: number;
   /** The new line as it was before ↑ was pressed. */
-  readonly own: string;
+  readonly draft: string;
   /** The Tab completions, and the index of the one shown. The last entry is the line as it was typed. */
-  readonly offer: { readonly all: readonly string[]; readonly at: number } | null;
+  readonly completion: { readonly all: readonly string[]; readonly at: number } | null;
 }
 
-export const emptyLine: Line = { text: '', back: 0, own: '', offer: null };
+export const emptyLine: Line = { text: '', historyIndex: 0, draft: '', completion: null };
 export const lineOf = (text: string): Line => ({ ...emptyLine, text });
 
 /**
@@ -33,20 +33,25 @@ export function pastedLines(
 }
 
 /** Moves one step through the history, for ↑ (`older`) or ↓. The latest line is the last of `history`. */
-export function recall(line: Line, typed: readonly string[], older: boolean): Line {
-  const back = Math.min(typed.length, Math.max(0, line.back + (older ? 1 : -1)));
-  if (back === line.back) return line;
-  const own = line.back === 0 ? line.text : line.own;
-  return { text: back === 0 ? own : (typed.at(-back) ?? ''), back, own, offer: null };
+export function recall(line: Line, history: readonly string[], older: boolean): Line {
+  const historyIndex = Math.min(history.length, Math.max(0, line.historyIndex + (older ? 1 : -1)));
+  if (historyIndex === line.historyIndex) return line;
+  const draft = line.historyIndex === 0 ? line.text : line.draft;
+  return {
+    text: historyIndex === 0 ? draft : (history.at(-historyIndex) ?? ''),
+    historyIndex,
+    draft,
+    completion: null,
+  };
 }
 
 /** Returns the line with its next Tab completion, or null if there is none. */
 export function complete(line: Line, help: CommandHelp | 'shell'): Line | null {
   const found = help === 'shell' ? programCompletions(line.text) : completions(help, line.text);
-  const all = line.offer?.all ?? [...found, line.text];
+  const all = line.completion?.all ?? [...found, line.text];
   if (line.text.trim() === '' || all.length < 2) return null;
-  const at = ((line.offer?.at ?? -1) + 1) % all.length;
-  return { ...line, text: all[at] ?? line.text, offer: { all, at } };
+  const at = ((line.completion?.at ?? -1) + 1) % all.length;
+  return { ...line, text: all[at] ?? line.text, completion: { all, at } };
 }
 
 /** Returns the argument hint to show after the line. It is empty except at redis-cli's own prompt. */

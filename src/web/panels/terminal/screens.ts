@@ -29,7 +29,7 @@ export function useHelp(prompt: string | null): CommandHelp {
 }
 
 const commands = new Set(
-  [ofServers, ofSentinels].flatMap((of) => of(DEFAULT_VERSION).entries.map(({ words }) => words[0])),
+  [ofServers, ofSentinels].flatMap((helpOf) => helpOf(DEFAULT_VERSION).entries.map(({ words }) => words[0])),
 );
 
 /** Whether a line begins with a Redis command. Lowercase `echo` counts as the shell's. */
@@ -56,21 +56,21 @@ const nothing: Seen = { screens: [], generation: 0 };
  * another if the run has changed meanwhile.
  */
 export function useScreens(stores: RunStores): Seen {
-  const [seen, setSeen] = useState(nothing);
-  const generation = useRef(0); // it goes on counting in the other of two compared runs
+  const [result, setResult] = useState(nothing);
+  const generation = useRef(0); // keeps counting when the compared run is shown
   useEffect(() => {
     let screens: Screens = new Map();
     let after = 0;
-    let wanted = true;
-    let asking = false;
-    let due = true;
-    let moment = '';
-    const ask = async (): Promise<void> => {
-      asking = true;
-      due = false;
+    let isMounted = true;
+    let isQuerying = false;
+    let needsQuery = true;
+    let lastFrameKey = '';
+    const fetchNotes = async (): Promise<void> => {
+      isQuerying = true;
+      needsQuery = false;
       const answer = await controls.look(stores, { kind: 'screen', after });
-      asking = false;
-      if (!wanted) return;
+      isQuerying = false;
+      if (!isMounted) return;
       // After a jump in time, a partial answer from before the jump is stale.
       if (answer && !(after === 0 && !answer.whole)) {
         if (answer.whole) {
@@ -80,23 +80,23 @@ export function useScreens(stores: RunStores): Seen {
         after = answer.last;
         showNotes(screens, answer.notes, texts);
         if (answer.whole || answer.notes.length > 0)
-          setSeen({ screens: [...screens.values()], generation: generation.current });
+          setResult({ screens: [...screens.values()], generation: generation.current });
       }
-      if (due) void ask();
+      if (needsQuery) void fetchNotes();
     };
     const onFrame = ({ run, at, reset }: Latest): void => {
       if (reset) after = 0;
-      const now = `${run} ${at} ${stores.state.getState().strip.actions.length}`;
-      if (now === moment && !reset) return;
-      moment = now;
-      due = true;
-      if (!asking) void ask();
+      const frameKey = `${run} ${at} ${stores.state.getState().strip.actions.length}`;
+      if (frameKey === lastFrameKey && !reset) return;
+      lastFrameKey = frameKey;
+      needsQuery = true;
+      if (!isQuerying) void fetchNotes();
     };
-    const stop = stores.frames.subscribe(onFrame);
+    const unsubscribe = stores.frames.subscribe(onFrame);
     return () => {
-      wanted = false;
-      stop();
+      isMounted = false;
+      unsubscribe();
     };
   }, [stores]);
-  return seen;
+  return result;
 }

@@ -40,19 +40,21 @@ export function useWindows(showsClients: boolean) {
   const nodes = useRunState((state) => state.nodes);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
   const selected = useRunState((state) => state.selection);
-  const [wish, setWish] = useState<Wish>({ target: null, follows: false });
+  const [connection, setConnection] = useState<Wish>({ target: null, follows: false });
   const { chosen, setChosen, clients, setClients, chooseClient } = useChoice();
   /** The name of a new window that the user has asked for. Its session gets the same name. */
-  const [another, setAnother] = useState<string | null>(null);
+  const [requestedWindow, setRequestedWindow] = useState<string | null>(null);
   const connect = useConnecting(generation);
 
   const targets = targetsOf(nodes);
-  const wanted = wish.target ?? usualTarget(nodes, selected);
-  const target = targets.find(({ name }) => name === wanted) ?? { name: 'c1', address: '' };
+  const targetName = connection.target ?? usualTarget(nodes, selected);
+  const target = targets.find(({ name }) => name === targetName) ?? { name: 'c1', address: '' };
   const open = openOf(sessions, showsClients ? null : clients);
-  const isWaiting = open.length === 0 || (another !== null && !sessions.some(({ name }) => name === another));
-  const waiting = isWaiting ? nextWindow(sessions, isLab ? null : target, wish.follows) : null;
-  const windows = waiting && !open.some(({ name }) => name === waiting.name) ? [...open, waiting] : open;
+  const isWaiting =
+    open.length === 0 || (requestedWindow !== null && !sessions.some(({ name }) => name === requestedWindow));
+  const pendingWindow = isWaiting ? nextWindow(sessions, isLab ? null : target, connection.follows) : null;
+  const windows =
+    pendingWindow && !open.some(({ name }) => name === pendingWindow.name) ? [...open, pendingWindow] : open;
   const current = windows.find(({ name }) => name === chosen) ?? windows.at(-1) ?? null;
 
   const type = (text: string) => {
@@ -64,8 +66,8 @@ export function useWindows(showsClients: boolean) {
       chooseClient(name);
       return typeAsClient(name, text);
     }
-    if (!isLab && current === waiting && connect(name))
-      controls.type(name, openingLine(target, wish.follows));
+    if (!isLab && current === pendingWindow && connect(name))
+      controls.type(name, openingLine(target, connection.follows));
     controls.type(name, toBytes(text));
   };
   return {
@@ -76,21 +78,21 @@ export function useWindows(showsClients: boolean) {
     isLab,
     targets,
     target,
-    wish,
-    setWish,
+    wish: connection,
+    setWish: setConnection,
     choose: setChosen,
     connect,
     chooseClient,
     type,
-    isWaiting: current === waiting,
+    isWaiting: current === pendingWindow,
     more() {
-      setAnother(nextName(sessions));
-      setWish({ ...wish, target: null });
+      setRequestedWindow(nextName(sessions));
+      setConnection({ ...connection, target: null });
       setChosen(null);
     },
     close(name: string) {
       setClients(clients.filter((other) => other !== name));
-      if (isClientName(name) || name === waiting?.name) setAnother(null);
+      if (isClientName(name) || name === pendingWindow?.name) setRequestedWindow(null);
       else controls.hangup(name);
     },
   };

@@ -26,9 +26,11 @@ export const targetsOf = (nodes: readonly NodeView[]): readonly Target[] => [
  * else any running process.
  */
 export function usualTarget(nodes: readonly NodeView[], selected: string | null): string {
-  const living = nodes.filter(({ process }) => process === 'up');
+  const running = nodes.filter(({ process }) => process === 'up');
   const found =
-    living.find(({ name }) => name === selected) ?? living.find(({ role }) => role === 'master') ?? living[0];
+    running.find(({ name }) => name === selected) ??
+    running.find(({ role }) => role === 'master') ??
+    running[0];
   return (found ?? nodes[0])?.name ?? CLIENT;
 }
 
@@ -66,9 +68,9 @@ const isOwnPrompt = (prompt: string | null): boolean => prompt !== null && /[>$]
  */
 function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]): Target | undefined {
   if (isClientName(name)) return targets.find((target) => target.name === name);
-  const shown =
+  const latestPrompt =
     (isOwnPrompt(prompt) ? prompt : lines.findLast((line) => isOwnPrompt(line.prompt))?.prompt) ?? '';
-  return targets.find(({ address }) => address !== '' && shown.startsWith(address));
+  return targets.find(({ address }) => address !== '' && latestPrompt.startsWith(address));
 }
 
 /** Returns the version of the process whose address is in the prompt. */

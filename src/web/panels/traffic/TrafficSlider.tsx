@@ -40,8 +40,8 @@ function Slowed({ id }: { readonly id: string }) {
     servers.map(({ commandTime }) => commandTime),
     number,
   );
-  const first = useStore(({ run }) => run?.config['command-time'] ?? 0);
-  const isFaster = servers.some(({ commandTime }) => commandTime < first);
+  const initialCommandTime = useStore(({ run }) => run?.config['command-time'] ?? 0);
+  const isFaster = servers.some(({ commandTime }) => commandTime < initialCommandTime);
   const [long, short] = isFaster ? [traffic.faster, traffic.faster] : [traffic.slowed, traffic.slowedShort];
   return (
     <p className="traffic-slowed">
@@ -72,7 +72,7 @@ export function TrafficSlider({ onRate = setRate, leastCommandTime = 0 }: Traffi
         aria-valuetext={traffic.rate(rate)}
         aria-describedby={`${id}-slowed`}
         style={{ '--filled': rate / max } as CSSProperties}
-        onPointerDown={() => isChangeAhead() && choose(rate)} // that drops the change
+        onPointerDown={() => isChangeAhead() && choose(rate)} // choosing a rate drops the future change
         onChange={({ target }) => choose(target.valueAsNumber)}
       />
       <span className="traffic-rate" aria-hidden="true" data-longest={traffic.rate(max)}>

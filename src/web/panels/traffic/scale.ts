@@ -13,10 +13,10 @@ const STEPS = 30;
  * Returns the slider's maximum and step. The range includes all `rates`, which are those that the run uses.
  */
 export function scaleOf(commandTimeUs: number, rates: readonly number[]) {
-  const usual = Math.min((SERVERS * SECOND_US) / commandTimeUs, MOST);
-  const most = rates.reduce((highest, rate) => Math.max(highest, rate), usual);
-  const step = 10 ** Math.max(0, Math.floor(Math.log10(most / STEPS)));
-  return { step, max: Math.ceil(most / step) * step };
+  const defaultMax = Math.min((SERVERS * SECOND_US) / commandTimeUs, MOST);
+  const highestRate = rates.reduce((highest, rate) => Math.max(highest, rate), defaultMax);
+  const step = 10 ** Math.max(0, Math.floor(Math.log10(highestRate / STEPS)));
+  return { step, max: Math.ceil(highestRate / step) * step };
 }
 
 /**

@@ -17,8 +17,10 @@ const WAIT_MS = 1000;
  * until the run has it.
  */
 export function useRate(send: (rate: number) => void): readonly [number, (rate: number) => void] {
-  const first = useStore(({ run }) => run?.config.rate ?? 0);
-  const rate = useLive(({ clients }) => clients.find(({ workload }) => workload)?.workload?.rate ?? first);
+  const initialRate = useStore(({ run }) => run?.config.rate ?? 0);
+  const rate = useLive(
+    ({ clients }) => clients.find(({ workload }) => workload)?.workload?.rate ?? initialRate,
+  );
   const [chosen, setChosen] = useState<{ readonly rate: number; readonly isSent: boolean } | null>(null);
   const sentAt = useRef(-Infinity);
   const latestSend = useRef(send);

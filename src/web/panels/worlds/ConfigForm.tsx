@@ -95,13 +95,13 @@ function useForm() {
   const base: Partial<Config> =
     run && run.config.deployment === deployment ? run.config : { ...run?.config, ...usual[deployment] };
 
-  const read = (given: FormData): Record<string, unknown> => {
-    const distribution = given.get('distribution');
+  const readConfig = (form: FormData): Record<string, unknown> => {
+    const distribution = form.get('distribution');
     const config: Record<string, unknown> = { deployment, ...usual[deployment], distribution };
     if (run) config['version'] = run.config.version;
-    const parameters: Record<string, string> = { ...saves[given.get('persistence') as Disk] };
+    const parameters: Record<string, string> = { ...saves[form.get('persistence') as Disk] };
     for (const field of fieldsOf[deployment]) {
-      const value = numberIn(given.get(field));
+      const value = numberIn(form.get(field));
       if (field === 'maxmemory') {
         if (value !== 0 && value !== '') parameters['maxmemory'] = `${value}mb`;
       } else config[field] = shares.has(field) && typeof value === 'number' ? value / 100 : value;
@@ -109,7 +109,7 @@ function useForm() {
     return { ...config, parameters };
   };
 
-  const tooFew = (config: Readonly<Record<string, unknown>>): Refused | null => {
+  const checkMasterCount = (config: Readonly<Record<string, unknown>>): Refused | null => {
     const { masters, replicas } = config as { masters: unknown; replicas: unknown };
     if (deployment !== 'cluster' || (masters !== 1 && masters !== 2) || typeof replicas !== 'number')
       return null;
@@ -120,20 +120,20 @@ function useForm() {
     return { field: 'masters', text };
   };
 
-  const refusal = (error: ConfigError): Refused => ({
+  const toFieldError = (error: ConfigError): Refused => ({
     field: error.field,
     text: words.trouble.configRefused(error),
   });
 
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const config = read(new FormData(event.currentTarget));
+    const config = readConfig(new FormData(event.currentTarget));
     const checked = parseConfig(config);
-    const wrong = isConfigError(checked) ? refusal(checked) : tooFew(config);
-    const error = wrong ? null : controls.openConfig(config, run?.seed ?? 7);
-    setRefused(wrong ?? (error && refusal(error)));
+    const formError = isConfigError(checked) ? toFieldError(checked) : checkMasterCount(config);
+    const error = formError ? null : controls.openConfig(config, run?.seed ?? 7);
+    setRefused(formError ?? (error && toFieldError(error)));
     if (error) controls.dismissProblem();
-    if (!wrong && !error) event.currentTarget.closest('dialog')?.close();
+    if (!formError && !error) event.currentTarget.closest('dialog')?.close();
   };
   return { deployment, choose, refused, clear: () => setRefused(null), base, submit };
 }
@@ -142,9 +142,9 @@ export function ConfigDialog() {
   const { slotless } = useWords();
   const { deployment, choose, refused, clear, base, submit } = useForm();
   const fields = fieldsOf[deployment];
-  const elsewhere = refused && !(fields as readonly string[]).includes(refused.field);
+  const isErrorWithoutField = refused && !(fields as readonly string[]).includes(refused.field);
   const isRefusedInFold = fields.slice(IN_SIGHT).some((field) => field === refused?.field);
-  const fieldOf = (field: NumberField) => (
+  const renderField = (field: NumberField) => (
     <Field
       key={`${deployment} ${field}`}
       name={field}
@@ -172,19 +172,19 @@ export function ConfigDialog() {
           choices={disks.map((disk) => [disk, slotless.labels.persistence[disk]])}
           chosen={diskOf(base.parameters ?? {})}
         />
-        {fields.slice(0, IN_SIGHT).map(fieldOf)}
-        {/* A refusal must be seen, so it unfolds its field. */}
+        {fields.slice(0, IN_SIGHT).map(renderField)}
+        {/* An error must be visible, so it expands this section. */}
         <details
           className="config-more"
           ref={(fold) => void (isRefusedInFold && fold?.setAttribute('open', ''))}
         >
           <summary>{slotless.labels.moreSettings}</summary>
           <div className="config config-wide">
-            {fields.slice(IN_SIGHT).map(fieldOf)}
+            {fields.slice(IN_SIGHT).map(renderField)}
             <Distribution chosen={base.distribution} />
           </div>
         </details>
-        {elsewhere && (
+        {isErrorWithoutField && (
           <p className="refused" role="alert">
             {refused.text}
           </p>

@@ -13,36 +13,36 @@ export function VersionChoice() {
   const { labels, slotless, trouble } = useWords();
   const texts = slotless.labels.version;
   const world = useStore(({ opened }) => opened?.world);
-  const present = useStore(chosenVersion);
-  const two = useStore(
+  const currentVersion = useStore(chosenVersion);
+  const comparison = useStore(
     ({ comparing, compared }) => comparing && (compared === null ? 'twoWorlds' : 'twoBranches'),
   );
   const [refused, setRefused] = useState<ConfigError | null>(null);
-  const [changed, setChanged] = useState(0);
+  const [changedActionCount, setChangedActionCount] = useState(0);
   const preset = presetNamed(world?.preset ?? '');
   const isInLesson = homeOf(world) === 'lesson';
   const limit = preset?.isUpgrade ? texts.upgrade : preset?.isAtomic && texts.atomic;
-  const help = isInLesson ? texts.lesson : [limit, two && texts[two]].filter(Boolean).join(' ');
+  const help = isInLesson ? texts.lesson : [limit, comparison && texts[comparison]].filter(Boolean).join(' ');
 
   function choose(version: Version): void {
     const error = controls.openAs(version);
     if (error) controls.dismissProblem();
     setRefused(error);
-    const now = controls.opened();
-    setChanged(world && now && !error ? changedActions(world, now) : 0);
+    const reopened = controls.opened();
+    setChangedActionCount(world && reopened && !error ? changedActions(world, reopened) : 0);
   }
 
   return (
     <>
       <fieldset className="world-versions" aria-describedby="version-help">
-        <legend>{two === 'twoWorlds' && !isInLesson ? texts.ofA : labels.page.version}</legend>
+        <legend>{comparison === 'twoWorlds' && !isInLesson ? texts.ofA : labels.page.version}</legend>
         {versions.map((version) => (
           <label key={version}>
             <input
               type="radio"
               name="version"
               value={version}
-              checked={version === present}
+              checked={version === currentVersion}
               disabled={isInLesson || !runsOn(preset, version)}
               onChange={() => choose(version)}
             />
@@ -54,7 +54,9 @@ export function VersionChoice() {
             {trouble.configRefused(refused)}
           </p>
         )}
-        {changed > 0 && present && <p role="alert">{texts.changed(changed, versionName(present))}</p>}
+        {changedActionCount > 0 && currentVersion && (
+          <p role="alert">{texts.changed(changedActionCount, versionName(currentVersion))}</p>
+        )}
       </fieldset>
       <p className="muted" id="version-help" hidden={help === ''}>
         {help}

@@ -18,9 +18,9 @@ export function worldName(words: Catalogue, run: RunInfo | null): string {
     ? words.scenarios[preset.name].title
     : `${deployment}: ${words.masters(masters)}, ${words.replicas(masters * replicas)}`;
   const hidden = preset ? [...usual, ...kept] : usual;
-  const own = Object.entries(parameters).filter(
+  const ownDirectives = Object.entries(parameters).filter(
     ([parameter, value]) =>
       value !== '' && !hidden.includes(parameter) && preset?.config.parameters?.[parameter] !== value,
   );
-  return [name, ...own.map((pair) => pair.join(' '))].join(', ');
+  return [name, ...ownDirectives.map((pair) => pair.join(' '))].join(', ');
 }

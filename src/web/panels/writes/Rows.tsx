@@ -35,9 +35,9 @@ interface Props {
  * Returns a function that describes what became of a write. The notes are read only if `hasMissingWrites` is
  * set.
  */
-function useFateOf(texts: WritesTexts, hasLacked: boolean): (row: Row) => Fate {
+function useFateOf(texts: WritesTexts, hasMissingWrites: boolean): (row: Row) => Fate {
   const { why } = useWords().reading.ledger;
-  const notes = useRunState((state) => (hasLacked ? state.notes : null));
+  const notes = useRunState((state) => (hasMissingWrites ? state.notes : null));
   return (row) => {
     const { by, failed, lost, since, isReplaced } = row;
     const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
@@ -76,8 +76,8 @@ function About({ row: { key, db, client, command } }: { readonly row: Row }) {
   );
 }
 
-const namesOf = (who: readonly string[], texts: WritesTexts) =>
-  who.length > 0 ? who.join(' ') : texts.nobody;
+const namesOf = (servers: readonly string[], texts: WritesTexts) =>
+  servers.length > 0 ? servers.join(' ') : texts.nobody;
 
 const wideCells = (row: Row, texts: WritesTexts): Readonly<Record<(typeof wide)[number], string>> => ({
   client: row.client,
@@ -118,12 +118,12 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
 
 export function Rows({ rows, texts }: Props) {
   const hasCopies = rows.some(({ lost, isReplaced, on }) => (isReplaced ? on.length > 0 : lost === null));
-  const always = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
+  const columns = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
   return (
     <table className="writes-rows" aria-label={texts.list}>
       <thead>
         <tr>
-          {always.map((column) => (
+          {columns.map((column) => (
             <th key={column} scope="col">
               {texts.columns[column]}
             </th>

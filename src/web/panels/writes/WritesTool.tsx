@@ -77,34 +77,34 @@ function Counts({ title, counts }: CountsProps) {
 interface ListProps extends Props {
   readonly only: 'lost' | 'superseded' | null;
   /** The number of rows shown at first. */
-  readonly first: number;
+  readonly initialCount: number;
   readonly children?: ReactNode;
 }
 
-function List({ page, texts, only, first, children }: ListProps) {
+function List({ page, texts, only, initialCount, children }: ListProps) {
   const { number } = useWords();
-  const [count, setCount] = useState(first);
-  const asked = {
+  const [count, setCount] = useState(initialCount);
+  const query = {
     kind: 'ledger',
     count: count + 1, // one more tells whether there are more
     lostOnly: only === 'lost',
     replacedOnly: only === 'superseded',
   } as const;
-  const answer = useLook(asked, LOOK_EVERY_MS);
+  const answer = useLook(query, LOOK_EVERY_MS);
   const [last, setLast] = useState(answer); // it stays until the next answer comes, so the panel does not jump
   if (answer && answer !== last) setLast(answer);
   const { totals } = last ?? page;
-  const known = last?.rows ?? [];
-  const rows = known.slice(-count);
-  const all = only ? totals[only] : totals.acknowledged + totals.failed;
+  const fetchedRows = last?.rows ?? [];
+  const rows = fetchedRows.slice(-count);
+  const total = only ? totals[only] : totals.acknowledged + totals.failed;
   return (
     <div>
       <div className="writes-list">
-        <span className="muted">{last && texts.shown(number(rows.length), number(all))}</span>
+        <span className="muted">{last && texts.shown(number(rows.length), number(total))}</span>
         {children}
       </div>
       {rows.length > 0 && <Rows rows={rows} texts={texts} />}
-      {rows.length < known.length && (
+      {rows.length < fetchedRows.length && (
         <button
           type="button"
           className="writes-more"
@@ -122,7 +122,12 @@ function AllOrLost({ page, texts }: Props) {
   const [chosen, setLostOnly] = useState<boolean | null>(null);
   const lostOnly = chosen ?? hasLost;
   return (
-    <List page={page} texts={texts} only={lostOnly ? 'lost' : null} first={hasLost ? FIRST_LOST : SHOWN}>
+    <List
+      page={page}
+      texts={texts}
+      only={lostOnly ? 'lost' : null}
+      initialCount={hasLost ? FIRST_LOST : SHOWN}
+    >
       <label className="check">
         <input type="checkbox" checked={lostOnly} onChange={(event) => setLostOnly(event.target.checked)} />
         {texts.lostOnly}
@@ -136,7 +141,7 @@ function Superseded({ page, texts }: Props) {
     <>
       <p className="muted">{texts.superseded}</p>
       <Fold id="writes replaced" name={texts.supersededList}>
-        {() => <List page={page} texts={texts} only="superseded" first={SHOWN} />}
+        {() => <List page={page} texts={texts} only="superseded" initialCount={SHOWN} />}
       </Fold>
     </>
   );

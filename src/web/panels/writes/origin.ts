@@ -22,8 +22,8 @@ const masterIn = (note: Note): string | null =>
 function isCut(a: string, b: string, before: readonly Note[]): boolean {
   const last = before.findLast((note) => {
     if (note.type !== 'cut' && note.type !== 'healed') return false;
-    const leads = (from: string, to: string): boolean => note.from.includes(from) && note.to.includes(to);
-    return note.from.length === 0 || leads(a, b) || (leads(b, a) && !(note.type === 'cut' && note.oneWay));
+    const covers = (from: string, to: string): boolean => note.from.includes(from) && note.to.includes(to);
+    return note.from.length === 0 || covers(a, b) || (covers(b, a) && !(note.type === 'cut' && note.oneWay));
   });
   return last?.type === 'cut';
 }
@@ -42,14 +42,15 @@ export function originOf(row: Row, notes: readonly Note[]): Origin | null {
   if (!isLeftBehind && !row.isReplaced) return null;
   const before = notes.filter(({ at }) => at < row.at);
   const later = notes.filter(({ at }) => at >= row.at);
-  const [copied] = later.flatMap((note) =>
+  const [newMaster] = later.flatMap((note) =>
     note.process === row.by && note.at <= (row.lostAt ?? Infinity) && !note.context?.isDrained
       ? (masterIn(note) ?? [])
       : [],
   );
-  if (copied !== undefined && wasPromoted(copied, before)) return { was: 'replaced', successor: copied };
+  if (newMaster !== undefined && wasPromoted(newMaster, before))
+    return { was: 'replaced', successor: newMaster };
   const successors =
-    copied === undefined ? later.filter(isPromotion).map(({ process }) => process) : [copied];
+    newMaster === undefined ? later.filter(isPromotion).map(({ process }) => process) : [newMaster];
   const successor = successors.find((server) => isCut(row.by, server, before));
   return successor === undefined ? null : { was: 'cutOff', successor };
 }

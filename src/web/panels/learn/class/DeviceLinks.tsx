@@ -16,15 +16,15 @@ export function DeviceLinks({
   readonly add: (links: readonly string[], ownLessons: readonly string[]) => void;
 }) {
   const { device: texts, student } = useWords().classTexts;
-  const [kept, setKept] = useState(keptLinks);
-  const [isAsked, setAsked] = useState(false);
-  if (kept.length === 0) return null;
-  const links = kept.map(({ address }) => address);
-  const ownLessons = [...new Set(kept.map(({ lesson }) => lesson).filter(isLessonLink))];
+  const [stored, setStored] = useState(keptLinks);
+  const [isConfirming, setConfirming] = useState(false);
+  if (stored.length === 0) return null;
+  const links = stored.map(({ address }) => address);
+  const ownLessons = [...new Set(stored.map(({ lesson }) => lesson).filter(isLessonLink))];
   const save = () => saveBlob('handed-in.txt', new Blob([`${links.join('\n')}\n`], { type: 'text/plain' }));
   const remove = () => {
     deleteKeptLinks();
-    setKept(keptLinks());
+    setStored(keptLinks());
   };
   return (
     <Part heading={texts.heading(links.length)}>
@@ -35,10 +35,10 @@ export function DeviceLinks({
         <button type="button" className="soft" onClick={save}>
           {texts.save}
         </button>
-        <button type="button" className="soft" onClick={() => setAsked(!isAsked)}>
-          {isAsked ? student.cancel : texts.delete}
+        <button type="button" className="soft" onClick={() => setConfirming(!isConfirming)}>
+          {isConfirming ? student.cancel : texts.delete}
         </button>
-        {isAsked && (
+        {isConfirming && (
           <button type="button" onClick={remove}>
             {texts.deleteAll}
           </button>

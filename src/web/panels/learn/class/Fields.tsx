@@ -24,7 +24,7 @@ interface FieldProps {
 
 export function Field({ label, text: [value, set], rows, help, isWrong = false }: FieldProps) {
   const id = useId();
-  const shared = {
+  const commonProps = {
     id,
     value,
     spellCheck: false,
@@ -35,9 +35,9 @@ export function Field({ label, text: [value, set], rows, help, isWrong = false }
     <div className="handed-field">
       <label htmlFor={id}>{label}</label>
       {rows ? (
-        <textarea {...shared} rows={rows} onChange={(event) => set(event.target.value)} />
+        <textarea {...commonProps} rows={rows} onChange={(event) => set(event.target.value)} />
       ) : (
-        <input {...shared} size={10} autoComplete="off" onChange={(event) => set(event.target.value)} />
+        <input {...commonProps} size={10} autoComplete="off" onChange={(event) => set(event.target.value)} />
       )}
       {help && (
         <p id={`${id}-help`} className={isWrong ? 'refused' : 'muted'}>
@@ -82,7 +82,7 @@ export function ClassList({ range, names }: { readonly range: Text; readonly nam
  * sections, because a dropped file changes it.
  */
 export function OwnStatus({
-  own: { lessons, wrong },
+  own: { lessons, error },
   students,
 }: {
   readonly own: Own;
@@ -90,11 +90,11 @@ export function OwnStatus({
 }) {
   const { classTexts, share } = useWords();
   const { namesFound, ownFound, ownWrong } = classTexts.handed;
-  const why = wrong && (isMistake(wrong) ? ownWrong(wrong.line, wrong.message) : share.why(wrong));
+  const errorText = error && (isMistake(error) ? ownWrong(error.line, error.message) : share.why(error));
   const found = lessons.map(({ title }) => ownFound(plainText(title)));
   return (
-    <p role="status" className={wrong ? 'refused' : 'muted'}>
-      {why ?? [...(students > 0 ? [namesFound(students)] : []), ...found].join(' · ')}
+    <p role="status" className={error ? 'refused' : 'muted'}>
+      {errorText ?? [...(students > 0 ? [namesFound(students)] : []), ...found].join(' · ')}
     </p>
   );
 }
@@ -104,18 +104,18 @@ export function GiveLesson({ own }: { readonly own: Own }) {
   const { classTexts, language } = useWords();
   const copying = useCopying();
   const id = useId();
-  const [wanted, setWanted] = useState('');
-  const all = [
+  const [selected, setSelected] = useState('');
+  const choices = [
     ...own.lessons.flatMap((lesson, i) => (own.links[i] ? [[own.links[i], lesson] as const] : [])),
     ...[...builtInLessons(language)].filter(([, { isTour }]) => !isTour),
   ];
-  const [chosen = ''] = all.find(([name]) => name === wanted) ?? all[0] ?? [];
+  const [chosen = ''] = choices.find(([name]) => name === selected) ?? choices[0] ?? [];
   return (
     <Part heading={classTexts.handed.give}>
       <div className="handed-field">
         <label htmlFor={id}>{classTexts.handed.lesson}</label>
-        <select id={id} value={chosen} onChange={(event) => setWanted(event.target.value)}>
-          {all.map(([name, { title }], i) => (
+        <select id={id} value={chosen} onChange={(event) => setSelected(event.target.value)}>
+          {choices.map(([name, { title }], i) => (
             <option key={i} value={name}>
               {plainText(title)}
             </option>

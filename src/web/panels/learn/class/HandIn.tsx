@@ -54,21 +54,23 @@ interface LinkProps {
 
 function Link({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
   const texts = useWords().classTexts.handIn;
-  const [last, setLast] = useState<{ readonly address: string; readonly isCopied: boolean }>();
+  const [lastCopy, setLastCopy] = useState<{ readonly address: string; readonly isCopied: boolean }>();
   const key = useValue(work, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
   const keep = useCallback(
     async () => !isBlank && keepLink({ key, address, lesson: id }),
     [isBlank, key, address, id],
   );
   const isKept = useLater(keep).value === true;
-  const copyLink = async () => setLast({ address, isCopied: await copy(address) });
+  const copyLink = async () => setLastCopy({ address, isCopied: await copy(address) });
   return (
     <>
       <input readOnly aria-label={texts.heading} value={address} onFocus={(event) => event.target.select()} />
       <button type="button" className="primary" disabled={isStale} onClick={() => void copyLink()}>
         {texts.copy}
       </button>
-      <p role="status">{last?.address === address && (last.isCopied ? texts.copied : texts.notCopied)}</p>
+      <p role="status">
+        {lastCopy?.address === address && (lastCopy.isCopied ? texts.copied : texts.notCopied)}
+      </p>
       {isKept && <p className="muted">{texts.kept}</p>}
     </>
   );
@@ -81,25 +83,26 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
   const { handIn: texts, student } = useWords().classTexts;
   const { close } = useDialogs();
   const { phase } = useStepState(place);
-  const all = useValue(work);
+  const storedWork = useValue(work);
   const [typed, setTyped] = useState('');
-  const other = useOtherNumber(place);
-  const find = useCallback(async () => {
+  const conflictingNumber = useOtherNumber(place);
+  const captureRun = useCallback(async () => {
     await controls.arrival();
     return {
       place,
       now: await runNow(stepsOf(lessonFor(lesson, place.seed))[place.step - 1]),
     };
   }, [lesson, place]);
-  const found = useLater(find).value;
-  const now = found?.place === place ? found.now : null;
-  const submission = now && submissionOf({ lesson, place, work: all, now, isPlayed: phase !== 'asked' });
+  const captured = useLater(captureRun).value;
+  const now = captured?.place === place ? captured.now : null;
+  const submission =
+    now && submissionOf({ lesson, place, work: storedWork, now, isSolutionRun: phase !== 'asked' });
   const link = submission?.run.link;
   return (
     <div className="hand-in">
       <NumberForm place={place} label={student.number} isOwnWork onTyped={setTyped} />
-      {other !== null && <WhoseWork place={place} number={other} onBegun={close} />}
-      {other === null && submission && (
+      {conflictingNumber !== null && <WhoseWork place={place} number={conflictingNumber} onBegun={close} />}
+      {conflictingNumber === null && submission && (
         <>
           <Summary submission={submission} />
           {link ? (

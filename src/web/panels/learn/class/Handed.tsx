@@ -27,23 +27,23 @@ interface FilesProps {
 function Files({ setList, setLesson, setNames }: FilesProps) {
   const { classTexts, share } = useWords();
   const [refused, setRefused] = useState<readonly [string, ShareRefusal] | null>(null);
-  const take = useCallback(
+  const importFiles = useCallback(
     (files: readonly File[]) => {
       setRefused(null);
       const readAll = async () => {
         for (const file of files) {
-          const brought = await readBrought(file);
-          if ('why' in brought) setRefused([file.name, brought]);
-          else if ('lesson' in brought) setLesson(brought.lesson);
-          else if ('names' in brought) setNames(brought.names);
-          else setList((before) => `${before}\n\n${listText(brought.list)}`.trimStart());
+          const parsed = await readBrought(file);
+          if ('why' in parsed) setRefused([file.name, parsed]);
+          else if ('lesson' in parsed) setLesson(parsed.lesson);
+          else if ('names' in parsed) setNames(parsed.names);
+          else setList((before) => `${before}\n\n${listText(parsed.list)}`.trimStart());
         }
       };
       void readAll();
     },
     [setList, setLesson, setNames],
   );
-  useDroppedFiles(take);
+  useDroppedFiles(importFiles);
   return (
     <>
       <label className="file-button">
@@ -52,7 +52,7 @@ function Files({ setList, setLesson, setNames }: FilesProps) {
           multiple
           className="unseen"
           onChange={({ target }) => {
-            take([...(target.files ?? [])]);
+            importFiles([...(target.files ?? [])]);
             target.value = ''; // so that the same file can be chosen again
           }}
         />
@@ -92,7 +92,7 @@ function Judged() {
   const own = useOwnLessons(lessonText);
   const { rows, hasFailed } = useVerdicts(list.links, own.lessons);
   const [isAdded, setAdded] = useState(false);
-  const addKept = (links: readonly string[], lessons: readonly string[]): void => {
+  const addDeviceLinks = (links: readonly string[], lessons: readonly string[]): void => {
     setAdded(true);
     setText((before) => withLinks(before, links));
     if (lessonText.trim() === '') setLessonText(lessons.join('\n'));
@@ -106,14 +106,14 @@ function Judged() {
         <Files setList={setText} setLesson={setLessonText} setNames={setNames} />
         <OwnStatus own={own} students={roster.students.length} />
       </div>
-      <DeviceLinks add={addKept} />
+      <DeviceLinks add={addDeviceLinks} />
       <ClassList range={[range, setRange]} names={[names, setNames]} />
       <Part heading={handed.own}>
         <Field
           label={handed.ownField}
           text={[lessonText, setLessonText]}
           rows={4}
-          isWrong={own.wrong !== null}
+          isWrong={own.error !== null}
         />
       </Part>
       <p role="status" ref={isAdded && rows.length > 0 && rows.length === count ? toTop : undefined}>

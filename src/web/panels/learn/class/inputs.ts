@@ -49,24 +49,24 @@ export interface Own {
   readonly lessons: readonly Lesson[];
   /** The link to each lesson. Null if the browser cannot make one. */
   readonly links: readonly (string | null)[];
-  readonly wrong: Mistake | ShareRefusal | null;
+  readonly error: Mistake | ShareRefusal | null;
 }
 
-const none: Own = { lessons: [], links: [], wrong: null };
+const none: Own = { lessons: [], links: [], error: null };
 
 /**
  * Parses the custom lessons in the teacher's text. If the text is empty, it uses the custom lesson that is
  * open on the page, if any.
  */
 export function useOwnLessons(typed: string): Own {
-  const open = useStore(({ opened }) => opened?.world.lesson?.id ?? '');
-  const text = typed.trim() === '' ? (isLessonLink(open) ? open : '') : typed;
+  const openLessonId = useStore(({ opened }) => opened?.world.lesson?.id ?? '');
+  const text = typed.trim() === '' ? (isLessonLink(openLessonId) ? openLessonId : '') : typed;
   const read = useCallback(async (): Promise<Own> => {
     if (text === '') return none;
     const found = await ownLessonsIn(text);
-    if (isMistake(found) || isRefusal(found)) return { ...none, wrong: found };
+    if (isMistake(found) || isRefusal(found)) return { ...none, error: found };
     const links = await Promise.all(found.map((each) => printLessonLink(each.text)));
-    return { lessons: found.map(({ lesson }) => lesson), links, wrong: null };
+    return { lessons: found.map(({ lesson }) => lesson), links, error: null };
   }, [text]);
   return useLater(read).value ?? none;
 }
@@ -97,17 +97,17 @@ export async function readBrought(file: File): Promise<Brought> {
  * Passes files that are dropped anywhere to `onFiles` while the dialog is open, so that they do not replace
  * the page's run.
  */
-export function useDroppedFiles(take: (files: readonly File[]) => void): void {
+export function useDroppedFiles(onFiles: (files: readonly File[]) => void): void {
   useEffect(() => {
-    const over = new AbortController();
-    const hear = (event: DragEvent) => {
+    const listeners = new AbortController();
+    const onDrag = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return;
       event.stopPropagation();
       event.preventDefault();
-      if (event.type === 'drop') take([...event.dataTransfer.files]);
+      if (event.type === 'drop') onFiles([...event.dataTransfer.files]);
     };
     for (const type of ['dragenter', 'dragover', 'drop'] as const)
-      addEventListener(type, hear, { capture: true, signal: over.signal });
-    return () => over.abort();
-  }, [take]);
+      addEventListener(type, onDrag, { capture: true, signal: listeners.signal });
+    return () => listeners.abort();
+  }, [onFiles]);
 }

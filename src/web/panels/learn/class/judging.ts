@@ -19,27 +19,27 @@ export interface Judging {
  * Grades the links and returns the results so far, which grow one row at a time. It starts over when the
  * links or lessons change.
  */
-export function useVerdicts(links: readonly Pasted[], own: readonly Lesson[]): Judging {
-  const [judging, setJudging] = useState<Judging>({ rows: [], hasFailed: false });
+export function useVerdicts(links: readonly Pasted[], customLessons: readonly Lesson[]): Judging {
+  const [progress, setProgress] = useState<Judging>({ rows: [], hasFailed: false });
   useEffect(() => {
-    const held: { engine: Engine | null; isOver: boolean } = { engine: null, isOver: false };
-    const work = async () => {
-      setJudging({ rows: [], hasFailed: false });
+    const job: { engine: Engine | null; isCancelled: boolean } = { engine: null, isCancelled: false };
+    const gradeAll = async () => {
+      setProgress({ rows: [], hasFailed: false });
       if (links.length === 0) return;
       const engine = engineOver(await startEngine());
-      held.engine = engine;
-      if (!held.isOver)
-        for await (const row of judge(links, { engine, versionsOf, own, numbers: null })) {
-          if (held.isOver) return;
-          setJudging(({ rows }) => ({ rows: [...rows, row], hasFailed: false }));
+      job.engine = engine;
+      if (!job.isCancelled)
+        for await (const row of judge(links, { engine, versionsOf, own: customLessons, numbers: null })) {
+          if (job.isCancelled) return;
+          setProgress(({ rows }) => ({ rows: [...rows, row], hasFailed: false }));
         }
       engine.close();
     };
-    work().catch(() => held.isOver || setJudging(({ rows }) => ({ rows, hasFailed: true })));
+    gradeAll().catch(() => job.isCancelled || setProgress(({ rows }) => ({ rows, hasFailed: true })));
     return () => {
-      held.isOver = true;
-      held.engine?.close();
+      job.isCancelled = true;
+      job.engine?.close();
     };
-  }, [links, own]);
-  return judging;
+  }, [links, customLessons]);
+  return progress;
 }

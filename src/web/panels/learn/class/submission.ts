@@ -32,32 +32,32 @@ interface Situation {
   readonly work: Work;
   readonly now: RunNow;
   /** Whether the run on the page is the lesson's own solution. */
-  readonly isPlayed: boolean;
+  readonly isSolutionRun: boolean;
 }
 
 /**
  * Builds a student's submission. On a task's step, it has that task's run. On any other, it has the run of
  * the last solved task, or else the current run.
  */
-export function submissionOf({ lesson, place, work, now, isPlayed }: Situation): Submission {
+export function submissionOf({ lesson, place, work, now, isSolutionRun }: Situation): Submission {
   const steps = stepsOf(lesson).map((located, i) => {
     const at = { id: place.id, step: i + 1 };
     const { solved, ...rest } = workAt(work, at);
     const kept = solved?.version === lesson.version ? solved : undefined;
     return { ...located, ...rest, kept, chosen: firstAnswer(work, at) ?? null };
   });
-  const here = steps[place.step - 1];
+  const currentStep = steps[place.step - 1];
   const allTasks = steps.filter(({ step }) => step.challenge);
-  const tasks = here?.step.challenge ? [here] : allTasks;
-  const isAttempt = Boolean(here?.step.challenge) && !isPlayed && !place.isFree;
+  const tasks = currentStep?.step.challenge ? [currentStep] : allTasks;
+  const isAttempt = Boolean(currentStep?.step.challenge) && !isSolutionRun && !place.isFree;
   const isReached = isAttempt && now.holds;
   const solved = isReached && now.link !== null ? undefined : tasks.findLast(({ kept }) => kept);
-  const named = solved ?? here;
+  const submittedStep = solved ?? currentStep;
   const formerNumber = steps.find(({ number }) => number !== undefined && number !== place.seed)?.number;
   const task: Task = {
     lesson: place.id,
     version: lesson.version,
-    part: named?.step.name ?? lesson.parts.findIndex((part) => part === named?.part) + 1,
+    part: submittedStep?.step.name ?? lesson.parts.findIndex((part) => part === submittedStep?.part) + 1,
     said: steps.flatMap(({ step: { question }, chosen }) =>
       question ? [question.answers[chosen ?? -1]?.name ?? chosen] : [],
     ),
@@ -71,7 +71,7 @@ export function submissionOf({ lesson, place, work, now, isPlayed }: Situation):
   };
   const goal = solved ? 'kept' : isReached ? 'reached' : 'open';
   const run = solved?.kept ?? now;
-  const hasPuzzle = named?.part.steps.some(({ challenge }) => challenge?.puzzle);
+  const hasPuzzle = submittedStep?.part.steps.some(({ challenge }) => challenge?.puzzle);
   const isOtherSeed = task.leftAt === undefined && !hasPuzzle && (place.seed ?? run.seed) !== run.seed;
   return { task, run, isOtherSeed, goal: allTasks.length > 0 ? goal : null };
 }
