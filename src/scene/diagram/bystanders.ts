@@ -1,7 +1,8 @@
-// Who has no part in what the headline says. Such a node or link recedes in every view, unless something is wrong with it. Pure.
+// Bystanders are the nodes that the headline is not about. Every view draws them and their links fainter,
+// unless something is wrong with them. Pure.
 import type { StageInput } from './stage';
 
-/** The number of the subject's first nodes that have a label at every size, even on a phone. */
+/** How many of the subject's first nodes get a label at every stage size, even on a phone. */
 export const LABELLED = 3;
 
 export const isBystander = (name: string, { subject, selection, highlight }: StageInput): boolean =>
@@ -12,6 +13,6 @@ export const isBystander = (name: string, { subject, selection, highlight }: Sta
   selection !== name &&
   !highlight.includes(name);
 
-/** It has a label at every size. */
+/** Whether the node is among the first of the headline's subject, and so gets a label at every stage size. */
 export const isLabelled = (name: string, { subject }: Pick<StageInput, 'subject'>): boolean =>
   subject?.nodes.slice(0, LABELLED).includes(name) ?? false;

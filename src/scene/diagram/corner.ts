@@ -1,4 +1,5 @@
-// The room for the controls in the left corners of the stage: the key field below, and the switch of views above. Pure.
+// Reserves room for the page's controls in the left corners of the stage: the key field at the bottom, and
+// the view switch at the top. Pure.
 import { boxAround, grown, overlaps, touchesCircle } from './geometry';
 import type { Box, Circle, Geometry } from './geometry';
 import type { StageInput } from './stage';
@@ -16,7 +17,7 @@ interface Placed extends Size {
   readonly labels: ReadonlyMap<string, { readonly box: Box }>;
 }
 
-/** Px, with the margin to the edges of the stage. */
+/** The limits of the key field's size in px, including its margin to the edges of the stage. */
 const WIDEST = 266;
 const NARROWEST = 154;
 const HEIGHT = 58;
@@ -29,13 +30,22 @@ export const cornerBox = ({ height }: Size, right: number, reply = 0): Box => ({
   bottom: height,
 });
 
-/** A narrower stage has no corner to spare: there the field has a row of its own. */
+/**
+ * Whether the stage is wide enough to have the key field in its corner. On a narrower one, the field has a
+ * row of its own.
+ */
 export const hasCorner = ({ width }: Pick<Size, 'width'>): boolean => width >= 760;
 
-/** What labels leave free, also where the field is not shown, so that none moves when it is. */
+/**
+ * Returns the box that labels leave free for the key field. It is reserved even where the field is hidden, so
+ * that no label moves when it appears.
+ */
 export const reservedCorner = (size: Size): Box[] => (hasCorner(size) ? [cornerBox(size, NARROWEST)] : []);
 
-/** How far the field may reach from the left edge before it touches a node, a label or the track, px. */
+/**
+ * Returns how far the key field may extend from the left edge before it touches a node, a label or the track,
+ * px.
+ */
 export function freeCorner(layout: Placed): number {
   const { geometry, seats, labels } = layout;
   const taken = [...[...seats.values()].map(boxAround), ...[...labels.values()].map(({ box }) => box)];
@@ -47,7 +57,7 @@ export function freeCorner(layout: Placed): number {
   return right;
 }
 
-/** What the field covers, once the labels have their places. */
+/** Returns the box that the key field covers once the labels are placed, or none on a narrow stage. */
 export const takenCorner = (layout: Placed): Box[] =>
   hasCorner(layout) ? [cornerBox(layout, freeCorner(layout))] : [];
 
@@ -55,6 +65,6 @@ export const takenCorner = (layout: Placed): Box[] =>
 export const viewSwitchBoxes = ({ viewSwitch }: PageControls, size: Size): Box[] =>
   viewSwitch && hasCorner(size) ? [viewSwitch] : [];
 
-/** What the page's controls cover of a stage. */
+/** Returns the boxes of the stage that the page's controls cover. */
 export const controlBoxes = (controls: PageControls, layout: Placed): Box[] =>
   controls.hasField ? [...viewSwitchBoxes(controls, layout), ...takenCorner(layout)] : [];

@@ -1,5 +1,5 @@
-// The curves that an arrow may take from one node to another, the best first. Boundary: knows only the layout, so an arrow stays
-// where it is while labels change.
+// Finds the Bézier curves that an arrow may take between two nodes, and ranks them by what they cross.
+// Boundary: knows only the layout, so an arrow stays where it is while the text of labels changes.
 import { between, distance, touchesCircle } from './geometry';
 import type { Point } from './geometry';
 import { footprint } from './layout';
@@ -9,17 +9,26 @@ import type { Path } from './paths';
 
 export interface Curve {
   readonly path: Path;
-  /** In px of a detour. */
+  /** The curve's length in px, plus penalties for what it crosses. Lower is better. */
   readonly cost: number;
 }
 
 const STEPS = 32;
-/** How far a curve swings to its right at each end, in units that grow with its length. */
+/**
+ * The sideways offsets that are tried for each control point. Positive is to the right; the unit grows with
+ * the curve's length.
+ */
 const swings = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((swing) => [swing, -swing]);
-/** For each px of the curve within such a thing. */
+/**
+ * The penalty for each px of a curve that is outside the stage, or on a node, the client, a label or another
+ * shape.
+ */
 const costs = { outside: 60, node: 40, client: 6, label: 1.5, taken: 0.5 };
 
-/** Clear of the ring of suspicion. */
+/**
+ * Returns the circle at which an arrow starts or ends: a little larger than the node, to clear its suspicion
+ * arcs.
+ */
 const rimOf = (seat: Seat) => ({ ...seat, r: seat.r * 1.25 + 2 });
 
 function cubic(from: Seat, to: Seat, first: number, second: number): Path {
@@ -29,7 +38,7 @@ function cubic(from: Seat, to: Seat, first: number, second: number): Path {
     const { x, y } = between(from, to, share);
     return { x: x - (to.y - from.y) * swing * unit, y: y + (to.x - from.x) * swing * unit };
   };
-  // A wide swing leaves its node sideways.
+  // A large offset moves the control point towards its node, so that the curve leaves the node sideways.
   const a = control(Math.max(0, 1 / 3 - Math.abs(first) / 9), first);
   const b = control(Math.min(1, 2 / 3 + Math.abs(second) / 9), second);
   const points = Array.from({ length: STEPS + 1 }, (_, step) => {
@@ -69,7 +78,8 @@ function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
       .filter((second) => first * second > 0 && Math.abs(first - second) < 2.5)
       .map((second) => {
         const path = cubic(from, to, first, second);
-        // Even curves look calmer, and opposite arrows pass each other on the right.
+        // Symmetric curves look calmer. Bending to the right is preferred, so that opposite arrows do not
+        // overlap.
         return {
           path,
           cost: costOf(path, [from, to], layout) + 8 * Math.abs(first - second) + (first < 0 ? 1 : 0),

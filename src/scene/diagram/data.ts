@@ -1,4 +1,6 @@
-// What is said of a server's data: endangered and lost writes, memory and disk. Boundary: words only; each view places them.
+// The texts about a server's data: its unreplicated, endangered and lost writes, and the keys in memory and
+// on disk.
+// Boundary: text only; each view places it.
 import type { Wordings } from '../../i18n/data';
 import type { DataView } from '../../story/state/run';
 import { keyCountOf } from './keyCounts';
@@ -10,13 +12,16 @@ export interface Pile {
   readonly kind: 'unreplicated' | 'atRisk' | 'lost';
   readonly name: string;
   readonly writes: number;
-  /** Lost initial keys. */
+  /** How many of the world's initial keys were lost. */
   readonly keys: number;
-  /** For a place at its server, the longest first. */
+  /** The alternative texts to show beside the server, the longest first. */
   readonly wordings: Wordings;
 }
 
-/** At a server with writes at risk, a second count of mostly the same writes is left out. */
+/**
+ * Lists the piles of all servers. A server with writes at risk gets no `unreplicated` pile, which would count
+ * mostly the same writes.
+ */
 const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: StageTexts): Pile[] => [
   ...lost.map((each): Pile => ({
     ...each,
@@ -41,7 +46,11 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
     })),
 ];
 
-/** The headline counts the last loss alone, so the only red pile says when it counts more. */
+/**
+ * Returns the piles of lost, endangered and unreplicated writes of all servers, with their texts. The
+ * headline counts only the last loss, so a single pile of lost writes says "in all" when it sums up several
+ * losses.
+ */
 export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
   const isSum = data.hasLostAgain && data.lost.length === 1;
   return eachPile(data, texts).map((pile) =>
@@ -53,14 +62,14 @@ export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
 
 export const pileText = (pile: Pile): string => pile.wordings[0]?.join(' ') ?? '';
 
-/** The memory or the disk of a single server. */
+/** The summary of what a single server has in memory, or on disk. */
 export interface Store {
   readonly kind: 'memory' | 'disk';
   readonly title: string;
   readonly keys: string;
-  /** What is not safe yet, or empty. */
+  /** The text about changes that are not saved or synced yet. Empty if there are none. */
   readonly pending: string;
-  /** Its keys, as a share of those in the fuller of the two. */
+  /** How full to draw it, 0…1: its number of keys, relative to the larger of memory and disk. */
   readonly filled: number;
 }
 
@@ -97,7 +106,9 @@ export function storesIn({
 export const storeText = ({ title, keys, pending }: Store): string =>
   `${title}: ${keys}${pending && `, ${pending}`}`;
 
-/** What the picture shows at a server besides its label. */
+/**
+ * Returns the texts that the picture shows at a server besides its label: memory, disk and piles of writes.
+ */
 export function dataBeside(name: string, input: StageInput): string[] {
   const { data, texts } = input;
   if (!data) return [];
@@ -107,6 +118,6 @@ export function dataBeside(name: string, input: StageInput): string[] {
   ];
 }
 
-/** For a server's accessible description. */
+/** Returns a server's key count, memory, disk and piles as one text, for its accessible description. */
 export const spokenData = (node: NodeView, input: StageInput): string =>
   [keyCountOf(node, input)?.text ?? [], dataBeside(node.name, input)].flat().join(', ');

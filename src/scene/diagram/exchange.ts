@@ -1,5 +1,6 @@
-// The client's request as rays: out to the node that it asks, and back if the answer is a redirect, an error or an old value.
-// Boundary: pure; one exchange in, shapes out. showcase.ts decides how much of it is shown.
+// Turns a client's request (an exchange) into rays, which are straight arrows: one to the node that is asked,
+// and one back if the reply is a redirect, an error or a stale value. Also words the reply.
+// Boundary: pure; showcase.ts decides how much of the request is shown.
 import { isTrafficName, isWorkloadName } from '../../engine/names';
 import { wholeWorld } from '../../story/headline/subject';
 import type { Subject } from '../../story/headline/subject';
@@ -42,24 +43,30 @@ function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
   }
 }
 
-/** A SHUTDOWN that works has no answer: the server closes the connection. */
+/** Whether the request is a successful SHUTDOWN. That gets no reply: the server closes the connection. */
 export const isShutDown = ({ text, hops }: Pick<Exchange, 'text' | 'hops'>): boolean =>
   /^SHUTDOWN\b/i.test(text) && hops.at(-1)?.how === 'disconnected';
 
 export const isOutward = (kind: RayKind) => ['request', 'again', 'lookup', 'lost'].includes(kind);
 const isSentOn = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
 
-/** The distance between two rays of one node, px. */
+/** How far the outgoing and the returning ray each lie from the middle line, px. */
 const aside = 5;
 
-/** The last two nodes that were asked: the one that redirected, and the one that answered. */
+/** Returns the hops to draw: the last one, and the one before it if that was a redirect. */
 const shownHops = ({ hops }: Exchange) => (isSentOn(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
 
-/** The hop whose answer is in the pill. A redirect stays there, so that a still explains the second question. */
+/**
+ * Returns the hop whose reply is shown in the pill. A redirect wins over the final reply, so that a still
+ * picture explains why the client asked twice.
+ */
 export const answeredHop = (exchange: Exchange): Hop | undefined =>
   shownHops(exchange).findLast(isSentOn) ?? shownHops(exchange).findLast(({ answer }) => answer !== '');
 
-/** `lineTo` gives the line from the client to a server, if that is on the stage. */
+/**
+ * Returns the rays of a request. `lineTo` gives the line from the client to a server, or undefined if that
+ * server is not drawn.
+ */
 export function raysAlong(
   exchange: Exchange,
   lineTo: (server: string) => readonly [Point, Point] | undefined,
@@ -108,7 +115,10 @@ interface Detail {
   readonly kind: DetailKind;
 }
 
-/** What became of the request, if it failed or was stale; else the real program that sent it, or the key's slot. */
+/**
+ * Returns the detail line under a command: what went wrong if it failed or read a stale value; otherwise that
+ * it asks for the master, the real program that sent it, or the key's slot.
+ */
 export function detailOf({ text, slot, hops, program }: Exchange, texts: StageTexts): Detail {
   if (isShutDown({ text, hops })) return { kind: 'none', text: '', tone: 'quiet' };
   const last = hops.at(-1);
@@ -131,11 +141,17 @@ export function detailOf({ text, slot, hops, program }: Exchange, texts: StageTe
   }
 }
 
-/** The client that has sent the request in the middle, or without one the first client. A command to a node has none until it is sent. */
+/**
+ * Returns the name of the client that sent the request, or of the first client if there is no request. Null
+ * for a command to a node that has not been sent yet.
+ */
 export const clientIn = (processes: readonly string[], exchange: Exchange | null): string | null =>
   (exchange ? exchange.client : processes.find((process) => /^(?:[cw]\d+|clients)$/.test(process))) || null;
 
-/** The wordings of an answer as lines, the longest first. A redirect names the server at its address, if there is one. */
+/**
+ * Returns the alternative texts for a hop's reply, each as lines, the longest first. A redirect shows the
+ * name of its target instead of the address, if a server has that address.
+ */
 export function wordingsOf(
   { answer, how }: Hop,
   { nodes, texts }: Pick<StageInput, 'nodes' | 'texts'>,
@@ -148,16 +164,21 @@ export function wordingsOf(
   return [[`${code} ${target}`], [code, target], [code]];
 }
 
-/** The number of a step stands to the right of its ray, where the opposite ray is not. */
+/**
+ * Returns the circle for a ray's step number. It lies to the right of the ray, away from the opposite ray.
+ */
 export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: TypeScale): Circle {
   const r = mono * 0.68;
   return { ...pointAt(straight(from, to, r + 1), stepAt), r };
 }
 
-/** The number of a client library's own question to a sentinel. */
+/** The request number that marks a client library's own question to a sentinel. */
 const LOOKUP = 0;
 
-/** A redirect to the server that has just been promoted. */
+/**
+ * Whether one of the hops is the MOVED that the headline is about: a redirect to the server that was just
+ * promoted.
+ */
 function findsNewMaster(
   hops: readonly Hop[],
   { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
@@ -167,7 +188,11 @@ function findsNewMaster(
   return hops.some(({ how, answer }) => how === 'moved' && answer.endsWith(` ${address}`));
 }
 
-/** A request of the workload is a dot in its stream, unless the headline is about it. A new name shows on the client's card. */
+/**
+ * Returns the request if it should be drawn with rays and text, else null. A request of the workload is only
+ * a dot in its stream, unless the headline is about it. CLIENT SETNAME is left out, since the client's card
+ * shows the new name.
+ */
 export function spelledOut(
   exchange: Exchange | null,
   { subject, nodes, requests, hidesConditions }: StageInput,
@@ -179,7 +204,10 @@ export function spelledOut(
     : null;
 }
 
-/** Whether background requests move without text. */
+/**
+ * Whether the headline is about nodes and not about a request. Background requests are then drawn without
+ * text.
+ */
 const mutesRequests = ({ nodes, message }: Subject = wholeWorld): boolean =>
   nodes.length > 0 && message !== 'request';
 

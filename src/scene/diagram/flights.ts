@@ -1,4 +1,5 @@
-// The kinds of messages as the stage draws them, and how long each has to be seen.
+// Decodes a frame's flights, which are the messages on the wire, and says how long and how many of each kind
+// are drawn.
 // Source: flightKinds and FLIGHT_STRIDE of src/worker/protocol.ts (a test compares the two).
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { FlightKind, StageInput } from './stage';
@@ -11,7 +12,7 @@ export const kindsByNumber = [
   ...(['stream', 'key', 'snapshot'] as const),
 ] as const satisfies readonly FlightKind[];
 
-/** The kinds of dots. A heartbeat whose gossip names a suspect has a kind of its own. */
+/** The kind of a message's dot. `suspicion` is a heartbeat whose gossip names a suspected node. */
 export type MoverKind = FlightKind | 'suspicion';
 
 export interface FlightRecord {
@@ -21,18 +22,21 @@ export interface FlightRecord {
   readonly kind: MoverKind;
   /** The node that has failed, or the master that a server is told to follow. */
   readonly about: string | null;
-  /** µs */
+  /** When it was sent, in µs of virtual time. */
   readonly sentAt: number;
-  /** µs; NaN while the message has no arrival. */
+  /** When it arrives, in µs of virtual time. NaN if it is lost. */
   readonly arrivesAt: number;
 }
 
-/** `weight`: the message decides something, so it is large and has words. `data` runs beside the track. */
+/**
+ * The class of a message, which decides how it is drawn. `weight` is a message that decides something, such
+ * as a vote; it is large and has text. `data` runs along a replication link, not on the track.
+ */
 type Group = 'heartbeat' | 'gossip' | 'weight' | 'data';
 
 interface Manner {
   readonly group: Group;
-  /** The shortest time on the way that an eye can follow, wall ms. */
+  /** The shortest travel time on screen that an eye can follow, wall ms. */
   readonly least: number;
 }
 
@@ -55,12 +59,12 @@ export const isRoutine = (kind: MoverKind): boolean =>
   manners[kind].group === 'heartbeat' || manners[kind].group === 'data';
 export const leastTime = (kind: MoverKind): number => manners[kind].least;
 
-/** How many are drawn at once; more would say nothing new. */
+/** The maximum number of messages of each group that are drawn at once. More would say nothing new. */
 export const crowds: Readonly<Record<Group, number>> = { heartbeat: 12, gossip: 3, weight: 60, data: 16 };
 
-/** With so many nodes, each message is small, and counters stand in for single votes. */
+/** From this many nodes on, messages are drawn small, and counters replace single votes. */
 const crowdFrom = 20;
-/** With so many nodes, only messages that decide something are drawn, and only a dozen at once. */
+/** From this many nodes on, only messages that decide something are drawn, and only a dozen at once. */
 const multitudeFrom = 100;
 const fewest = 12;
 
@@ -71,20 +75,26 @@ export function mostOf(group: Group, nodes: number): number {
   return group === 'weight' ? fewest : 0;
 }
 
-/** A node or a sentinel asks for votes. Everything else steps back meanwhile. */
+/**
+ * Whether a running replica or sentinel is asking for votes. Routine messages and requests fade meanwhile.
+ */
 export const isVoting = ({ nodes }: Pick<StageInput, 'nodes'>): boolean =>
   nodes.some((node) => node.process === 'up' && votesOf(node) !== null);
 
 type Wire = Pick<StageInput, 'nodes' | 'deployment' | 'flights' | 'processes'>;
 
-/** The nodes that suspect another one. Their heartbeats are marked only until a majority has agreed. */
+/**
+ * Returns the nodes that suspect a node which is not yet declared failed. Only their heartbeats are marked as
+ * suspicions.
+ */
 function suspecting({ nodes }: Wire): ReadonlySet<string> {
   return new Set(nodes.flatMap(({ state, suspectedBy }) => (state === 'suspected' ? suspectedBy : [])));
 }
 
 /**
- * Draws routine messages as heartbeats. An elected leader of sentinels goes on asking for votes every second, and while slots
- * move, all nodes are told who has them. An update has words only if it goes to a master that was replaced and does not know it.
+ * Returns a function that downgrades repetitive messages to heartbeats. An elected sentinel leader keeps
+ * asking for votes every second, and while slots move, all nodes get updates. An update keeps its kind only
+ * if it goes to a master that was replaced and does not know it.
  */
 function routineIn({ nodes, deployment }: Wire): (kind: FlightKind, to: string) => FlightKind {
   const isDecided = nodes.some((node) => isSentinel(node) && node.failover && !votesOf(node));

@@ -1,10 +1,10 @@
-// The boxes that words take, and a line that leaves gaps for them. Boundary: pure.
+// The bounding boxes of labels, pills and texts, and an SVG path that leaves gaps for such boxes. Pure.
 import { pathThrough, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
 import type { NodeLabel, PillShape, TextShape } from './shapes';
 import type { Letters } from './type';
 
-/** The room that each line of a label takes, as it is written. */
+/** Returns the bounding box of each line of a label, measured from its current text. */
 export const boxesOf = ({ anchor, x, y, lines, isWrapped }: NodeLabel, { type, measure }: Letters): Box[] =>
   lines.map(({ text, aside = '' }, index) => {
     const [strong, plain] = index === 0 || isWrapped ? [text.replace(aside, ''), aside] : ['', text];
@@ -14,10 +14,13 @@ export const boxesOf = ({ anchor, x, y, lines, isWrapped }: NodeLabel, { type, m
     return { left, right: left + width, top, bottom: top + type.line };
   });
 
-/** Px between a line and a label. */
+/** The distance that a path keeps from a label, px. */
 const clearance = 3;
 
-/** The points must be closer together than a box is high. */
+/**
+ * Returns an SVG path through the points that is interrupted where it would touch a box. The points must be
+ * closer together than a box is high.
+ */
 export function pathWithGaps(points: readonly Point[], boxes: readonly Box[]): string {
   const pieces: Point[][] = [[]];
   for (const point of points) {

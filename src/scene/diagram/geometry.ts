@@ -1,4 +1,5 @@
-// Angles and circles: slots on the ring, polar points, boxes. Angles are radians clockwise from the top.
+// Geometry helpers: points, circles, boxes, the angles of slots, and SVG paths. Angles are radians clockwise
+// from the top.
 // Boundary: numbers only, no nodes.
 
 export const SLOTS = 16384;
@@ -20,23 +21,25 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** The radii of everything on the stage, in pixels. */
+/** The centre and the radii of the ring view, px. */
 export interface Geometry extends Point {
-  /** Outer edge of the slot ring. */
+  /** The radius of the slot ring's outer edge. */
   readonly ring: number;
-  /** Inner edge of the slot ring. */
+  /** The radius of the slot ring's inner edge. */
   readonly ringInner: number;
-  /** The middle of the track, on which bus messages run, and half its width. */
+  /**
+   * `road` is the radius of the circular track on which bus messages run. `lane` is half the track's width.
+   */
   readonly road: number;
   readonly lane: number;
-  /** The circle on which all nodes stand. */
+  /** The radius of the circle on which the nodes are placed. */
   readonly nodes: number;
   readonly masterRadius: number;
   readonly replicaRadius: number;
   readonly client: number;
 }
 
-/** Where a cut between the client and a server is drawn. */
+/** Returns the radius at which a cut between the client and a server is drawn. */
 export const fenceRadius = ({ client, ringInner }: Geometry): number => client + (ringInner - client) * 0.45;
 
 export const slotAngle = (slot: number) => (slot / SLOTS) * TURN;
@@ -46,10 +49,10 @@ export const polar = (centre: Point, angle: number, radius: number): Point => ({
   y: centre.y - Math.cos(angle) * radius,
 });
 
-/** The same angle between 0 and one turn. */
+/** Normalizes an angle to the range from 0 to 2π. */
 export const normal = (angle: number) => ((angle % TURN) + TURN) % TURN;
 
-/** The shorter turn from a to b, -π … π. */
+/** Returns the shortest signed rotation from angle a to angle b, -π … π. */
 export function turnTo(a: number, b: number): number {
   const turn = normal(b - a);
   return turn > Math.PI ? turn - TURN : turn;
@@ -62,7 +65,7 @@ export const between = (a: Point, b: Point, share: number): Point => ({
   y: a.y + (b.y - a.y) * share,
 });
 
-/** The point between a and b that lies `away` from a. */
+/** Returns the point at the distance `length` from a, in the direction of b. */
 export function towards(a: Point, b: Point, away: number): Point {
   const length = distance(a, b) || 1;
   return between(a, b, away / length);
@@ -93,11 +96,14 @@ export function touchesCircle(box: Box, { x, y, r }: Circle): boolean {
 
 export const rounded = (value: number) => Math.round(value * 10) / 10;
 
-/** An SVG path through points. */
+/** Returns the SVG path data of a polyline through the points. */
 export const pathThrough = (points: readonly Point[]) =>
   points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${rounded(x)},${rounded(y)}`).join('');
 
-/** The outline of a piece of a ring around the origin: angles clockwise from the top, radii in px. */
+/**
+ * Returns the SVG path data of a ring sector around the origin. Angles are clockwise from the top, and radii
+ * are px.
+ */
 export function ringSlice(
   { from, to }: { readonly from: number; readonly to: number },
   inner: number,
@@ -113,13 +119,19 @@ export function ringSlice(
   );
 }
 
-/** Two half circles, since one arc cannot end where it began. Drawn the other way round, the inner one becomes a hole. */
+/**
+ * Returns a circle's path as two half circles, since one arc cannot end where it began. With the opposite
+ * `sweep`, an inner circle becomes a hole.
+ */
 const circle = (r: number, sweep: 0 | 1): string =>
   `M0,${fixed(-r)}A${fixed(r)},${fixed(r)},0,1,${sweep},0,${fixed(r)}A${fixed(r)},${fixed(r)},0,1,${sweep},0,${fixed(-r)}Z`;
 
 const fixed = (value: number): number => Math.round(value * 1000) / 1000;
 
-/** The slots whose numbers stand inside the ring, with letters of this size. A small ring has none: the client needs the room. */
+/**
+ * Returns the positions of the slot numbers 0, 4096, 8192 and 12288 inside the ring, for this font size. A
+ * small ring gets none, because the client needs the room.
+ */
 export function ringNumbers(geometry: Geometry, size: number): (Circle & { readonly slot: number })[] {
   const { ringInner } = geometry;
   if (ringInner < 12 * size) return [];
@@ -130,11 +142,13 @@ export function ringNumbers(geometry: Geometry, size: number): (Circle & { reado
   });
 }
 
-/** Px between a box and a circle; negative if they touch. */
+/** Returns the distance between a box and a circle, px. It is negative if they overlap. */
 export const gapTo = ({ left, right, top, bottom }: Box, { x, y, r }: Circle): number =>
   distance({ x, y }, { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) }) - r;
 
-/** The pin of a key: across the ring, with its head outside. */
+/**
+ * Returns the SVG path of the pin that marks a key's slot: a line across the ring, with a round head outside.
+ */
 export function pinPath(geometry: Geometry, angle: number): string {
   const [from, to] = [geometry.ringInner - 4, geometry.ring + 7].map((r) => {
     const { x, y } = polar(geometry, angle, r);
@@ -143,6 +157,6 @@ export function pinPath(geometry: Geometry, angle: number): string {
   return `M${from}L${to}m-2,0a2,2 0 1 0 4,0a2,2 0 1 0 -4,0`;
 }
 
-/** A sheet with a folded corner. */
+/** Returns the SVG path of a file icon: a sheet with a folded corner. */
 export const filePath = ({ left, right, top, bottom }: Box, fold: number): string =>
   `M${rounded(left)},${rounded(top)}H${rounded(right - fold)}L${rounded(right)},${rounded(top + fold)}V${rounded(bottom)}H${rounded(left)}Z`;

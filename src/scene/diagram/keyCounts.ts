@@ -6,15 +6,21 @@ import type { NodeView, StageInput } from './stage';
 
 export interface KeyCount {
   readonly text: string;
-  /** The text that room is kept for. */
+  /** The widest text that the count may grow to. The layout reserves room for it. */
   readonly widest: string;
 }
 
-/** As wide as the number can get before it has another digit, and at least as wide as `least`. */
+/**
+ * Returns the largest number with as many digits as `count`, but at least `minimum`. Room is reserved for
+ * that number.
+ */
 export const widestOf = (count: number, least: number): number =>
   Math.max(least, 10 ** `${count}`.length - 1);
 
-/** Null unless it is a master that could tell its DBSIZE. */
+/**
+ * Returns the text for a master's number of keys. Null for other nodes, and for a master that is dead or
+ * loading, and so could not answer DBSIZE.
+ */
 export function keyCountOf(
   node: NodeView,
   { data, metrics, texts }: Pick<StageInput, 'data' | 'metrics' | 'texts'>,
@@ -25,6 +31,9 @@ export function keyCountOf(
   return { text: texts.data.keys(keys), widest: texts.data.keys(widestOf(keys, 9999)) };
 }
 
-/** The fullest title with the number beside it, if there is one. */
+/**
+ * Returns the first title with the key count appended, as a list of one label line. The list is empty without
+ * a count.
+ */
 export const withKeyCount = ([title]: readonly string[], count?: KeyCount | null): Line[] =>
   count ? [{ text: `${title} · ${count.text}`, tone: 'ink', aside: ` · ${count.text}` }] : [];

@@ -1,4 +1,5 @@
-// What the label of a node could say where its room is a box. A state that matters is the last to go. Pure.
+// Lists the alternative texts of a node's label, for views that must fit it into a box. An unusual state is
+// the last thing to be dropped. Pure.
 import { withKeyCount } from './keyCounts';
 import { isLong, shownName } from './marks';
 import type { Worded } from './nodes';
@@ -6,7 +7,10 @@ import type { Line, NodeLabel } from './shapes';
 import type { NodeView, StageTexts } from './stage';
 import { isUsual, toneOf } from './status';
 
-/** A box names the zone, so its labels do not. A sentinel speaks of its master, as its line does. */
+/**
+ * Returns the stage texts adapted for such labels. With `isBoxed`, roles omit the zone, which a box around
+ * the nodes names. A sentinel's state speaks only of the master that it watches, as its line does.
+ */
 export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
   const { sentinel } = texts;
   const plain = <N extends NodeView>(node: N): N => (isBoxed ? { ...node, zone: null } : node);
@@ -29,7 +33,7 @@ export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
 
 export type LabelWording = Pick<NodeLabel, 'lines'>;
 
-/** Each way to break a line in two. */
+/** Returns every way to break a line in two at a space. */
 function halvesOf({ text, tone }: Line): LabelWording[] {
   const words = text.split(' ');
   return words.slice(1).map((_, at) => ({
@@ -65,13 +69,17 @@ function usualWordings({ shape, status, titles, states, keys, roles: belowName }
   const joined = said.flatMap((state) =>
     roles.map(({ text }) => ({ ...state, text: `${text} · ${state.text}`, aside: `${text} · ` })),
   );
-  // A name that the node cannot show stays, in the colour of the state.
+  // A name that is too long for the node's circle must stay in the label, so it takes the colour of the
+  // state.
   const named = isLong(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
   const single = named.length > 0 ? joined : [...joined, ...said];
   return [...both, ...alone([...single, ...named]), ...said.flatMap(halvesOf), ...plain];
 }
 
-/** What decides between rivals comes before their state. */
+/**
+ * Returns the wordings that include the rank or epoch which decides between rivals. That matters more than
+ * the node's state.
+ */
 function withRivalry({ rivalry, titles, states, status }: Worded): LabelWording[] {
   if (!rivalry) return [];
   return titles.flatMap((text) => {
@@ -85,5 +93,5 @@ function withRivalry({ rivalry, titles, states, status }: Worded): LabelWording[
   });
 }
 
-/** All that a label could be, the best first. */
+/** Returns all alternative wordings of a node's label, the best first. */
 export const labelWordings = (node: Worded): LabelWording[] => [...withRivalry(node), ...usualWordings(node)];

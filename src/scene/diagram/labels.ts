@@ -1,26 +1,36 @@
-// The place of a label beside its node. Boundary: each view finds the places, and the scene has the words.
+// The position of a label beside its node.
+// Boundary: each view's layout finds the positions, and the scene has the text.
 import type { Box, Circle } from './geometry';
 
 export type Anchor = 'start' | 'middle' | 'end';
 
 export interface Label {
   readonly anchor: Anchor;
-  /** The label keeps its distance when its node changes size. */
+  /**
+   * Whether the label is left or right of its node. It then keeps its distance when the node changes size.
+   */
   readonly beside: boolean;
-  /** Where its lines begin, are centred or end; and the middle of all lines. */
+  /**
+   * The anchor point: `x` is where the lines start, are centred or end, and `y` is the middle of all lines.
+   */
   readonly x: number;
   readonly y: number;
-  /** How wide a line may be before it touches something. */
+  /** The maximum width of a line before it touches something, px. */
   readonly extent: number;
-  /** One, or two. */
+  /** How many lines fit: one or two. */
   readonly lines: number;
   readonly box: Box;
 }
 
-/** Px between a node and its label. The ring of suspicion needs that room. */
+/**
+ * Returns the distance between a node of this radius and its label, px. The suspicion arcs need that room.
+ */
 export const gapOf = (r: number): number => Math.max(13, 8 + r * 0.2);
 
-/** A place has room for the longest label. Words that need less stand in the part of it that is nearest to the node. */
+/**
+ * Returns where to put a label's text of this size. The reserved box fits the longest text, so a shorter one
+ * moves to the part of the box that is nearest to the node.
+ */
 export function nearest(
   { anchor, beside, x, box }: Label,
   seat: Circle,

@@ -1,5 +1,7 @@
-// What may be said of a replica's lag. The label, the accessible name, the link's mark, the details and the table all ask here.
-// Source: SPEC W9. Boundary: pure. A figure is given only if it is measured against the writes of the group.
+// Decides what may be said of a replica's lag. The label, the accessible name, the link's mark, the details
+// and the table all use this.
+// Source: SPEC W9. Boundary: pure. A number is given only if it is measured against the writes of the
+// replication group.
 import { hasCopiedNothing, isStale } from '../../i18n/stage';
 import type { LagNote, StatedLag } from '../../i18n/stage';
 import { isServer } from '../../story/state/servers';
@@ -15,7 +17,7 @@ export function statedLag(
   named: Named,
 ): StatedLag {
   const { unmeasured } = node;
-  // A server that is loading has not shown yet what it has.
+  // A server that is still loading may yet turn out to have keys.
   const lack = hasCopiedNothing(node) && node.condition !== 'loading' ? 'hasNoKeys' : 'lacksWrites';
   if (unmeasured && unmeasured !== 'unled') return without(unmeasured === 'lacksWrites' ? lack : unmeasured);
   if (!isStale(behind)) {
@@ -23,13 +25,17 @@ export function statedLag(
     return keepsUp ? { lag, behind, lagNote: null } : without(null);
   }
   if (unmeasured || hasCopiedNothing(node)) return without(lack);
-  // Bytes are counted against its own master. They understate the lag in a chain.
+  // The lag in bytes is counted against the replica's own master, so it would be too low in a chain of
+  // replicas.
   return { lag: named(node.master ?? '')?.role === 'master' ? lag : null, behind, lagNote: null };
 }
 
-/** All links up to a running master stand, and no living server has acknowledged writes that this master lacks. */
+/**
+ * Whether the replica gets all acknowledged writes: every link up to a running master is up, and no living
+ * server has acknowledged writes that this master lacks.
+ */
 function isFedByAll(node: ServerView, named: Named): boolean {
-  // Replicas may follow each other in a circle.
+  // A set ends the loop even if replicas follow each other in a circle.
   const chain = new Set([node]);
   for (const { process, role, master, linkUp, relations } of chain) {
     if (process !== 'up') return false;

@@ -1,5 +1,6 @@
-// Replication arrows. A dotted line follows, a gap with
-// a mark is behind, a solid part has been copied, a bar across the line is a broken link. Boundary: pure.
+// Computes the replication arrows from masters to replicas. A dotted line is a healthy link, a gap with a
+// clock is a replica that is behind, a solid part shows the progress of a full resync, and a bar across the
+// line is a broken link. Pure.
 import { isStale } from '../../i18n/stage';
 import { isBystander } from './bystanders';
 import { cutTest } from '../../story/state/cuts';
@@ -16,7 +17,7 @@ import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './stage';
 import { typeScale } from './type';
 
-/** The part of a line between two shares of its length. */
+/** Returns the SVG path data for the part of a path between two fractions of its length. */
 const partOf = (path: Path, from: number, to: number): string =>
   to <= from ? '' : pathThrough(stretch(path, from, to));
 
@@ -26,7 +27,10 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
   return isStale(behind) ? 'behind' : 'follows';
 }
 
-/** The RDB is drawn while it travels. A small one takes no time, so Flow keeps it for as long as it shows what has arrived. */
+/**
+ * Returns the position of the RDB icon on a link during a full resync. A small file takes no time, so Flow
+ * keeps the icon for as long as it shows the tiles that have arrived.
+ */
 function fileOn(
   path: Path,
   node: ServerView,
@@ -43,7 +47,7 @@ function fileOn(
   return lengthOf(path) < size ? {} : { file: { ...pointAt(path, margin + share * (1 - 2 * margin)), size } };
 }
 
-/** A dead master or a dead replica has no arrow. */
+/** Returns an arrow for each replica, from its master. There is none if either of the two is dead. */
 export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
   const { nodes, cuts, metrics, selection, texts } = input;
   const { seats, head } = layout;
@@ -91,7 +95,10 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
   });
 }
 
-/** The link between the ends of a selected link: its arrow, the track, or the ray of a client. */
+/**
+ * Returns the points of the line that highlights the selected link: along its replication arrow, or else the
+ * way of its heartbeats. Null if no link is selected, or an end is not drawn.
+ */
 export function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Point[] | null {
   const link = readPicked(selection);
   if (!link || link.arrivesAt !== null) return null;

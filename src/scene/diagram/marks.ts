@@ -1,5 +1,6 @@
-// What stands inside a node. Short names such as n1 do; a longer one stands beside the node, and inside is the part of it that tells
-// it from the others. Boundary: pure; also for the names of hosts and zones.
+// Abbreviates names to marks, the captions inside nodes. A short name such as n1 is its own mark. A longer
+// one is written beside the node, and its mark is the part that tells it from the others. Also used for hosts
+// and zones. Pure.
 
 const LONGEST = 4;
 export const isLong = (name: string): boolean => name.length > LONGEST;
@@ -8,7 +9,10 @@ const partsOf = (name: string): readonly string[] => name.match(/\d+|[a-z]+/gi) 
 const numbersOf = (name: string): readonly string[] => (name.match(/\d+/g) ?? []).map((all) => all.slice(-3));
 const isUnique = (marks: readonly string[]): boolean => new Set(marks).size === marks.length;
 
-/** The parts that differ between the names, with the first letter for a word: a0 of redis-a-0, f2 of redis-follower-2. */
+/**
+ * Abbreviates each name to the parts in which the names differ, with a word cut to its first letter: a0 for
+ * redis-a-0, f2 for redis-follower-2.
+ */
 function differences(names: readonly string[]): readonly string[] {
   const parts = names.map(partsOf);
   const isShared = (at: number): boolean => parts.every((own) => own[at] === parts[0]?.[at]);
@@ -21,8 +25,8 @@ function differences(names: readonly string[]): readonly string[] {
 }
 
 /**
- * By name, and no two alike: 0 of cache-0, 11 of 10.57.88.11. One way for all names is best. Otherwise each gets the first mark that
- * no other has, and what is left is counted: #7.
+ * Returns a unique short mark for each name: 0 for cache-0, 11 for 10.57.88.11. One strategy for all names is
+ * preferred. Otherwise each name gets the first mark that no other has, and the rest are numbered: #7.
  */
 export function marksOf(names: readonly string[], longest = LONGEST): ReadonlyMap<string, string> {
   const marks = new Map(names.flatMap((name) => (name.length > longest ? [] : [[name, name] as const])));
@@ -51,17 +55,19 @@ export function marksOf(names: readonly string[], longest = LONGEST): ReadonlyMa
 
 const MOST_SHOWN = 24;
 
-/** Both ends of a very long name, since either may be what tells it from the others. */
+/**
+ * Shortens a very long name by cutting out its middle, since either end may be what tells it from the others.
+ */
 export const shownName = (name: string): string =>
   name.length <= MOST_SHOWN ? name : `${name.slice(0, MOST_SHOWN / 2)}…${name.slice(1 - MOST_SHOWN / 2)}`;
 
-/** No letters are smaller, px. A slide has a limit of its own. */
+/** The minimum font size, px. A slide has a minimum of its own. */
 export const LEAST_LETTERS = 12;
 
-/** The radius of the smallest node that has room for a mark, px. */
+/** Returns the radius of the smallest node that has room for this mark, px. */
 export const radiusFor = (mark: string, least = LEAST_LETTERS): number =>
   least * (0.29 * Math.max(2, mark.length) + 0.12);
 
-/** The size of the letters inside a node, px. */
+/** Returns the font size of the mark inside a node of radius `r`, px. */
 export const captionSize = (mark: string, r: number, least = LEAST_LETTERS): number =>
   Math.max(least, r * (mark.length > 3 || r >= 26 ? 0.56 : 0.7));

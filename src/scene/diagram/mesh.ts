@@ -1,4 +1,4 @@
-// Who knows whom, as lines between nodes. Pure.
+// The gossip mesh: a line between each two nodes that know each other. Pure.
 import { cutTest } from '../../story/state/cuts';
 import { between, distance, pathThrough, towards } from './geometry';
 import type { Layout, Seat } from './layout';
@@ -10,11 +10,17 @@ import type { NodeView, StageInput } from './stage';
 export const showsMesh = ({ hasMesh, subject }: StageInput): boolean =>
   hasMesh === true || subject?.message === 'gossip';
 
-/** Without a cluster, only sentinels watch. */
+/**
+ * Whether `node` has `other` among its peers. Outside a cluster, a running node counts as knowing every
+ * sentinel.
+ */
 const knows = (node: NodeView, other: NodeView): boolean =>
   node.peers ? node.peers.includes(other.name) : other.role === 'sentinel' && node.process === 'up';
 
-/** Straight, or in a bow around the client: a line that passes behind it would seem to end there. */
+/**
+ * Returns the mesh line between two nodes. It is straight, or curves around the client, since a line that
+ * passes behind the client would seem to end there.
+ */
 export function meshPath(from: Seat, to: Seat, { geometry }: Layout): Path {
   const middle = between(from, to, 0.5);
   const lacking = geometry ? geometry.client * 1.2 - distance(middle, geometry) : 0;

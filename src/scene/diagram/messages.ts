@@ -1,4 +1,5 @@
-// Which messages are arrows. Pure. Boundary: names only; arrows.ts finds their places.
+// Chooses the messages that are drawn as labelled arrows, such as votes and failure reports. Pure.
+// Boundary: names only; signs/arrows.ts finds their positions.
 import { MOST_WITH_MESSAGES } from '../../engine/config';
 import { cutTest, divisionOf } from '../../story/state/cuts';
 import { isPublish } from './exchange';
@@ -12,14 +13,17 @@ export interface Message {
   readonly from: string;
   readonly to: string;
   readonly about: string | null;
-  /** A request for a vote, or a vote, that a fault keeps from being counted. */
+  /** Whether this is a vote, or a request for one, that a fault keeps from being counted. */
   readonly isBlocked?: boolean;
 }
 
 export const wordingsOf = ({ kind, about, isBlocked }: Message, texts: StageTexts): readonly string[] =>
   isBlocked ? texts.missingVote : texts.says(kind, about && shownName(about));
 
-/** With more arrows, the reports go, and then the silence. The suspect's label counts both. */
+/**
+ * With more arrows than this, the failure reports are dropped, and then the "no answer" arrows. The suspect's
+ * label counts both.
+ */
 const MOST_ARROWS = 6;
 
 function fewOf(all: readonly Message[]): readonly Message[] {
@@ -27,7 +31,10 @@ function fewOf(all: readonly Message[]): readonly Message[] {
   return fewer.length > MOST_ARROWS + 2 ? fewer.filter(({ kind }) => kind !== 'noAnswer') : fewer;
 }
 
-/** After a healed cut or a promotion, pings are pending until the connections are open again. That is no sign of a failure. */
+/**
+ * Whether a "no answer" or a failure report is only left over from a healed cut or a promotion. Pings stay
+ * pending until the connections are open again, which is no sign of a failure.
+ */
 function isLeftOver(
   { kind, from, to, about }: Message,
   { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>,
@@ -55,7 +62,10 @@ function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput,
   };
 }
 
-/** From the server that has got a person's PUBLISH to the others that have delivered it. */
+/**
+ * Returns the arrows of a person's PUBLISH: from the server that got it to the other servers that delivered
+ * it to a subscriber.
+ */
 export function publishedIn(
   { clientDetails = [], nodes, deployment }: StageInput,
   exchange: Exchange | null,
@@ -70,7 +80,7 @@ export function publishedIn(
     .map(({ name: to }) => ({ kind: 'publish', from, to, about: null }));
 }
 
-/** Those that come first choose their places first. */
+/** The kinds of arrows by priority. Earlier ones choose their positions first. */
 const order: readonly ArrowKind[] = [
   'vote',
   'voteRequest',
@@ -82,8 +92,9 @@ const order: readonly ArrowKind[] = [
 ];
 
 /**
- * Those of a failover stay until its next step. A planned handover and an order to step down are arrows while they are `flying`.
- * What an isolated side believes of the others is left out, as in the labels.
+ * Returns the messages to draw as arrows, by priority. The messages of a failover stay until its next step. A
+ * planned handover and an order to step down are arrows only while they are in flight. What an isolated side
+ * believes of the others is left out, as in the labels.
  */
 export function messagesIn(
   { nodes, cuts, whatIf, hidesConditions }: Pick<StageInput, 'nodes' | 'cuts' | 'whatIf' | 'hidesConditions'>,

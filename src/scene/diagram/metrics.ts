@@ -1,10 +1,14 @@
-// Offset, lag, staleness, keys, memory and load of a node, read from the frame's table of figures. Boundary: pure.
+// Reads a node's offset, lag, staleness, keys, memory and load from the frame's packed array of metrics.
+// Pure.
 import type { NodeMetrics, ServerView } from './stage';
 
-/** METRIC_STRIDE of worker/protocol.ts: offset, lag, keys, memory, staleness, and five figures of load. */
+/**
+ * The number of values for each process: offset, lag, keys, memory, staleness, and five of load. It equals
+ * METRIC_STRIDE of worker/protocol.ts.
+ */
 export const metricStride = 10;
 
-/** A figure that does not apply is NaN. */
+/** Converts NaN, which marks a metric that does not apply, to null. */
 const known = (metric = Number.NaN): number | null => (Number.isNaN(metric) ? null : metric);
 
 export function metricsOf(node: ServerView, metrics: Float64Array): NodeMetrics {
@@ -20,7 +24,7 @@ export function metricsOf(node: ServerView, metrics: Float64Array): NodeMetrics 
 export const keysOf = ({ index, keys }: ServerView, metrics: Float64Array): number =>
   known(metrics[index * metricStride + 2]) ?? keys;
 
-/** The share of `maxmemory` that is in use, 0…1. Null without a limit. */
+/** Returns the share of `maxmemory` that a server uses, 0…1. Null if it has no limit. */
 export const memoryOf = ({ index, memory, maxmemory }: ServerView, metrics: Float64Array): number | null =>
   maxmemory > 0 ? Math.min(1, (known(metrics[index * metricStride + 3]) ?? memory) / maxmemory) : null;
 

@@ -1,5 +1,6 @@
-// Messages in motion. Only messages that were on the wire are drawn, and each moves slowly enough to be seen.
-// Boundary: no DOM; its clock are the wall milliseconds that the diagram hands in.
+// Animates messages as dots that travel between nodes. Only messages that were really on the wire are drawn,
+// and each is slowed down enough to be seen.
+// Boundary: no DOM; the caller passes in the elapsed wall time.
 import { curvesBetween } from './curves';
 import { meshPath, showsMesh } from './mesh';
 import { groupOf, isRoutine, isVoting, leastTime, mostOf, readFlights } from './flights';
@@ -17,32 +18,38 @@ export interface Mover {
   readonly about: string | null;
   readonly shard: number;
   path: Path;
-  /** The share of its way that it has covered, 0 … 1; and the share at which it leaves the track. */
+  /**
+   * `progress` is the fraction of its path that the dot has covered. `trackExit` is the fraction at which it
+   * leaves the track.
+   */
   progress: number;
   foot: number;
-  /** The share at which a lost message stops. */
+  /** The fraction of its path at which a lost message stops. */
   end: number;
-  /** Wall ms for the whole way, and wall ms since it was sent. */
+  /** `travelMs` is the wall time for the whole path. `shownMs` is the wall time since the dot started. */
   span: number;
   shown: number;
-  /** Wall ms since it was lost. */
+  /** The wall ms since a lost message stopped and began to fade. */
   fading: number;
   readonly sentAt: number;
   readonly arrivesAt: number;
-  /** The same message to a node further on. Both are drawn as one dot until this one turns off. */
+  /**
+   * The copy of the same broadcast that travels furthest. Both are drawn as one dot until this one leaves the
+   * track.
+   */
   lead: Mover | null;
-  /** The message that it answers, while that one is still seen on its way. */
+  /** The message that this one answers. This dot waits until that one has arrived on screen. */
   readonly after: Mover | null;
   hasMetArrows?: boolean;
   isHidden?: boolean;
-  /** It is drawn as an arrow, and has no dot. */
+  /** Whether the message is drawn as an arrow instead of a dot. */
   isArrow?: boolean;
   gone: boolean;
 }
 
 export interface Motion {
   movers: Mover[];
-  /** The messages of the last two inputs, so that none is sent twice. */
+  /** The keys of the messages in the current and the previous input, so that none is started twice. */
   seen: Set<string>;
   before: Set<string>;
   buffer: Float64Array | null;
@@ -51,19 +58,22 @@ export interface Motion {
   generation: number;
   layout: Layout | null;
   walls: Crossings;
-  /** The opacity of routine messages, 0 … 1: they fade while there is a vote. */
+  /** The opacity of routine messages, 0…1. They fade out during a vote. */
   routine: number;
   voting: boolean;
 }
 
-/** A message under way is drawn on the track at least so far from its sender, radians. */
+/** A message in flight is drawn at least this far along the track from its sender, radians. */
 const clearOf = 0.5;
-/** How long a lost message fades at the cut, wall ms. */
+/** How long a lost message takes to fade out at the cut, wall ms. */
 const fadeMs = 700;
 const routineFadesMs = 350;
-/** With reduced motion, a message stands on the track for at least so long, wall ms. */
+/** With reduced motion, a message stays on the track at least this long, wall ms. */
 const readableMs = 1200;
-/** In a live run, a message that decides something takes so long, wall ms, and is not drawn any later after its arrival, µs. */
+/**
+ * In a live run, a message that decides something travels this long, wall ms. It is dropped when its arrival
+ * is longer ago than the second limit, µs.
+ */
 const liveMs = 450;
 const latestUs = 1_000_000;
 
@@ -81,7 +91,10 @@ export const createMotion = (): Motion => ({
   voting: false,
 });
 
-/** Data runs along its replication link. Bus messages run on the track, if there is one. */
+/**
+ * Returns the path of a message between two nodes, or null if one is not drawn. Data runs along its
+ * replication link, and bus messages run on the track if there is one.
+ */
 export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout): Path | null {
   const { seats, track } = layout;
   const a = seats.get(from);
@@ -93,7 +106,10 @@ export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout
   return layout.geometry ? meshPath(a, b, layout) : layout.route(a, b, layout);
 }
 
-/** Beside arrows, the dots of other messages would be taken for them. */
+/**
+ * Moves the bus messages that have an arrow onto that arrow, and hides the other bus messages, whose dots
+ * would be mistaken for the arrows.
+ */
 export function followArrows(
   { movers }: Motion,
   arrows: readonly Pick<Mover, 'from' | 'to' | 'path'>[],
@@ -110,7 +126,10 @@ export function followArrows(
 
 export const isLost = ({ arrivesAt }: Pick<Mover, 'arrivesAt'>): boolean => Number.isNaN(arrivesAt);
 
-/** How far a message may be: it arrives on the stage only when it has arrived on the wire. */
+/**
+ * Returns the furthest progress that a dot may have now. It arrives on screen only when it has arrived in the
+ * simulation.
+ */
 function limitOf(mover: Mover, { at, layout }: Motion): number {
   const { sentAt, arrivesAt, path } = mover;
   if (isLost(mover)) return mover.end;
@@ -119,7 +138,10 @@ function limitOf(mover: Mover, { at, layout }: Motion): number {
   return Math.max(clear, Math.min(0.95, (at - sentAt) / (arrivesAt - sentAt)));
 }
 
-/** Moves with its `lead` until its way leaves the track, and then alone. */
+/**
+ * Returns the progress limit of a dot that has a `lead`: it moves with the lead until its own path leaves the
+ * track, and then alone.
+ */
 function behind(mover: Mover, limit: number): number {
   const { lead, foot, path } = mover;
   if (!lead || lead.gone) return limit;
@@ -127,7 +149,7 @@ function behind(mover: Mover, limit: number): number {
   return along < foot ? along : limit < 1 ? foot : 1;
 }
 
-/** Whether it is still one dot with its `lead`. */
+/** Whether the message is still drawn as one dot with its `lead`. */
 export const isCarried = ({ lead, progress, foot }: Mover): boolean =>
   lead !== null && !lead.gone && progress < foot;
 
@@ -138,7 +160,7 @@ function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, { voting
   if (!playing && arrivesAt <= at) return false;
   if (!isRoutine(kind)) return true;
   if (voting || (settings.reducedMotion && playing)) return false;
-  // A heartbeat needs a line to follow.
+  // A heartbeat is drawn only where there is a line for it to follow.
   const hasLine = layout?.geometry
     ? layout.track !== undefined || showsMesh(input)
     : !layout?.hidesHeartbeats;
@@ -183,14 +205,20 @@ function footOf(to: string, path: Path, layout: Layout): number {
   return (seat && layout.track?.exit(seat, path, layout)) ?? 1;
 }
 
-/** The share at which a lost message stops: at the first cut on its way, or half way if no cut is known. */
+/**
+ * Returns the fraction of its path at which a lost message stops: at the first cut, or half way if no cut is
+ * known.
+ */
 function endOf(from: string, to: string, path: Path, layout: Layout, walls: Crossings): number {
   const a = layout.seats.get(from);
   const b = layout.seats.get(to);
   return (a && b && layout.track?.cut([a, b], path, layout, walls)) ?? 0.5;
 }
 
-/** Messages that one node sends to many at once run as one dot in each direction, from which they turn off one by one. */
+/**
+ * Merges the messages that one node sends to many at once into one dot for each direction of the track. They
+ * split off one by one.
+ */
 function gather(fresh: readonly Mover[], { seats, track }: Layout): void {
   if (!track) return;
   const leads = new Map<string, Mover>();
@@ -212,7 +240,10 @@ function gather(fresh: readonly Mover[], { seats, track }: Layout): void {
   }
 }
 
-/** Takes in the new messages. A paused picture keeps none from before. */
+/**
+ * Updates the animation from a new input, and starts a dot for each new message. A paused picture keeps none
+ * of the earlier dots.
+ */
 export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls: Crossings = []): void {
   const voting = isVoting(input);
   if (!input.playing || motion.generation !== input.generation)
@@ -252,13 +283,13 @@ function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {
   if (!input.playing || input.settings.reducedMotion) for (const mover of fresh) stand(mover, motion);
 }
 
-/** While nothing moves, a message stands as far as it has come, and always on the track. */
+/** Places a dot for a picture without motion: as far as the message has come, and always on the track. */
 function stand(mover: Mover, motion: Motion): void {
   const limit = Math.min(isLost(mover) ? 1 : 0.8, limitOf(mover, motion));
   mover.progress = mover.lead ? Math.min(limit, mover.foot) : limit;
 }
 
-/** After a change of the layout, messages go on along the new lines. */
+/** Moves the dots onto the paths of a new layout. */
 function moveOver(motion: Motion, layout: Layout): void {
   motion.layout = layout;
   for (const mover of motion.movers) {
@@ -270,7 +301,10 @@ function moveOver(motion: Motion, layout: Layout): void {
 
 // ── Moving on ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Moves all messages on by `elapsed` wall ms; true while anything still moves. While paused, nothing does. */
+/**
+ * Advances all dots by `elapsed` wall ms. Returns whether any dot is left to animate, which is never the case
+ * while paused.
+ */
 export function advance(motion: Motion, elapsed: number, still: boolean): boolean {
   if (!motion.playing) return false;
   const target = motion.voting ? 0 : 1;

@@ -1,5 +1,6 @@
-// A node as it is drawn: one look for its state, the ring of suspicion, its votes, and the words for its label.
-// Boundary: pure; reads what the observer says of each node and takes every word from StageTexts.
+// Computes the shape of each node: its look, suspicion arcs and votes, and the alternative texts for its
+// label.
+// Boundary: pure; reads the survey's view of each node, and takes all text from StageTexts.
 import { versionName } from '../../engine/versions';
 import { isBystander, isLabelled } from './bystanders';
 import { spokenData } from './data';
@@ -52,48 +53,56 @@ interface NodesRequest {
 }
 
 interface Marked extends NodesRequest {
-  /** By name: what stands inside the node. */
+  /** The abbreviation that is written inside each node, by the node's name. */
   readonly marks: ReadonlyMap<string, string>;
 }
 
-/** The words of a label. */
+/** The texts from which a node's label is built. */
 interface Said {
   readonly status: Status | WatchStatus;
-  /** The longest wording first. */
+  /** The alternative texts for the role, the longest first. The same goes for `state`. */
   readonly role: readonly string[];
   readonly state: readonly string[];
-  /** Its role says the most important thing: it is dead, or a candidate. */
+  /** Whether the role already says the most important thing: the node is dead, or a candidate. */
   readonly isToldByRole?: boolean;
   readonly keys?: KeyCount | null;
-  /** Its rank or its epoch, while it has a rival. */
+  /** The text for its rank or epoch, while it has a rival. */
   readonly rivalry?: string | undefined;
-  /** What stands below a long name while all is well, if that is more than the shortest role. */
+  /** The alternative texts below a long name while all is well. The default is the shortest role. */
   readonly brief?: readonly string[];
 }
 
-/** The first line of a label, the longest wording first. It has the name if the node cannot show it. */
+/**
+ * Returns the alternatives for a label's first line, the longest first. They include the name if it does not
+ * fit inside the node.
+ */
 function titlesOf(seat: Seat, roles: readonly string[], request: Marked): readonly string[] {
   const { name } = seat;
   if (isLong(name)) return [shownName(name)];
   return captionOf(seat, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
 }
 
-/** The smallest radius of an important node, so that it is seen in any crowd, px. */
+/** The minimum radius of an important node, so that it stays visible in a large cluster, px. */
 const leastNotable = 8;
 
-/** A node grows by up to this factor to hold its name. */
+/** A node may grow by up to this factor to hold its name. */
 const mostGrowth = 1.15;
 
-/** What a node has inside, if there is room. Dots in a crowd have their name in their label. */
+/**
+ * Returns the caption inside a node, or '' if the node is too small. Such a node has its name in its label.
+ */
 function captionOf({ name, r }: Seat, { marks, type }: Marked): string {
   const mark = marks.get(name) ?? '';
   return r * mostGrowth >= radiusFor(mark, type.least) ? mark : '';
 }
 
-/** The fields in which a server and a sentinel differ. */
+/** The fields of a node's shape that are computed differently for servers and sentinels. */
 type Own = Pick<NodeShape, 'look' | 'slots' | 'claims' | 'watch' | 'doubt' | 'spoken' | 'crowned'>;
 
-/** Redis calls them all masters, but a person would not. */
+/**
+ * Returns what to call a server whose role is master: it may be a spare, have left the cluster, or have just
+ * been promoted. Redis calls them all masters, but a person would not.
+ */
 function masterStanding(
   node: ServerView,
   { outsiders }: StatusContext,
@@ -137,7 +146,7 @@ function ofServer(
   };
   const say = (): Said => {
     const found = statusOf(node, metrics, doubt, world);
-    // While a student looks for the fault, the one master without slots in its label would give it away.
+    // While a student looks for the fault, the only master whose label names no slots would give it away.
     const isMasked = input.hidesConditions && slotted && own.crowned;
     const status: Status = isMasked ? { ...found, kind: 'serves' } : found;
     const told = standing === 'master' ? masterStanding(node, world, input) : standing;
@@ -189,7 +198,10 @@ function ofSentinel(
   return [own, say];
 }
 
-/** A label of one line has no room for both the version and the number of keys. */
+/**
+ * Adds the node's version to its label, for a world of mixed versions. A label of one line then drops the
+ * number of keys, for lack of room.
+ */
 function withVersion(said: Said, node: NodeView, { labels, height }: Layout): Said {
   const short = said.role.at(-1) ?? '';
   const roles = rolesWithVersion(short, node, height);
@@ -252,7 +264,10 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
   return { shape, status, keys, rivalry, isToldByRole, titles, roles: brief, states: said.state };
 }
 
-/** In bands, only important nodes are elements, and the first one, so that the keyboard has a place to begin. */
+/**
+ * Whether a node gets an SVG element when the others are only painted as bands. Important nodes do, and so
+ * does the first one, so that the keyboard has a place to begin.
+ */
 const isNotable = (node: NodeView, { selection, highlight, whatIf, key, subject }: StageInput): boolean =>
   isLabelled(node.name, { subject }) ||
   key?.chips.some((chip) => chip.node === node.name) ||
@@ -276,17 +291,17 @@ export function wordedNodes(request: NodesRequest, world: StatusContext): Worded
   });
 }
 
-/** A screen reader hears each chip with its node. */
+/** Appends the text of each node's key chip to the node's accessible name. */
 export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | null | undefined): NodeShape[] =>
   nodes.map((node) => {
     const chip = key?.chips.find((each) => each.node === node.name);
     return chip ? { ...node, spoken: `${node.spoken}, ${chip.spoken}` } : node;
   });
 
-/** A node, and all that its label could say, the longest wording first. */
+/** A node's shape with the alternative texts for its label. Each list has the longest text first. */
 export interface Worded extends Pick<Said, 'status' | 'keys' | 'rivalry' | 'isToldByRole'> {
   readonly shape: NodeShape;
-  /** Without the name. */
+  /** The short texts for its role, without its name. */
   readonly roles: readonly string[];
   readonly titles: readonly string[];
   readonly states: readonly string[];

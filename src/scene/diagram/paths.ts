@@ -1,11 +1,11 @@
-// The lines along which messages run and arrows point.
+// Polylines with measured lengths, along which messages run and arrows point.
 // Boundary: points only; motion.ts and the scene know who sends what.
 import { between, distance, rounded, towards } from './geometry';
 import type { Circle, Point } from './geometry';
 
 export interface Path {
   readonly points: readonly Point[];
-  /** The length up to each point, px. */
+  /** The cumulative length at each point, px. */
   readonly lengths: readonly number[];
 }
 
@@ -18,7 +18,10 @@ export function measured(points: readonly Point[]): Path {
   return { points, lengths };
 }
 
-/** A line through points, without the parts inside the circles at both ends. */
+/**
+ * Returns a path from the rim of one circle, through the points, to the rim of the other. Points inside
+ * either circle are dropped.
+ */
 export function pathBetween(from: Circle, points: readonly Point[], to: Circle): Path {
   const outside = points.filter((point) => distance(point, from) > from.r && distance(point, to) > to.r);
   const first = outside[0];
@@ -27,7 +30,7 @@ export function pathBetween(from: Circle, points: readonly Point[], to: Circle):
   return measured([towards(from, first, from.r), ...outside, towards(to, last, to.r)]);
 }
 
-/** A straight line, `aside` pixels to the right of the middle line in the direction of travel. */
+/** Returns a straight path between two points, shifted `aside` px to the right of the direction of travel. */
 export function straight(from: Point, to: Point, aside = 0): Path {
   const length = distance(from, to) || 1;
   const dx = (-(to.y - from.y) / length) * aside;
@@ -42,7 +45,7 @@ export function lengthOf({ lengths }: Path): number {
   return lengths.at(-1) ?? 0;
 }
 
-/** The point at a share of a line's length. */
+/** Returns the point at a fraction (0…1) of a path's length. */
 export function pointAt(path: Path, share: number): Point {
   const wanted = lengthOf(path) * Math.min(1, Math.max(0, share));
   const { points, lengths } = path;
@@ -56,7 +59,7 @@ export function pointAt(path: Path, share: number): Point {
   return span > 0 ? between(a, b, (wanted - start) / span) : b;
 }
 
-/** The part of a line between two shares of its length. */
+/** Returns the points of the part of a path between two fractions of its length. */
 export function stretch(path: Path, from: number, to: number): Point[] {
   const whole = lengthOf(path);
   const inner = path.points.filter((_, index) => {
@@ -66,7 +69,7 @@ export function stretch(path: Path, from: number, to: number): Point[] {
   return [pointAt(path, from), ...inner, pointAt(path, to)];
 }
 
-/** A triangle in the direction of the line, with its tip at `tip`. */
+/** Returns the SVG path data of an arrowhead that points from `before` to `tip`. */
 export function arrowHead(tip: Point, before: Point, size: number): string {
   const length = distance(before, tip) || 1;
   const ux = (tip.x - before.x) / length;
@@ -81,7 +84,10 @@ export function arrowHead(tip: Point, before: Point, size: number): string {
   return `M${corners.map(({ x, y }) => `${rounded(x)},${rounded(y)}`).join('L')}Z`;
 }
 
-/** A stream along a line, so many px wide. */
+/**
+ * Returns a function that maps positions to points on a band of `width` px along the path. `share` is 0…1
+ * along the band, and `lane` is -0.5…0.5 across it.
+ */
 export const bandAlong =
   (path: Path, width: number) =>
   (share: number, lane: number): Point => {
@@ -92,7 +98,7 @@ export const bandAlong =
     return { x: x - (after.y - before.y) * aside, y: y + (after.x - before.x) * aside };
   };
 
-/** The points of a quadratic curve. */
+/** Returns `steps + 1` points along a quadratic Bézier curve. */
 export const bowThrough = (from: Point, control: Point, to: Point, steps = 20): Point[] =>
   Array.from({ length: steps + 1 }, (_, step) =>
     between(between(from, control, step / steps), between(control, to, step / steps), step / steps),

@@ -1,5 +1,5 @@
-// The place of the page's suggestion: beside its node; or, if it would lie on the ring there, or nearer to another node, at the nearest
-// place that is free. Pure.
+// Positions the prompt, the button with which the page suggests an action on a node. It goes beside its node.
+// If it would cover the ring there, or be nearer to another node, it goes to the nearest free position. Pure.
 import { boxAround, distance, gapTo, grown, overlaps, touchesCircle } from './geometry';
 import type { Box } from './geometry';
 import { addButtonOn, crowdFrom, footprint } from './layout';
@@ -7,22 +7,31 @@ import type { Layout } from './layout';
 import { boxAt, spot } from './spot';
 import type { Places, Size, Spot } from './spot';
 
-/** Px between the places that are tried, and from the edge of the stage. */
+/** The spacing of the positions that are tried, and the margin to the edge of the stage, px. */
 const step = 4;
-/** On a lower stage the button is nearly as large as the ring, and near several nodes wherever it stands. Px. */
+/**
+ * On a stage lower than this, px, the button is nearly as large as the ring, and so is near several nodes
+ * wherever it is.
+ */
 const tiny = 160;
 
 const upTo = (end: number): number[] =>
   Array.from({ length: Math.max(0, Math.floor(end / step) - 1) }, (_, at) => (at + 1) * step);
 
-/** Where rows leave no place free, it covers the far end of its node's row, which fills last. */
+/**
+ * Returns the button's position in a view of rows: `beside` if that is free, else at the far end of its
+ * node's row, which fills last.
+ */
 function inRows(beside: Spot, { labels, shown = [] }: Places, name: string, size: Size): Spot {
   const own = labels.get(name)?.box;
   const isFree = [...labels.values(), ...shown].every(({ box }) => !overlaps(boxAt(beside, size), box));
   return isFree || !own ? beside : { left: Math.max(step, own.right - size.width), top: own.bottom };
 }
 
-/** Requests are read above the cards. So it stands on its node's card, or else at the foot of that column. */
+/**
+ * Returns the button's position in a view of cards: on its node's card, or else at the bottom of that column.
+ * The room above the cards stays free for requests.
+ */
 function onCard(places: Places, card: Box, name: string, size: Size): Spot {
   const { width, height, seats, labels, shown = [] } = places;
   const taken = [
@@ -47,7 +56,10 @@ function onCard(places: Places, card: Box, name: string, size: Size): Spot {
   return [...own, ...foot].find(isFree) ?? spot(places, name, size);
 }
 
-/** A press on a link must not hit the button. It steps aside if there is room. */
+/**
+ * Shifts the button sideways off the replication arrows, if there is room, so that a click on a link does not
+ * hit it.
+ */
 function offArrows(at: Spot, size: Size, layout: Layout & Pick<Places, 'shown'>): Spot {
   const { arrows = [], seats, labels, shown = [], width } = layout;
   const isFree = (box: Box): boolean =>
@@ -59,7 +71,10 @@ function offArrows(at: Spot, size: Size, layout: Layout & Pick<Places, 'shown'>)
   return places.find((place) => isFree(boxAt(place, size))) ?? at;
 }
 
-/** Null if the ring has room only at another node. The node's menu has the same action. */
+/**
+ * Returns the top left corner for a suggested action's button of this size at the named node. Null if the
+ * ring has room only nearer to another node; the node's menu has the same action.
+ */
 export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string, size: Size): Spot | null {
   const card = layout.nodeTargets?.find((each) => each.name === name);
   if (card) return onCard(layout, card.box, name, size);
@@ -70,7 +85,7 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   if (!geometry) return inRows(beside, layout, name, size);
   const { ring, ringInner, client, road, lane } = geometry;
   const touches = (box: Box, r: number): boolean => touchesCircle(box, { ...geometry, r });
-  // Its neighbours come first, since they rule out most places.
+  // The nearest nodes are tested first, since they rule out most positions.
   const others = [...seats.values()].toSorted((a, b) => distance(a, seat) - distance(b, seat));
   const isAtOwn = (at: Spot): boolean => {
     const box = boxAt(at, size);
@@ -98,7 +113,10 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   const nearest = (isFit: (box: Box) => boolean): Spot | undefined =>
     places.find((at) => isAtOwn(at) && isFit(boxAt(at, size)));
   const nodes = [...seats.values()].map((each) => grown(boxAround(each), step));
-  /** Replies are read inside the ring, so it reaches in there as little as it can. */
+  /**
+   * Finds a position that covers the ring, but stays outside radius `r`, since replies are shown inside the
+   * ring.
+   */
   const onRing = (r: number): Spot | undefined =>
     nearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other)));
   const gapToOwn = (at: Spot): number => gapTo(boxAt(at, size), seat);
@@ -106,7 +124,7 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     places
       .filter((at) => gapToOwn(at) <= 2 * size.height && isFree(boxAt(at, size)))
       .toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
-  // It covers a bit of the track, or even of the ring, rather than seem to belong to another node.
+  // Covering a bit of the track, or even of the ring, is better than seeming to belong to another node.
   return (
     nearest((box) => !touches(box, road + lane + 2) && isFree(box)) ??
     nearest(isFree) ??
@@ -117,7 +135,10 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   );
 }
 
-/** A place from the first screen, which is a scaled picture, moved just enough to leave nodes and labels in sight. */
+/**
+ * Nudges a button up or down until it covers no node or label, or returns undefined if a few steps do not
+ * help. The position comes from the prerendered first screen, which is a scaled picture.
+ */
 export function offLabels(
   { seats, labels, shown = [] }: Places,
   { left, top }: Spot,

@@ -1,4 +1,4 @@
-// The workload's latest requests, by the server that they are meant for. Pure.
+// Groups the workload's latest requests by the server that they are meant for. Pure.
 import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
 import { unpackRequests } from '../../worker/frames/requests';
@@ -7,13 +7,16 @@ import { MOST_WITH_MESSAGES } from '../../engine/config';
 
 type Input = Pick<StageInput, 'requests' | 'hidesConditions'>;
 
-/** By process index. */
+/** The requests of each server, by its process index. */
 type Grouped = ReadonlyMap<number, readonly TracedRequest[]>;
 
 const none: Grouped = new Map();
 const grouped = new WeakMap<Float64Array, Grouped>();
 
-/** A student who looks for a fault gets none, since failures point at it. */
+/**
+ * Returns the workload's latest requests, grouped by server and cached. Empty while a student looks for a
+ * fault, since the failures would give it away.
+ */
 export function requestsByServer({ requests, hidesConditions }: Input): Grouped {
   if (!requests || hidesConditions) return none;
   const known = grouped.get(requests);
@@ -28,7 +31,7 @@ export function requestsByServer({ requests, hidesConditions }: Input): Grouped 
   return groups;
 }
 
-/** The requests that have failed because of this server in the last second. */
+/** Returns how many requests have failed because of this server in the last second. */
 export function failingAt({ index }: NodeView, input: Input): number {
   const requests = requestsByServer(input).get(index) ?? [];
   return Math.round(requests.reduce((sum, { failedAt, weight }) => sum + (failedAt >= 0 ? weight : 0), 0));
@@ -37,7 +40,10 @@ export function failingAt({ index }: NodeView, input: Input): number {
 export const hasWorkload = ({ processes, whatIf }: StageInput): boolean =>
   !whatIf && processes.findLast(isWorkloadName) !== undefined;
 
-/** The few masters at which requests stop only because the cluster is down. */
+/**
+ * Returns the names of the masters that refuse requests only because the cluster is down. Empty in a large
+ * cluster, and without requests.
+ */
 export function refusingIn(input: StageInput): ReadonlySet<string | null> {
   if (input.nodes.length > MOST_WITH_MESSAGES || requestsByServer(input).size === 0) return new Set();
   return new Set(

@@ -1,4 +1,5 @@
-// The slots as pieces, each with what a client gets there. Source: the blockers of the survey's ring. Boundary: pure.
+// Divides the slots into segments to draw, each with its owner and with the service that a client gets there.
+// Source: the blockers of the survey's ring. Boundary: pure.
 import { slotAngle } from './geometry';
 import { bandHue } from './hues';
 import { slotsName } from '../../story/state/picked';
@@ -9,7 +10,10 @@ type Service = SegmentShape['service'];
 
 const isWell = (node: NodeView | undefined): boolean => node?.process === 'up' && node.state !== 'failed';
 
-/** A ring as one process believes it has no blockers. */
+/**
+ * Returns the service that a client gets on a segment. A segment may be unserved without a blocker, in a ring
+ * that shows one process's belief.
+ */
 function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | undefined): Service {
   if (served) return readBlocker ? 'writeOnly' : 'served';
   if (blocker?.cause === 'overloaded') return 'slow';
@@ -18,15 +22,18 @@ function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | 
 }
 
 interface Shaped extends Pick<StageInput, 'texts'> {
-  /** All else that the shapes depend on. */
+  /** The other inputs that the shapes depend on, as JSON. */
   readonly given: string;
   readonly shapes: readonly SegmentShape[];
 }
 
-/** Scattered slots make ten thousand pieces, and the ring changes far less often than the rest of the scene. */
+/**
+ * Caches the shapes of each ring. Scattered slots make ten thousand segments, and the ring changes far less
+ * often than the rest of the scene.
+ */
 const latest = new WeakMap<StageInput['ring'], Shaped>();
 
-/** The nodes that have not heard yet of a new master, which serves already. */
+/** Returns the running nodes that have not yet heard of a promoted master which is already serving. */
 function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
   const unaware = nodes.filter(
     ({ process, cutOff, relations }) => process === 'up' && !cutOff && !relations.agrees,
@@ -57,7 +64,7 @@ export function segmentShapes(input: StageInput, isBand: boolean): readonly Segm
   return shapes;
 }
 
-/** Joins neighbouring slots with the same owner and service to one piece. */
+/** Builds the shapes, and merges neighbouring segments that have the same owner and service. */
 function shapesOf(
   { ring, nodes, selection, texts }: StageInput,
   facts: readonly { readonly slot: number; readonly text: string }[],
@@ -94,7 +101,9 @@ function shapesOf(
   });
 }
 
-/** The ranges that a running source is sending. */
+/**
+ * Returns a shape for each slot range that a living source node is migrating atomically, with its progress.
+ */
 export function migrationShapes({ nodes }: StageInput, isBand: boolean): MigrationShape[] {
   const servers = nodes.filter(isServer);
   return servers.flatMap(({ name, process, migrations = [] }) =>
@@ -117,13 +126,16 @@ export function migrationShapes({ nodes }: StageInput, isBand: boolean): Migrati
 
 export interface SegmentShape {
   readonly key: string;
-  /** Its name in a selection. */
+  /** The value of `selection` when this segment is selected. */
   readonly name: string;
-  /** -1: the slots have no owner. */
+  /** The owner's shard, or -1 if the slots have no owner. */
   readonly shard: number;
-  /** What a client gets. `slow`: answers, but too late. `down`: nothing, though the owner is well, because the whole cluster refuses. */
+  /**
+   * What a client gets on these slots. `slow`: replies, but too late. `down`: errors although the owner is
+   * healthy, because the whole cluster is down.
+   */
   readonly service: 'served' | 'slow' | 'readOnly' | 'writeOnly' | 'down' | 'unserved';
-  /** It is down only until its owner hears of a promotion. */
+  /** Whether the segment is down only until its owner hears of a promotion. */
   readonly resumes: boolean;
   readonly from: number;
   readonly to: number;
@@ -131,7 +143,10 @@ export interface SegmentShape {
   readonly selected: boolean;
 }
 
-/** Slots that migrate atomically, in the colour of their target. The part up to `copied` has been sent. */
+/**
+ * A range of slots that migrates atomically, drawn in the colour of its target. The part up to the angle
+ * `copied` has been sent.
+ */
 export interface MigrationShape extends Pick<SegmentShape, 'key' | 'shard' | 'from' | 'to'> {
   readonly copied: number;
 }

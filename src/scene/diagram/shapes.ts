@@ -1,4 +1,4 @@
-// The picture as data: what is drawn, where, and what it means.
+// The types of a scene: the shapes that are drawn, with their positions and meanings.
 // Boundary: types only. Tones and classes become colours in colors.css.
 import type { ServerCondition } from '../../story/state/run';
 import type { Box, Point } from './geometry';
@@ -6,7 +6,7 @@ import type { Anchor } from './labels';
 import type { Layout } from './layout';
 import type { Doubt, NodeView, Timer } from './stage';
 
-/** Each tone has one meaning. */
+/** A semantic colour. Each tone has one meaning in the whole picture. */
 export type Tone =
   | 'ink'
   | 'quiet'
@@ -18,7 +18,7 @@ export type Tone =
   | 'frozen'
   | 'shard';
 
-/** Each look stands for one state. */
+/** The style in which a node is drawn. Each one shows one state. */
 export type Look =
   | 'master'
   | 'replica'
@@ -33,37 +33,39 @@ export type Look =
 export interface Line {
   readonly text: string;
   readonly tone: Tone;
-  /** The beginning or the end of the text that is written in quiet letters. */
+  /** The prefix or suffix of `text` that is written in a lighter style. */
   readonly aside?: string;
   readonly pile?: TextShape['pile'];
-  /** The names of keys, of which the text consists. */
+  /** The key names that make up the text, if the line lists keys. */
   readonly keys?: readonly KeyName[];
 }
 
 export interface KeyName {
   readonly text: string;
-  /** As bytes. Null for the number of the others. */
+  /** The key as bytes. Null for the entry that counts the keys which are not listed. */
   readonly key: string | null;
   readonly isLost: boolean;
 }
 
 export interface NodeLabel {
-  /** The room that is kept for it, which stays the same while its numbers change. */
+  /** The box that is reserved for the label. It stays the same while the label's numbers change. */
   readonly kept?: Box;
   readonly anchor: Anchor;
-  /** Where its lines begin, are centred or end; and the middle of all lines. */
+  /**
+   * The anchor point: `x` is where the lines start, are centred or end, and `y` is the middle of all lines.
+   */
   readonly x: number;
   readonly y: number;
-  /** What the node is, then the one thing that matters now, if there is one. */
+  /** The first line says what the node is. A second says its most important state, if there is one. */
   readonly lines: readonly Line[];
-  /** Both lines are one phrase, in the letters of the first. */
+  /** Whether both lines are one wrapped phrase, and so both have the font of the first. */
   readonly isWrapped?: boolean;
 }
 
 export interface Watch {
-  /** `n1:odown n3:sdown`, as data-verdicts has it. */
+  /** The servers that the sentinel considers down, in the format of data-verdicts: `n1:odown n3:sdown`. */
   readonly verdicts: string;
-  /** Redis's name for the step of its failover. */
+  /** Redis's name for the current state of the sentinel's failover, if it runs one. */
   readonly failover: string | null;
   readonly tilt: boolean;
   readonly follows: string | null;
@@ -77,47 +79,53 @@ export interface NodeShape {
   readonly shard: number;
   readonly look: Look;
   readonly condition: ServerCondition | null;
-  /** Of a server: its load, and the share of maxmemory that is in use, 0…1. */
+  /** A server's load, and the share of maxmemory that it uses, 0…1. Absent for a sentinel. */
   readonly usage?: { readonly load: number; readonly memory: number };
-  /** Requests a second that fail because of it. */
+  /** How many requests a second fail because of this node. */
   readonly failing: number;
-  /** Degrees clockwise, where a neighbour stands in the crown's usual place. */
+  /** The clockwise rotation of the crown in degrees, if a neighbour is in its usual place. */
   readonly crownTurn?: number;
   readonly role: NodeView['role'];
   readonly process: NodeView['process'];
   readonly state: NodeView['state'];
-  /** `0-5460 9000-9001`, as data-slots has it. */
+  /** The slots that it owns, in the format of data-slots: `0-5460 9000-9001`. */
   readonly slots: string;
   readonly claims: string | null;
-  /** For a sentinel only. */
+  /** The state of a sentinel. Null for a server. */
   readonly watch: Watch | null;
   readonly suspectedBy: number;
   readonly needed: number;
-  /** Shown until the nodes have agreed. */
+  /** How many suspect the node, and how many must for it to fail. Null once they have agreed. */
   readonly doubt: Doubt | null;
-  /** The timeout that runs for it, as an arc that fills. */
+  /** The countdown that is running for the node, drawn as an arc that fills. */
   readonly timer: Timer | null;
   readonly votes: { readonly have: number; readonly need: number } | null;
-  /** Ballots stand below a node, or above it where its label or the edge is below. With 0 they stand to its right. */
+  /**
+   * Where the ballots of its election are drawn: 1 below the node, -1 above it (if its label or the edge is
+   * below), 0 to its right.
+   */
   readonly ballots: 1 | 0 | -1;
-  /** It is walled off from the largest side. */
+  /** Whether the node is cut off from the largest side of the network. */
   readonly cutOff: boolean;
   readonly isPromoted: boolean;
   readonly selected: boolean;
   readonly highlighted: boolean;
-  /** The figure is about other nodes. */
+  /** Whether the node is dimmed because the figure is about other nodes. */
   readonly isDimmed?: true;
-  /** It is well, and the headline is about others. */
+  /** Whether the node is drawn fainter, because it is healthy and the headline is about others. */
   readonly recedes: boolean;
   readonly disputed: boolean;
-  /** The loss that is thought of takes it. */
+  /** Whether the node is among those that a what-if scenario loses. */
   readonly lost: boolean;
   readonly spoken: string;
-  /** Its keys and piles in words, while the run is paused. Figures that move would drown a screen reader. */
+  /**
+   * The accessible description: its keys, piles and arrows. Empty while the run plays, since changing numbers
+   * would flood a screen reader.
+   */
   readonly described: string;
-  /** The keys that are drawn in it, in words. */
+  /** The accessible texts of the keys that are drawn in the node. */
   readonly contents?: readonly string[];
-  /** Its name, if there is room for it inside. */
+  /** The name or abbreviation inside the node. Empty if there is no room. */
   readonly caption: string;
   readonly crowned: boolean;
   readonly label: NodeLabel | null;
@@ -127,27 +135,33 @@ export interface LinkShape {
   /** The replica's name. */
   readonly key: string;
   readonly master: string;
-  /** Its name in a selection. */
+  /** The value of `selection` when this link is selected. */
   readonly name: string;
   readonly shard: number;
   readonly state: 'follows' | 'behind' | 'copying' | 'parted';
   readonly spoken: string;
   readonly selected: boolean;
   readonly recedes: boolean;
-  /** The network is cut between its ends. */
+  /** Whether the network is cut between master and replica. */
   readonly isCut: boolean;
-  /** Paths: the whole arrow from master to replica, its dotted part, the part that has been copied, and its head. */
+  /**
+   * SVG path data. `way` is the whole line from master to replica, `shaft` its dotted part, `copied` the
+   * solid part that shows the progress of a resync, and `head` the arrowhead.
+   */
   readonly way: string;
   readonly shaft: string;
   readonly copied: string;
   readonly head: string;
-  /** The place of its mark, with the direction of the line there in degrees. */
+  /** The position of the link's mark, and the direction of the line there in degrees. */
   readonly middle: Point & { readonly turn: number };
-  /** The RDB file of a full resync, and the size of its letters. */
+  /** The position and font size of the RDB icon during a full resync. */
   readonly file?: Point & { readonly size: number };
 }
 
-/** Scissors, a tick, or an arrow in the direction that still passes. `turn` is in degrees. */
+/**
+ * The icon on a cut's line: scissors (`cut`), a tick (`open`), or an arrow in the direction that still works
+ * (`passes`). `turn` is its rotation in degrees.
+ */
 export interface WallSign extends Point {
   readonly kind: 'cut' | 'open' | 'passes';
   readonly turn: number;
@@ -155,17 +169,18 @@ export interface WallSign extends Point {
 
 export interface WallShape {
   /**
-   * A `border` surrounds nodes that are cut from all others, apart from `open` links; a `partial` one, nodes that are cut from
-   * those in its words. A `fence` stands between the client and nodes.
+   * The kind of cut. A `border` surrounds nodes that are cut from all others, apart from `open` links. A
+   * `partial` one surrounds nodes that are cut only from those named in `words`. A `link` is a single cut
+   * link, and a `fence` lies between the client and nodes.
    */
   readonly kind: 'border' | 'partial' | 'link' | 'open' | 'fence';
   readonly names: readonly string[];
-  /** Its line, with gaps for labels, and the closed shape within a border. */
+  /** SVG path data. `path` is the line, with gaps for labels, and `area` is the region within a border. */
   readonly path: string;
   readonly area?: string;
-  /** It has so many turns that it needs a thin line. */
+  /** Whether the line has so many turns that it must be drawn thin. */
   readonly fine: boolean;
-  /** The angles at which it crosses the track. */
+  /** The angles at which the line crosses the track. */
   readonly crossings: readonly number[];
   readonly signs: readonly WallSign[];
   readonly words: (Point & { readonly text: string }) | null;
@@ -185,19 +200,19 @@ export type RayKind =
 export interface RayShape {
   readonly key: string;
   readonly kind: RayKind;
-  /** The server at its outer end. */
+  /** The name of the server at the ray's outer end. */
   readonly server: string;
   readonly from: Point;
   readonly to: Point;
-  /** The way on from its outer end, round other things to the server. */
+  /** The points by which the ray continues from its outer end to the server, around obstacles. */
   readonly rest?: readonly Point[];
-  /** The shares of its length between which it passes behind something. */
+  /** The fractions of its length between which the ray is hidden behind something. */
   readonly gap?: readonly [number, number];
-  /** It recedes behind something more important. */
+  /** Whether the ray is drawn faint, behind something more important. */
   readonly past: boolean;
-  /** Its place in a redirect: asked, redirected, asked again. */
+  /** The ray's step number in a redirect: 1 asked, 2 redirected, 3 asked again. */
   readonly step?: number;
-  /** The share of its length at which that number stands; half by default. */
+  /** The fraction of the ray's length at which the step number is drawn. The default is 0.5. */
   readonly stepAt?: number;
 }
 
@@ -211,32 +226,32 @@ export interface PillShape {
   readonly height: number;
 }
 
-/** The value of the followed key at a server. */
+/** A chip: the small box that shows the followed key's value at one server. */
 export interface ChipShape {
   readonly node: string;
   readonly text: string;
   readonly differs: boolean;
   readonly isEmpty: boolean;
-  /** It belongs to the key's master, from which a new value comes to the others. */
+  /** Whether the chip belongs to the key's master, from which a new value spreads to the others. */
   readonly isSource: boolean;
-  /** As bytes, where nothing else names the key at its master. */
+  /** The key as bytes. Set only at its master, and only if nothing else there names it. */
   readonly key?: string;
   readonly box: Box;
 }
 
-/** Between two nodes of which at least one knows the other. */
+/** A line of the gossip mesh, between two nodes of which at least one knows the other. */
 export interface MeshLine {
   readonly names: readonly [string, string];
   readonly path: string;
   readonly isMutual: boolean;
 }
 
-/** What the scenes of all views have. */
+/** The shapes that the scenes of all views have in common. */
 export interface Scene<L extends Layout = Layout> {
   readonly layout: L;
   readonly nodes: readonly NodeShape[];
   readonly links: readonly LinkShape[];
-  /** The line between the ends of the selected link. */
+  /** The points of the line that highlights the selected link. */
   readonly thread: readonly Point[] | null;
   readonly clients: readonly ClientShape[];
   readonly mesh?: readonly MeshLine[];
@@ -244,12 +259,12 @@ export interface Scene<L extends Layout = Layout> {
   readonly rays: readonly RayShape[];
   readonly pills: readonly PillShape[];
   readonly chips: readonly ChipShape[];
-  /** The view's own shapes that buttons should leave in sight, if the layout does not know them. */
+  /** The boxes of the view's own shapes that buttons must not cover, if the layout does not list them. */
   readonly taken?: readonly Box[];
 }
 
 export interface TextShape extends Point {
-  /** It stays readable while dots pass behind it. */
+  /** Whether the text has an outline, so that it stays readable while dots pass behind it. */
   readonly isOutlined?: boolean;
   readonly key: string;
   readonly text: string;
@@ -258,9 +273,9 @@ export interface TextShape extends Point {
   readonly size: number;
   readonly isStrong: boolean;
   readonly isMono?: boolean;
-  /** It is the title of this zone. */
+  /** The name of the zone, if the text is a zone's title. */
   readonly zone?: string;
-  /** It counts such writes. */
+  /** The kind of writes that the text counts, if it is a pile's text. */
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
 }
 
@@ -270,7 +285,7 @@ export interface ClientLine extends Point {
   readonly tone: Tone;
 }
 
-/** Consecutive slots in a client's own table. */
+/** A range of consecutive slots in a client's cached slot table. */
 export interface TableCell {
   readonly first: number;
   readonly last: number;
@@ -281,13 +296,15 @@ export interface TableCell {
 }
 
 export interface ClientShape {
-  /** The one that a click selects, and all that it stands for. */
+  /**
+   * `name` is the client that a click on the card selects. `names` are all clients that the card represents.
+   */
   readonly name: string | null;
   readonly names: readonly string[];
   readonly spoken: string;
   readonly selected: boolean;
   readonly box: Box;
-  /** What the card says, for a screen reader. */
+  /** The card's text, for a screen reader. */
   readonly described: string;
   readonly lines: readonly ClientLine[];
   readonly table: readonly (TableCell & { readonly box: Box })[];

@@ -1,25 +1,28 @@
-// The client's request in the middle, step by step: asked, answered, asked again elsewhere; each step long enough to be read.
-// Boundary: pure; the worker chooses the request, and the caller keeps the value and hands in wall milliseconds.
+// Plays back the featured request, the one client request that the stage shows in full. It is revealed step
+// by step (asked, answered, asked again elsewhere), and each step stays long enough to be read.
+// Boundary: pure; the worker chooses the request, and the caller keeps the state and passes in wall time.
 import { CLIENTS, isTrafficName } from '../../engine/names';
 import { isOutdated } from '../../worker/messages/exchanges';
 import { ARRIVING_US } from '../../worker/messages/requests';
 import type { Exchange, Hop, StageInput } from './stage';
 
 export interface Showcase {
-  /** The generation of the input from which it was chosen. */
+  /** The generation of the input from which the request was taken. */
   readonly generation: number;
-  /** Everything that is known of the request, and the part that has been shown. */
+  /** `latest` is all that is known of the request. `shown` is the part that has been revealed so far. */
   readonly latest: Exchange | null;
   readonly shown: Exchange | null;
-  /** Wall ms since the last step. */
+  /** The wall ms since the last step was revealed. */
   readonly age: number;
 }
 
 export const emptyShowcase: Showcase = { generation: -1, latest: null, shown: null, age: 0 };
 
-/** Wall ms in which a ray crosses the ring. */
+/** How long a ray takes to grow from its sender to its receiver, wall ms. */
 export const rayMs = 380;
-/** Wall ms in which each answer is drawn and read. With the rays, a redirect takes about three seconds. */
+/**
+ * How long each kind of step stays on screen, wall ms. With the rays, a redirect takes about three seconds.
+ */
 const readMs: Readonly<Record<Hop['how'], number>> = {
   waiting: rayMs,
   ok: 1200,
@@ -31,7 +34,10 @@ const readMs: Readonly<Record<Hop['how'], number>> = {
   refused: 900,
   disconnected: 900,
 };
-/** If no other request follows for so long, the rays fade: time almost stands still. */
+/**
+ * The rays are hidden if no other request follows for this long, wall ms. That happens when virtual time
+ * almost stands still.
+ */
 const restMs = 4000;
 
 const idOf = ({ client, number }: Exchange) => `${client}#${number}`;
@@ -39,7 +45,7 @@ const idOf = ({ client, number }: Exchange) => `${client}#${number}`;
 const isWhole = (shown: Exchange, { hops }: Exchange): boolean =>
   shown.hops.length === hops.length && shown.hops.at(-1)?.how === hops.at(-1)?.how;
 
-/** The request up to a question, without its answer. */
+/** Returns the request as it was when the hop with this index had been sent, but not yet answered. */
 function asked(latest: Exchange, hop: number): Exchange {
   const last = latest.hops[hop];
   if (!last || (last.how === 'waiting' && hop === latest.hops.length - 1)) return latest;
@@ -47,7 +53,10 @@ function asked(latest: Exchange, hop: number): Exchange {
   return { ...latest, hops: [...latest.hops.slice(0, hop), waiting], done: false };
 }
 
-/** The next step: the answer to the last question, or the next question. Of a client that asks many nodes, steps are left out. */
+/**
+ * Returns the request with one more step revealed: the reply to the last hop, or the next hop. Steps are
+ * skipped if the client has asked so many nodes that the shown hop is no longer listed.
+ */
 function further(shown: Exchange, latest: Exchange): Exchange {
   const last = shown.hops.at(-1);
   const at = latest.hops.findIndex(({ to, askedAt }) => to === last?.to && askedAt === last.askedAt);
@@ -60,11 +69,17 @@ function further(shown: Exchange, latest: Exchange): Exchange {
 
 const isRedirected = ({ hops }: Exchange): boolean =>
   hops.some(({ how }) => how === 'moved' || how === 'ask');
-/** A person's last command comes first, then a redirect. */
+/**
+ * Returns a request's priority for being shown: 2 for a person's command, 1 for a redirect of the workload,
+ * else 0.
+ */
 const urgency = (exchange: Exchange): number =>
   isTrafficName(exchange.client) ? (isRedirected(exchange) ? 1 : 0) : 2;
 
-/** The headline and the key's chips tell the result of a person's command at once, so its picture may not lag. */
+/**
+ * Whether the request is a person's finished command. The headline and the key's chips show its result at
+ * once, so its picture must not lag.
+ */
 const isTold = (exchange: Exchange): boolean => exchange.done && urgency(exchange) === 2;
 
 const begin = (latest: Exchange | null, generation: number, whole: boolean): Showcase => ({
@@ -74,7 +89,10 @@ const begin = (latest: Exchange | null, generation: number, whole: boolean): Sho
   age: 0,
 });
 
-/** Whether the worker has left a request, or some of its hops, behind at a change; or a sentinel now names another master. */
+/**
+ * Whether `old` is out of date: the worker has dropped the request, or some of its hops, at a change in the
+ * world; or a sentinel now names another master.
+ */
 function isOvertaken(old: Exchange, next: Exchange): boolean {
   const isSame = idOf(old) === idOf(next);
   const was = old.hops.at(-1)?.answer;
@@ -86,7 +104,7 @@ function isOvertaken(old: Exchange, next: Exchange): boolean {
   return old.hops.some((hop) => hop.answeredAt !== null && hop.answeredAt <= until && !isKept(hop));
 }
 
-/** With reduced motion, everything that is known is shown at once. */
+/** Returns the next playback state under reduced motion, where all known steps are shown at once. */
 function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Showcase {
   const { latest, shown, generation } = showcase;
   if (next && (!latest || idOf(next) !== idOf(latest))) return begin(next, generation, true);
@@ -97,7 +115,10 @@ function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Sho
     : begin(known, generation, true);
 }
 
-/** Returns the same `shown` object while nothing new is to be drawn. */
+/**
+ * Advances the playback by `elapsed` wall ms: reveals the next step, or switches to a newer request. `shown`
+ * stays the same object while there is nothing new to draw.
+ */
 export function choose(showcase: Showcase, input: StageInput, elapsed: number): Showcase {
   const { exchanges, playing, generation, settings } = input;
   const next = exchanges[0] ?? null;
@@ -123,9 +144,14 @@ export function choose(showcase: Showcase, input: StageInput, elapsed: number): 
     : { generation, latest, shown: further(shown, latest), age: 0 };
 }
 
-/** A request that is refused again and again: its rays need not come forward. */
+/**
+ * Whether the featured request has had only errors or no reply, or there is none. Hidden rays are not brought
+ * back for such a request.
+ */
 export const isOldNews = ({ latest }: Showcase): boolean =>
   !latest || latest.hops.every(({ how }) => how === 'error' || how === 'waiting');
 
-/** The command stays, but its rays have been seen. */
+/**
+ * Whether the last step has been shown for so long that the rays should be hidden. The command's text stays.
+ */
 export const isAtRest = ({ age }: Showcase): boolean => age > restMs;

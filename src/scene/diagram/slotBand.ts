@@ -1,20 +1,24 @@
-// The band on which a view draws the slots, a ring or a straight bar, as gestures need it: from points to slots and back. Pure.
+// Hit testing for the slot band, the ring or straight bar on which a view draws the slots. Converts points to
+// slots and back, for pointer gestures. Pure.
 import type { Boundary } from '../../story/offers/boundaries';
 import { SLOTS, TURN, distance, pinPath, polar, ringSlice, slotAngle, turnTo } from './geometry';
 import type { Box, Geometry, Point } from './geometry';
 import type { Layout } from './layout';
 
 export interface SlotBand {
-  /** Slot 0 follows the last one. */
+  /** Whether the band is a ring, so that slot 0 follows the last slot. */
   readonly isClosed: boolean;
-  /** Px across it, and px along it for each slot. */
+  /** The band's thickness, and the width of one slot along it, px. */
   readonly thickness: number;
   readonly slotWidth: number;
-  /** Where a slot begins, in the middle of the band, and how far the band is turned there. */
+  /** Returns the point on the band's middle line where a slot begins, and the band's rotation there. */
   placeOf(slot: number): Point & { readonly angle: number };
-  /** How many slots a point lies after that one, the shorter way. Not rounded. */
+  /**
+   * Returns by how many slots a point lies after the slot `from`, the shorter way round. The result is
+   * signed, and not rounded.
+   */
   slotsTo(point: Point, from: number): number;
-  /** The outline of the slots from `first` up to, and without, `end`. */
+  /** Returns the SVG outline of the slots from `first` up to, but not including, `end`. */
   slice(first: number, end: number): { readonly d: string; readonly transform?: string };
   pin(slot: number): string;
 }
@@ -53,14 +57,20 @@ function barBand({ left, right, top, bottom }: Box): SlotBand {
 export const slotBandOf = ({ bar, geometry }: Pick<Layout, 'bar' | 'geometry'>): SlotBand | null =>
   bar ? barBand(bar) : geometry ? ringBand(geometry) : null;
 
-/** The slot under a point, if that is on the band, or at most `reach` px from its middle. */
+/**
+ * Returns the slot under a point. Null unless the point is on the band, or at most `reach` px from its middle
+ * line.
+ */
 export function slotNear(point: Point, band: SlotBand, reach: number): number | null {
   const along = SLOTS / 2 + band.slotsTo(point, SLOTS / 2);
   const slot = Math.max(0, Math.min(SLOTS - 1, Math.floor(along)));
   return distance(point, band.placeOf(slot)) > Math.max(reach, band.thickness / 2 + 4) ? null : slot;
 }
 
-/** The nearest boundary, if the point is on the band and at most `reach` px from it. */
+/**
+ * Returns the boundary between slot ranges that is nearest to a point. Null unless the point is on the band,
+ * and at most `reach` px from that boundary.
+ */
 export function boundaryNear(
   point: Point,
   boundaries: readonly Boundary[],

@@ -1,4 +1,4 @@
-// A node's failing requests and its arrows, for a screen reader. Pure.
+// Describes a node's failing requests and outgoing arrows for a screen reader. Pure.
 import { failingAt } from './requests';
 import type { NodeView, StageInput } from './stage';
 import { messagesIn, wordingsOf } from './messages';

@@ -1,5 +1,7 @@
-// The place of a box beside a node: under its label if that is free, else as near as possible without covering anything
-// important. Boundary: pure; gets the places of nodes and labels from the layout, and knows nothing of the box's content.
+// Positions a popover or a button beside a node: under its label if that is free, else as near as possible
+// without covering anything important.
+// Boundary: pure; gets the positions of nodes and labels from the layout, and knows nothing of the box's
+// content.
 import { boxesOf } from './gaps';
 import { boxAround, distance, gapTo, grown, overlaps } from './geometry';
 import type { Box, Circle, Point } from './geometry';
@@ -7,21 +9,27 @@ import type { Scene } from './shapes';
 import type { Letters } from './type';
 import { wallBoxes } from './wallBoxes';
 
-/** The part of a layout that is needed here. */
+/** The part of a layout that placement needs: the stage's size, and what a box should not cover. */
 export interface Places {
   readonly width: number;
   readonly height: number;
   readonly geometry?: Point & { readonly road: number; readonly client: number };
   readonly seats: ReadonlyMap<string, Circle>;
   readonly labels: ReadonlyMap<string, { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' }>;
-  /** Data that must stay in sight: the chip of a node, piles, memory and disk, cuts, tags, and labels that have left their place. */
+  /**
+   * Other shapes that must stay visible: chips (with their node), piles, memory and disk, cuts, tags, and
+   * labels outside their reserved box.
+   */
   readonly shown?: readonly { readonly node: string | null; readonly box: Box }[];
 }
 
 const isWithin = (box: Box, outer: Box): boolean =>
   box.left >= outer.left && box.right <= outer.right && box.top >= outer.top && box.bottom <= outer.bottom;
 
-/** What a scene shows outside the places of its layout. */
+/**
+ * Returns the boxes of everything that a scene draws besides its nodes and the labels in their reserved
+ * boxes. Popovers and buttons avoid them.
+ */
 export function shownIn(
   { layout, nodes, chips, walls, taken = [] }: Scene,
   letters: Letters,
@@ -52,14 +60,14 @@ const gap = 8; // px between a box and its node or label
 const edge = 6; // px between a box and the edge of the stage
 const crown = 0.6; // height above a node, in radii
 const mark = 6; // px around a selected node
-/** A box that is wider than this share of the stage has no place beside a node. */
+/** A box that is wider than this share of the stage goes to the stage's top or bottom, not beside a node. */
 const broad = 0.6;
 
-/** The cost of covering something, for each px². */
+/** The cost of covering one px² of a node, a label or the ring. */
 const prices = { node: 20, label: 5, ring: 1 };
-/** A place that is not under the label costs as much as covering this many px² of the ring. */
+/** The extra cost of a position that is not under the label, in px² of covered ring. */
 const elsewhere = 4000;
-/** And one that hides the node's replies, as much as this many. */
+/** The extra cost of a position that hides the node's replies or data, in the same unit. */
 const inWay = 8000;
 
 const withCrown = (seat: Circle): Box => {
@@ -82,7 +90,7 @@ function shared(a: Box, b: Box): number {
 
 const shares = [0, 0.25, 0.5, 0.75, 1];
 
-/** How much of a box covers the ring, its track or the inside, px². */
+/** Estimates the area of a box that covers the ring, its track or its inside, px². */
 function onRing(box: Box, { geometry }: Places): number {
   if (!geometry) return 0;
   const points = shares.flatMap((across) =>
@@ -112,7 +120,7 @@ function covered(box: Box, name: string, places: Places): number {
   return sum;
 }
 
-/** The box lies on the way between the client and the node, where requests and replies are read. */
+/** Whether the box lies between the client and the node, where requests and replies are drawn. */
 function isInWay(box: Box, seat: Circle, { geometry }: Places): boolean {
   if (!geometry) return false;
   const length = distance(seat, geometry);
@@ -124,7 +132,7 @@ function isInWay(box: Box, seat: Circle, { geometry }: Places): boolean {
   });
 }
 
-/** At the bottom of the stage; or at the top, if the node itself covers more of the bottom. */
+/** Returns a centred position at the bottom of the stage, or at the top if that hides less of the node. */
 function across(size: Size, own: readonly Box[], { width, height }: Places): Spot {
   const left = (width - size.width) / 2;
   const hidden = (at: Spot) => own.reduce((sum, box) => sum + shared(boxAt(at, size), box), 0);
@@ -133,7 +141,10 @@ function across(size: Size, own: readonly Box[], { width, height }: Places): Spo
   return hidden(foot) <= hidden(head) ? foot : head;
 }
 
-/** The places along each side of the node and of its label: flush with it, centred, and up to the edge of the stage. */
+/**
+ * Lists the candidate positions along each side of the node and of its label: flush with either end, and
+ * centred. They are shifted to stay within the stage.
+ */
 function choicesBeside(own: readonly Box[], { width, height }: Size, stage: Places): Spot[] {
   const within = (at: number, end: number) => Math.min(Math.max(at, edge), end - edge);
   return own.flatMap(({ left, right, top, bottom }) => {
@@ -153,11 +164,17 @@ function choicesBeside(own: readonly Box[], { width, height }: Size, stage: Plac
 const isOnStage = (box: Box, { width, height }: Places): boolean =>
   box.left >= edge && box.top >= edge && box.right <= width - edge && box.bottom <= height - edge;
 
-/** A box up to this height is a button, px. It may go further from its node than a menu, in these steps. */
+/**
+ * A box up to this height counts as a button, px. Unlike a menu, it may move away from its node, on a grid of
+ * the step below.
+ */
 const buttonHeight = 60;
 const step = 8;
 
-/** The place itself, or if that covers something, the one nearest to the node that does not. */
+/**
+ * Returns `at` if a box there covers nothing, else the free position that is nearest to the node. If none is
+ * free, `at` stays.
+ */
 function clearOf(at: Spot, size: Size, seat: Circle, places: Places): Spot {
   const { seats, labels, shown = [], width, height } = places;
   const taken = [
@@ -179,7 +196,7 @@ function clearOf(at: Spot, size: Size, seat: Circle, places: Places): Spot {
   return best.at;
 }
 
-/** The top left corner for a box of this size beside a node, in px of the stage. */
+/** Returns the top left corner for a box of this size beside the named node, in px of the stage. */
 export function spot(places: Places, name: string, size: Size): Spot {
   const at = cheapest(places, name, size);
   const seat = places.seats.get(name);
@@ -219,7 +236,10 @@ function cheapest(places: Places, name: string, size: Size): Spot {
   return isBetter && isInWay(boxAt(best.at, size), seat, places) ? atEdge : best.at;
 }
 
-/** A corner in which a box of this size covers next to nothing, or null. The bottom left has the page's notices. */
+/**
+ * Returns a corner of the stage in which a box of this size covers almost nothing, or null. The bottom left
+ * is reserved for the page's notices.
+ */
 export function freeCorner(places: Places, size: Size): 'topLeft' | 'topRight' | 'bottomRight' | null {
   const left = places.width - size.width - 2 * edge;
   const corners = [

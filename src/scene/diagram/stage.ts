@@ -1,4 +1,5 @@
-// The input of the picture: close to a Frame, merged by the panel that owns the stage, with all its words.
+// The input from which every view draws its picture. It is close to a Frame, with the texts and the state of
+// the page added by the panel that owns the stage.
 // Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
@@ -33,73 +34,79 @@ export type {
 } from '../../story/state/run';
 
 export interface StageInput {
-  /** µs of virtual time. */
+  /** The current instant, in µs of virtual time. */
   readonly at: number;
   readonly playing: boolean;
-  /** The run keeps up with `hashslot serve`, so it never waits for the picture. */
+  /** Whether the run follows `hashslot serve`. Such a run never waits for the picture. */
   readonly isLive?: boolean;
   /** Virtual seconds per wall second. */
   readonly speed: number;
-  /** The director holds the picture at this note's number, or 0. */
+  /** The number of the note at which the director holds the picture, or 0. */
   readonly holding: number;
-  /** Grows with every jump to another run or another instant, so that messages of before are dropped. */
+  /** A counter that grows with every jump to another run or instant, so that earlier messages are dropped. */
   readonly generation: number;
   readonly deployment: Deployment;
-  /** Names of all processes; flights and figures use their indexes. */
+  /** The names of all processes. Flights and metrics refer to them by index. */
   readonly processes: readonly string[];
-  /** All servers and sentinels, by index. The same array while nothing in it changed: only a new one is read again. */
+  /**
+   * All servers and sentinels, by index. The array stays the same object while nothing in it changes, and
+   * only a new one is read again.
+   */
   readonly nodes: readonly NodeView[];
   readonly ring: readonly Segment[];
-  /** Offset and lag by process index (see Latest.metrics). */
+  /** The packed metrics, such as offset and lag, by process index (see Latest.metrics). */
   readonly metrics: Float64Array;
-  /** Without it, the picture shows no keys and no writes. */
+  /** The keys and writes to draw. Without this, the picture shows none. */
   readonly data?: DataView | null;
-  /** Messages on the wire (see Latest.flights). A message that comes again is recognised. */
+  /**
+   * The packed messages on the wire (see Latest.flights). A message that is listed again is not started
+   * twice.
+   */
   readonly flights: Float64Array;
   /** The workload's latest requests: see worker/frames/requests.ts. */
   readonly requests?: Float64Array;
   readonly exchanges: readonly Exchange[];
   readonly clientDetails?: readonly ShownClient[];
   readonly cuts: readonly Cut[];
-  /** What the headline is about. The same object while it does not change. */
+  /** What the headline is about. It stays the same object while it does not change. */
   readonly subject?: Subject;
   readonly selection: string | null;
-  /** The processes of the note that a person is reading. */
+  /** The processes to highlight: those of the note that a person is reading. */
   readonly highlight: readonly string[];
   /** The nodes on which processes disagree; empty unless a panel shows it. */
   readonly disputed: readonly string[];
-  /** A loss that is only thought of. The client gives way to it. */
+  /** A hypothetical loss to show. Its text replaces the client. */
   readonly whatIf?: WhatIf | null;
-  /** A student is to find the fault, so no node has a sign for its condition. */
+  /** Whether to hide the nodes' conditions, because a student is to find the fault. */
   readonly hidesConditions?: boolean;
-  /** The ring's radius is at most this, px: that of a compared world. */
+  /** The maximum radius of the ring, px. It keeps the rings of two compared worlds the same size. */
   readonly largestRing?: number;
-  /** A button of the page lies here. */
+  /** The box that a button of the page covers. */
   readonly covered?: Box | null;
-  /** A figure is about these processes. Flow draws no others, and the ring dims them. */
+  /** The processes that a figure is about. Flow draws no others, and the ring dims the others. */
   readonly only?: readonly string[] | null;
-  /** The ring draws who knows whom, whatever the subject is. */
+  /** Whether the ring draws the gossip mesh, whatever the subject is. */
   readonly hasMesh?: boolean;
-  /** Shards marks the keys that sharding by a modulo would move. */
+  /** Whether Shards marks the keys that sharding by a modulo would move. */
   readonly showsModulo?: boolean;
-  /** A small figure between paragraphs. */
+  /** Whether this is a bare figure: a small one between paragraphs. */
   readonly isBare?: boolean;
   /** The followed key. */
   readonly key?: StageKey | null;
-  /** The keys of what is being typed in the key field, as bytes. */
+  /** The keys of the command that is being typed in the key field, as bytes. */
   readonly draftKeys?: readonly string[];
-  /** The page's key field covers a corner of the stage. */
+  /** Whether the page's key field covers a corner of the stage. */
   readonly hasField?: boolean;
   /** The box of the page's view switch. The ring keeps it free even while the switch is hidden, so that no label jumps. */
   readonly viewSwitch?: Box;
   readonly pickedTile?: PickedTile | null;
-  /** The pill of a redirect has been clicked. */
+  /** Whether to show a redirect's raw reply, because its pill has been clicked. */
   readonly showsRawReply?: boolean;
   readonly settings: StageSettings;
   readonly texts: StageTexts;
 }
 
-/** A tile of Flow as it was when it was clicked. */
+/** The tile of Flow that was clicked, as it was at that moment. */
 export interface PickedTile {
   readonly strip: string;
   readonly key: string;
@@ -109,27 +116,27 @@ export interface PickedTile {
 
 export interface Chip {
   readonly node: string;
-  /** The longest first. */
+  /** The alternative texts of the chip, the longest first. */
   readonly wordings: readonly string[];
-  /** By itself. Absent if it has a TTL to show, too. */
+  /** The text of the value alone. Absent if the chip has a TTL to show, too. */
   readonly value?: string;
-  /** It is not as on the key's master. */
+  /** Whether this copy differs from the one on the key's master. */
   readonly differs: boolean;
-  /** The server has no such key. */
+  /** Whether the server lacks the key. */
   readonly isEmpty: boolean;
   readonly spoken: string;
 }
 
 export interface StageKey {
-  /** As bytes. */
+  /** The key's name, as bytes. */
   readonly name?: string;
-  /** If several keys are followed: all of them. */
+  /** The names of all followed keys, if there are several. */
   readonly names?: readonly string[];
   /** The slot to mark on the ring. */
   readonly slot: number | null;
   readonly master: string | null;
   readonly chips: readonly Chip[];
-  /** Of the person's last keys. */
+  /** The keys that the person wrote last: those that still exist, and those that were lost. */
   readonly kept?: readonly OwnKey[];
   readonly lost?: readonly LostKey[];
 }
@@ -137,22 +144,30 @@ export interface StageKey {
 export interface WhatIf {
   /** The servers and sentinels that are marked as lost. */
   readonly names: readonly string[];
-  /** The two lines in the middle: "what if", "zone a is lost". */
+  /** The two lines of text in the middle of the stage, such as "what if" and "zone a is lost". */
   readonly title: string;
   readonly line: string;
-  /** The words in place of "dead" and "cut". */
+  /** The texts to show instead of "dead" and "cut". */
   readonly symptoms?: { readonly silent: string; readonly unlinked: string };
 }
 
-/** Only a cluster has slots and a bus. Besides it, only sentinels talk over the track. */
+/**
+ * The kind of deployment. Only a cluster has slots and a bus; otherwise only sentinels send messages over the
+ * track.
+ */
 export type Deployment = RunInfo['config']['deployment'];
 
-/** `slide` keeps the page's colours, and has letters for the back row. */
+/**
+ * The theme of the stage. `slide` keeps the page's colours, and has text large enough for the back of a room.
+ */
 export type StageTheme = Theme | 'slide';
 
 interface StageSettings {
   readonly heartbeats: boolean;
   readonly reducedMotion: boolean;
-  /** Colours follow the page's [data-theme]. The projector also needs more room for its letters. */
+  /**
+   * The theme, which decides the font sizes: a projector needs larger ones. Colours follow the page's
+   * [data-theme].
+   */
   readonly theme: StageTheme;
 }

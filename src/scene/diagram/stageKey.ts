@@ -1,4 +1,5 @@
-// The followed key as the stage needs it: what each chip says, and the slot to mark. Pure.
+// Converts the followed key to what the stage draws: the text of its chip at each server, and the slot to
+// mark. Pure.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Chip, StageKey } from './stage';

@@ -1,5 +1,5 @@
-// What to say of a node: its role, the one thing that matters now, and how many suspect it.
-// Boundary: pure; StageTexts has the words. What an isolated side believes of the others is not drawn on them.
+// Classifies each node for its label: its role, its most important state, and how many nodes suspect it.
+// Boundary: pure; StageTexts has the text. What an isolated side believes of the others is not drawn on them.
 import { isStale } from '../../i18n/stage';
 import type { StatedLag } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../../story/state/run';
@@ -25,26 +25,31 @@ import type {
   WatchStatus,
 } from './stage';
 
-/** What holds for all nodes at one instant. */
+/** The facts about the whole world at one instant that are needed to classify a node. */
 export interface StatusContext {
   readonly slotted: boolean;
-  /** The instant (µs), where countdowns are shown. */
+  /** The current instant for countdowns, µs. Null if no countdowns are shown. */
   readonly at: number | null;
-  /** The processes have more than one version. */
+  /** Whether the processes have more than one version. */
   readonly isMixed: boolean;
   readonly nodes: ReadonlyMap<string, NodeView>;
-  /** The master with the slots of each shard, and the segments of each master. */
+  /**
+   * `owners` maps each shard to the master that has its slots. `segments` maps each master to its segments.
+   */
   readonly owners: ReadonlyMap<number, string>;
   readonly segments: ReadonlyMap<string | null, readonly Segment[]>;
-  /** The nodes without a way to the largest side of the network. */
+  /** The nodes that are cut off from the largest side of the network. */
   readonly walled: ReadonlySet<string>;
-  /** The servers that were taken out and shut down. */
+  /** The servers that were removed on purpose and shut down. */
   readonly retired: ReadonlySet<string>;
   readonly rivalries: ReadonlyMap<string, Rivalry>;
   readonly outsiders: ReadonlySet<string>;
-  /** The nodes at the other end of its cut links. A walled or dead node says so itself, unless it is this one's master. */
+  /**
+   * Returns the nodes at the other end of this node's cut links. Isolated and dead nodes are left out, since
+   * their own labels say so. If the link to its master is cut, only the master is returned.
+   */
   cutFrom(node: NodeView): readonly string[];
-  /** The link between the two is cut, in one direction or both. */
+  /** Whether the link between two processes is cut, in one direction or both. */
   isApart(a: string, b: string): boolean;
 }
 
@@ -102,7 +107,10 @@ export function statusContextOf(
   };
 }
 
-/** The suspicions that can lead to a failover: those of masters with slots and of its sentinels, on this side of a cut. */
+/**
+ * Returns how many suspect a master, and how many must for a failover. Only masters with slots and its own
+ * sentinels count, and only on this side of a cut. Null if none does, or if the node has no slots.
+ */
 export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Doubt | null {
   if (node.slots.length === 0) return null;
   const needs = node.suspectedBy.flatMap((name) => {
@@ -120,7 +128,10 @@ export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Dou
   return needs.length === 0 ? null : { have: Math.min(needs.length, need), need };
 }
 
-/** A master that was replaced, whether it knows it or not. One that is just taking over is none. */
+/**
+ * Whether the server is a master that was replaced, whether it knows it or not. A server that is just taking
+ * over does not count.
+ */
 const isFormer = ({ role, slots, chosen, relations }: ServerView): boolean =>
   role === 'master' && slots.length === 0 && relations.replaced && !chosen;
 
@@ -139,7 +150,10 @@ export function standingOf(node: ServerView, world: StatusContext): Standing {
   return node.process === 'dead' ? 'former' : 'second';
 }
 
-/** What is wrong with the running server itself. It comes before what the others conclude from it. */
+/**
+ * Returns what is wrong with a running server itself, or null. That takes priority over what the others
+ * conclude from it.
+ */
 function conditionOf({ condition, pausedBy, diskStalled, relations, ending }: ServerView): StateKind | null {
   if (ending) return 'ending';
   if (condition === 'paused' && pausedBy === 'slotMigration') return 'givesSlots';
@@ -161,7 +175,7 @@ function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContex
   if (isFormer(node) && world.slotted && claims !== null) return 'deposed';
   if (isFormer(node) && (writers === 'all' || writers === 'some')) return 'stillWrites';
   if (world.walled.has(node.name)) return 'cutOff';
-  // The client waits at another server, but could not come here either.
+  // The client is blocked at another server, but is cut from this one too.
   if (blocker?.client && blocker.node !== node.name && world.isApart(blocker.client, node.name))
     return 'barred';
   if (blocker) return 'blocked';
@@ -204,7 +218,10 @@ function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: 
   return node.role === 'master' ? ofMaster(node, seen.blocker, world) : ofReplica(node, seen, world);
 }
 
-/** A process looks at its timers ten times a second, so a countdown may stand at its end for a moment. */
+/**
+ * Returns the progress of the countdown that runs for a server, or null. A process checks its timers only ten
+ * times a second, so a countdown may stay at its end for a moment.
+ */
 export function timerOf(node: NodeView, { at, retired }: StatusContext): Timer | null {
   if (at === null || !isServer(node) || !node.countdown || retired.has(node.name)) return null;
   if (node.process === 'dead' && isFormer(node)) return null; // it has been replaced, so nothing waits for this timeout
@@ -212,10 +229,16 @@ export function timerOf(node: NodeView, { at, retired }: StatusContext): Timer |
   return { kind, elapsed: Math.min(until, Math.max(from, at)) - from, length: until - from };
 }
 
-/** For panels: the figures in a node's view are not kept up to date. */
+/**
+ * Empty metrics, for panels that need a status without numbers. The numbers in a node's view are not kept up
+ * to date.
+ */
 export const noMetrics: NodeMetrics = { offset: 0, lag: null, behind: null };
 
-/** Without `doubt`, it says how the server is, whatever the others believe. */
+/**
+ * Returns a server's status: its most important state, with the numbers for its text. With a null `doubt`, it
+ * says how the server really is, whatever the others believe.
+ */
 export function statusOf(
   node: ServerView,
   metrics: NodeMetrics,
@@ -231,11 +254,17 @@ export function statusOf(
   return { ...seen, readsFail: readBlocker !== undefined, kind, others, timer: timerOf(node, world) };
 }
 
-/** Before a sentinel leads a failover, it asks the others for their votes, unless a person has ordered it. */
+/**
+ * Whether a sentinel is asking the others for votes to lead a failover. A failover that a person has ordered
+ * needs none.
+ */
 const isAsking = ({ process, failover, relations }: SentinelView): boolean =>
   process === 'up' && failover?.state === 'wait_start' && !relations.manualFailover;
 
-/** The other sentinel that has its vote, until that one's failover ends or this one hears of the result. */
+/**
+ * Returns the other sentinel that this one has voted for. Null once that one's failover has ended, or this
+ * one has heard the result.
+ */
 function leaderOf({ name, vote, configEpoch }: SentinelView, { nodes }: StatusContext): string | null {
   const leader = nodes.get(vote?.for ?? '');
   if (!vote || leader?.role !== 'sentinel' || leader.name === name || leader.process !== 'up') return null;
@@ -261,7 +290,7 @@ export function watchOf(sentinel: SentinelView, world: StatusContext): WatchStat
   return { kind, others: kind === 'linkCut' ? world.cutFrom(sentinel) : [] };
 }
 
-/** The votes for a replica that wants to take over, or for a sentinel that wants to lead. */
+/** Returns the votes that a replica or sentinel has and needs, while it asks for them. Otherwise null. */
 export function votesOf(node: NodeView): Doubt | null {
   const asked =
     node.role === 'sentinel'
@@ -292,7 +321,10 @@ const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
   ['quiet', ['awaitsCopy', 'copying', 'shutDown', 'tilt', 'says', 'idle']],
 ];
 
-/** The node's role matters more than its state. While the whole cluster is down, the ring shows that and the labels stay calm. */
+/**
+ * Whether a status is unremarkable, so that the label shows the node's role rather than its state. That
+ * includes a cluster that is down as a whole, which the ring shows instead.
+ */
 export const isUsual = (status: Status | WatchStatus): boolean =>
   !('timer' in status && status.timer) &&
   (usual.includes(status.kind) || (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown'));
@@ -307,10 +339,12 @@ export function toneOf(status: Status | WatchStatus): Tone {
     : (tones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
 }
 
-/** The node wants to take over or to lead, or was chosen to. */
+/**
+ * Whether the node is a candidate: it wants to take over or to lead a failover, or was chosen to take over.
+ */
 export const isStanding = (node: NodeView): boolean =>
   node.role === 'sentinel' ? isAsking(node) : node.election !== null || node.chosen;
 
-/** The look of a node; `plain` is for one that runs and asks for no votes. */
+/** Returns the style in which to draw a node: dead, frozen or candidate, and otherwise `defaultLook`. */
 export const lookOf = (node: NodeView, plain: Look): Look =>
   node.process !== 'up' ? node.process : votesOf(node) ? 'candidate' : plain;

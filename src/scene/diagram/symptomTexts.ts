@@ -1,8 +1,12 @@
-// The words of the stage for a pasted deployment. Its kills and cuts stand in for causes that are not known.
-// Boundary: words only; the shapes stay.
+// Replaces the stage's texts for a pasted deployment. Its kills and cuts only stand in for unknown causes, so
+// the labels name symptoms instead of saying "dead" or "cut".
+// Boundary: text only; the shapes stay.
 import type { ServerView, StageInput, Status } from './stage';
 
-/** The replica's label says that, and the master serves. */
+/**
+ * Whether a master's only trouble is a cut link to a replica. The replica's label says that, and the master
+ * still serves.
+ */
 const lacksReplica = ({ role }: ServerView, { kind }: Status): boolean =>
   role === 'master' && kind === 'linkCut';
 

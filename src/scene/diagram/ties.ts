@@ -1,4 +1,5 @@
-// Whom a sentinel watches. Boundary: names only; each view draws the lines. Its messages are arrows: see diagram/messages.ts.
+// The lines from a sentinel to the master that it watches.
+// Boundary: names only; each view draws the lines. A sentinel's messages are arrows: see diagram/messages.ts.
 import { messagesIn } from './messages';
 import type { Tone } from './shapes';
 import type { SentinelView, StageInput } from './stage';
@@ -11,7 +12,10 @@ export interface Tie {
 
 export const tieTones: Readonly<Record<Tie['kind'], Tone>> = { answered: 'quiet', unanswered: 'suspected' };
 
-/** The line to a silent master gives way to the arrows of its failover. */
+/**
+ * Returns the line from a running sentinel to its master, as a list of at most one. The line to a silent
+ * master is left out while the arrows of a failover are shown.
+ */
 export function tiesOf(
   { name: from, process, follows, isUnanswered }: SentinelView,
   input: StageInput,

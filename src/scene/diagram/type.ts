@@ -1,17 +1,20 @@
-// Sizes of letters on a stage, and the width of texts. In a browser a canvas measures; elsewhere a rule of thumb.
-// Boundary: no shapes.
+// Font sizes for a stage of a given width, and text measurement. A browser measures with a canvas; elsewhere
+// widths are estimated.
 import { withEllipsis } from '../../runs/rediscli/printable';
 import type { StageTheme } from './stage';
 
 export interface TypeScale {
-  /** First line of a label, px. */
+  /** The font size of a label's first line, px. */
   readonly title: number;
-  /** Other lines of a label. */
+  /** The font size of a label's other lines, px. */
   readonly facts: number;
-  /** Monospaced text: pills, lags, numbers of slots. */
+  /**
+   * The font size of monospaced text, such as pills, lags and slot numbers, px. `line` is the line height of
+   * labels.
+   */
   readonly mono: number;
   readonly line: number;
-  /** On a slide: no letters are made smaller than this. */
+  /** The minimum font size, px. Only a slide sets it. */
   readonly least?: number;
 }
 
@@ -23,7 +26,10 @@ const narrow: TypeScale = { title: 12.5, facts: 12, mono: 12, line: 15 };
 const middle: TypeScale = { title: 14, facts: 13, mono: 12, line: 17 };
 const wide: TypeScale = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
 
-/** 22 px on a projector of 1280 px, also where two worlds share it. */
+/**
+ * Returns the font sizes for a slide: at least 22 px on a projector of 1280 px, even where two worlds share
+ * it.
+ */
 function onSlide(width: number): TypeScale {
   const least = Math.min(33, 22 * Math.max(1, width / 1280));
   return { title: least * 1.07, facts: least, mono: least, line: least * 1.25, least };
@@ -41,7 +47,10 @@ export function typeScale(width: number, theme: StageTheme): TypeScale {
 
 const share: Readonly<Record<Face, number>> = { strong: 0.67, plain: 0.6, mono: 0.605 };
 
-/** Latin letters are about 0.6 em wide, Hangul and similar ones 1 em. */
+/**
+ * Estimates a text's width without a browser. Latin letters are about 0.6 em wide, and Hangul and similar
+ * ones 1 em.
+ */
 export const roughly: Measure = (text, face, size) => {
   let em = 0;
   for (const letter of text)
@@ -49,7 +58,7 @@ export const roughly: Measure = (text, face, size) => {
   return em * size;
 };
 
-/** The longest beginning of a text that fits, with an ellipsis if something was left out. */
+/** Truncates a text to fit `width` px, with an ellipsis if something was cut off. */
 export function shortened(text: string, width: number, face: Face, size: number, measure: Measure): string {
   if (measure(text, face, size) <= width) return text;
   let end = text.length - 1;

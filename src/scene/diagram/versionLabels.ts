@@ -1,13 +1,18 @@
-// The version in the label of a node, in a world that has several. Pure.
+// Adds the version to a node's label, in a world of mixed versions. Pure.
 import { versionName } from '../../engine/versions';
 import type { NodeView } from './stage';
 
 const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 
-/** On a lower stage (px), a long label would reach the buttons in its corners. */
+/**
+ * On a stage lower than this, px, a label with both role and version would reach the buttons in the corners.
+ */
 const LOW = 300;
 
-/** The longest wording first. */
+/**
+ * Returns the alternative texts that name a node's version, the longest first: with its role, alone, and as a
+ * bare number.
+ */
 export const rolesWithVersion = (role: string, node: NodeView, height: number): readonly string[] => [
   ...(height < LOW ? [] : [`${role} · ${versionName(node.version)}`]),
   versionName(node.version),

@@ -1,4 +1,4 @@
-// The room that the signs and words of cuts take, so that nothing is placed over them. Pure.
+// The bounding boxes of the icons and texts of network cuts, so that nothing is placed over them. Pure.
 import { boxAround } from './geometry';
 import type { Box } from './geometry';
 import type { WallShape } from './shapes';

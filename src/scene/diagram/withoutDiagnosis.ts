@@ -1,4 +1,5 @@
-// The words of the stage while a student is to find a fault: roles, and whether a process runs, but not what is wrong with it.
+// The stage's texts while a student is to find a fault. They give each server's role and whether it runs, but
+// not what is wrong with it.
 import type { ServerView, StageTexts, Status } from './stage';
 import { isUsual } from './status';
 

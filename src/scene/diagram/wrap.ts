@@ -1,9 +1,10 @@
-// Breaks a text into lines, since SVG does not. Korean is broken at spaces, too. Boundary: the caller measures.
+// Word wrapping, which SVG does not have. Korean is broken at spaces, too.
+// Boundary: the caller measures the text.
 
 const lastFitting = (letters: readonly string[], fits: (text: string) => boolean): number =>
   Math.max(1, letters.findLastIndex((_, i) => fits(letters.slice(0, i + 1).join(''))) + 1);
 
-/** A word that is longer than a line is broken anywhere. */
+/** Splits a word that is longer than a line into pieces that fit. */
 function piecesOf(word: string, fits: (text: string) => boolean): string[] {
   if (fits(word)) return [word];
   const letters = Array.from(word);
@@ -26,7 +27,7 @@ function fill(words: readonly string[], fits: (text: string) => boolean): string
 
 const STEP = 8;
 
-/** As few lines as possible, of about the same width. */
+/** Wraps a text into as few lines as fit `width`, and balances them to about the same width. */
 export function wrap(text: string, width: number, widthOf: (text: string) => number): string[] {
   const within = (most: number) => (line: string) => widthOf(line) <= most;
   const words = text.split(' ').flatMap((word) => (word === '' ? [] : piecesOf(word, within(width))));

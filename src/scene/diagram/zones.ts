@@ -1,4 +1,5 @@
-// The groups of nodes that get a named box: zones, or without zones the hosts, and the servers outside the cluster. Pure.
+// Groups nodes into the titled boxes of a picture: zones, or hosts if there are no zones, and the servers
+// outside the cluster. Pure.
 import { zoneName } from '../../i18n/stage';
 import { shownName } from './marks';
 import { outsidersIn } from '../../story/state/servers';
@@ -23,7 +24,8 @@ export function zonesOf(input: StageInput): Zone[] {
   };
   const zones = groupedBy('zone');
   const hosts = groupedBy('host');
-  // One host for all tells nothing apart. One for each is drawn only for a few that an author has named.
+  // A single host tells nothing apart. Hosts with one node each are drawn only if they are few, and an author
+  // has named them.
   const areNamed = !input.whatIf && hosts.length <= 3 && hosts.every(({ name }) => !/[.:]/.test(name));
   const showsHosts = hosts.length > 1 && (areNamed || hosts.some(({ members }) => members.length > 1));
   return [
