@@ -18,7 +18,7 @@ const STEPS = 32;
  * The sideways offsets that are tried for each control point. Positive is to the right; the unit grows with
  * the curve's length.
  */
-const swings = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((swing) => [swing, -swing]);
+const swings = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((offset) => [offset, -offset]);
 /**
  * The penalty for each px of a curve that is outside the stage, or on a node, the client, a label or another
  * shape.
@@ -31,22 +31,22 @@ const costs = { outside: 60, node: 40, client: 6, label: 1.5, taken: 0.5 };
  */
 const rimOf = (seat: Seat) => ({ ...seat, r: seat.r * 1.25 + 2 });
 
-function cubic(from: Seat, to: Seat, first: number, second: number): Path {
+function cubic(from: Seat, to: Seat, startOffset: number, endOffset: number): Path {
   const length = distance(from, to) || 1;
   const unit = Math.max(1.5 * Math.max(from.r, to.r), 34, length / 7) / length;
-  const control = (share: number, swing: number): Point => {
+  const control = (share: number, offset: number): Point => {
     const { x, y } = between(from, to, share);
-    return { x: x - (to.y - from.y) * swing * unit, y: y + (to.x - from.x) * swing * unit };
+    return { x: x - (to.y - from.y) * offset * unit, y: y + (to.x - from.x) * offset * unit };
   };
   // A large offset moves the control point towards its node, so that the curve leaves the node sideways.
-  const a = control(Math.max(0, 1 / 3 - Math.abs(first) / 9), first);
-  const b = control(Math.min(1, 2 / 3 + Math.abs(second) / 9), second);
+  const startControl = control(Math.max(0, 1 / 3 - Math.abs(startOffset) / 9), startOffset);
+  const endControl = control(Math.min(1, 2 / 3 + Math.abs(endOffset) / 9), endOffset);
   const points = Array.from({ length: STEPS + 1 }, (_, step) => {
     const share = step / STEPS;
-    const middle = between(a, b, share);
+    const middle = between(startControl, endControl, share);
     return between(
-      between(between(from, a, share), middle, share),
-      between(middle, between(b, to, share), share),
+      between(between(from, startControl, share), middle, share),
+      between(middle, between(endControl, to, share), share),
       share,
     );
   });
@@ -55,34 +55,37 @@ function cubic(from: Seat, to: Seat, first: number, second: number): Path {
 
 function costOf(path: Path, ends: readonly Seat[], layout: Layout): number {
   const { width, height, seats, labels, taken = [], geometry } = layout;
-  const others = [...seats.values()].flatMap((seat) =>
+  const otherNodes = [...seats.values()].flatMap((seat) =>
     ends.includes(seat) ? [] : footprint(seat, seat.front),
   );
-  const boxes = [...labels.values()].map(({ box }) => box);
+  const labelBoxes = [...labels.values()].map(({ box }) => box);
   const step = lengthOf(path) / path.points.length;
   let cost = lengthOf(path);
   for (const { x, y } of path.points) {
     const dot = { x, y, r: 3 };
     if (x < 4 || y < 4 || x > width - 4 || y > height - 4) cost += costs.outside * step;
-    if (others.some((other) => distance(dot, other) < other.r + 7)) cost += costs.node * step;
+    if (otherNodes.some((other) => distance(dot, other) < other.r + 7)) cost += costs.node * step;
     if (geometry && distance(dot, geometry) < geometry.client + 4) cost += costs.client * step;
-    if (boxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
+    if (labelBoxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
     if (taken.some((box) => touchesCircle(box, dot))) cost += costs.taken * step;
   }
   return cost;
 }
 
 function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
-  const curves = swings.flatMap((first) =>
+  const curves = swings.flatMap((startOffset) =>
     swings
-      .filter((second) => first * second > 0 && Math.abs(first - second) < 2.5)
-      .map((second) => {
-        const path = cubic(from, to, first, second);
+      .filter((endOffset) => startOffset * endOffset > 0 && Math.abs(startOffset - endOffset) < 2.5)
+      .map((endOffset) => {
+        const path = cubic(from, to, startOffset, endOffset);
         // Symmetric curves look calmer. Bending to the right is preferred, so that opposite arrows do not
         // overlap.
         return {
           path,
-          cost: costOf(path, [from, to], layout) + 8 * Math.abs(first - second) + (first < 0 ? 1 : 0),
+          cost:
+            costOf(path, [from, to], layout) +
+            8 * Math.abs(startOffset - endOffset) +
+            (startOffset < 0 ? 1 : 0),
         };
       }),
   );
@@ -93,9 +96,9 @@ function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
 const known = new WeakMap<Layout, Map<string, readonly Curve[]>>();
 
 export function curvesBetween(from: Seat, to: Seat, layout: Layout): readonly Curve[] {
-  const all = known.get(layout) ?? new Map<string, readonly Curve[]>();
+  const byNodePair = known.get(layout) ?? new Map<string, readonly Curve[]>();
   const key = `${from.name} ${to.name}`;
-  const curves = all.get(key) ?? allCurves(from, to, layout);
-  known.set(layout, all.set(key, curves));
+  const curves = byNodePair.get(key) ?? allCurves(from, to, layout);
+  known.set(layout, byNodePair.set(key, curves));
   return curves;
 }

@@ -52,9 +52,9 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
  * losses.
  */
 export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
-  const isSum = data.hasLostAgain && data.lost.length === 1;
+  const sumsSeveralLosses = data.hasLostAgain && data.lost.length === 1;
   return eachPile(data, texts).map((pile) =>
-    isSum && pile.kind === 'lost'
+    sumsSeveralLosses && pile.kind === 'lost'
       ? { ...pile, wordings: pile.wordings.map((lines) => texts.data.inAll(lines)) }
       : pile,
   );
@@ -83,21 +83,21 @@ export function storesIn({
   if (!data?.disk || !node || !isServer(node)) return [];
   const { file, keys, pending } = data.disk;
   const inMemory = keysOf(node, metrics);
-  const holding = (held: number) => ({
-    keys: held === 0 ? texts.empty : texts.keys(held),
-    filled: held / Math.max(1, keys, inMemory),
+  const contentsFor = (keyCount: number) => ({
+    keys: keyCount === 0 ? texts.empty : texts.keys(keyCount),
+    filled: keyCount / Math.max(1, keys, inMemory),
   });
   return [
     {
       kind: 'memory',
       title: texts.memory,
-      ...holding(inMemory),
+      ...contentsFor(inMemory),
       pending: pending > 0 && file !== 'aof' ? texts.unsaved(pending) : '',
     },
     {
       kind: 'disk',
       title: file ? `${texts.disk} · ${texts.file[file]}` : texts.disk,
-      ...holding(keys),
+      ...contentsFor(keys),
       pending: pending > 0 && file === 'aof' ? texts.unsynced(pending) : '',
     },
   ];

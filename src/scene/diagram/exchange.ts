@@ -23,10 +23,10 @@ export const toneOf: Readonly<Record<RayKind, Tone>> = {
   lost: 'failed',
 };
 
-function kindsOf({ how }: Hop, isSentOn: boolean): readonly RayKind[] {
+function kindsOf({ how }: Hop, followsRedirect: boolean): readonly RayKind[] {
   switch (how) {
     case 'waiting':
-      return [isSentOn ? 'again' : 'request'];
+      return [followsRedirect ? 'again' : 'request'];
     case 'ok':
       return ['again'];
     case 'stale':
@@ -76,11 +76,11 @@ export function raysAlong(
     const line = lineTo(hop.to);
     if (!line) return [];
     const kinds = isShutDown(exchange) ? (['request'] as const) : kindsOf(hop, index > 0);
-    return kinds.map((kind, back) => {
+    return kinds.map((kind, leg) => {
       const [start, end] = isOutward(kind) ? line : [line[1], line[0]];
       const [from = start, to = end] = straight(start, end, kinds.length > 1 ? aside : 0).points;
       const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${isOutward(kind) ? 'there' : 'back'}`;
-      const step = 1 + 2 * index + back;
+      const step = 1 + 2 * index + leg;
       return {
         key,
         kind,

@@ -37,27 +37,27 @@ type Group = 'heartbeat' | 'gossip' | 'weight' | 'data';
 interface Manner {
   readonly group: Group;
   /** The shortest travel time on screen that an eye can follow, wall ms. */
-  readonly least: number;
+  readonly minTravelMs: number;
 }
 
 const manners: Readonly<Record<MoverKind, Manner>> = {
-  ping: { group: 'heartbeat', least: 1500 },
-  pong: { group: 'heartbeat', least: 1500 },
-  suspicion: { group: 'gossip', least: 1300 },
-  fail: { group: 'weight', least: 1000 },
-  voteRequest: { group: 'weight', least: 1000 },
-  vote: { group: 'weight', least: 900 },
-  update: { group: 'weight', least: 1000 },
-  handover: { group: 'weight', least: 900 },
-  stream: { group: 'data', least: 700 },
-  key: { group: 'data', least: 700 },
-  snapshot: { group: 'data', least: 900 },
+  ping: { group: 'heartbeat', minTravelMs: 1500 },
+  pong: { group: 'heartbeat', minTravelMs: 1500 },
+  suspicion: { group: 'gossip', minTravelMs: 1300 },
+  fail: { group: 'weight', minTravelMs: 1000 },
+  voteRequest: { group: 'weight', minTravelMs: 1000 },
+  vote: { group: 'weight', minTravelMs: 900 },
+  update: { group: 'weight', minTravelMs: 1000 },
+  handover: { group: 'weight', minTravelMs: 900 },
+  stream: { group: 'data', minTravelMs: 700 },
+  key: { group: 'data', minTravelMs: 700 },
+  snapshot: { group: 'data', minTravelMs: 900 },
 };
 
 export const groupOf = (kind: MoverKind): Group => manners[kind].group;
 export const isRoutine = (kind: MoverKind): boolean =>
   manners[kind].group === 'heartbeat' || manners[kind].group === 'data';
-export const leastTime = (kind: MoverKind): number => manners[kind].least;
+export const leastTime = (kind: MoverKind): number => manners[kind].minTravelMs;
 
 /** The maximum number of messages of each group that are drawn at once. More would say nothing new. */
 export const crowds: Readonly<Record<Group, number>> = { heartbeat: 12, gossip: 3, weight: 60, data: 16 };
@@ -70,8 +70,8 @@ const fewest = 12;
 
 export const isCrowd = ({ nodes }: Pick<StageInput, 'nodes'>): boolean => nodes.length >= crowdFrom;
 
-export function mostOf(group: Group, nodes: number): number {
-  if (nodes < multitudeFrom) return crowds[group];
+export function mostOf(group: Group, nodeCount: number): number {
+  if (nodeCount < multitudeFrom) return crowds[group];
   return group === 'weight' ? fewest : 0;
 }
 
@@ -97,11 +97,11 @@ function suspecting({ nodes }: Wire): ReadonlySet<string> {
  * if it goes to a master that was replaced and does not know it.
  */
 function routineIn({ nodes, deployment }: Wire): (kind: FlightKind, to: string) => FlightKind {
-  const isDecided = nodes.some((node) => isSentinel(node) && node.failover && !votesOf(node));
+  const hasElectedLeader = nodes.some((node) => isSentinel(node) && node.failover && !votesOf(node));
   const deposed = new Set(nodes.flatMap((node) => (isServer(node) && node.claims ? node.name : [])));
   return (kind, to) => {
     if (kind === 'update' && deployment === 'cluster' && !deposed.has(to)) return 'ping';
-    if (!isDecided) return kind;
+    if (!hasElectedLeader) return kind;
     return kind === 'voteRequest' ? 'ping' : kind === 'vote' ? 'pong' : kind;
   };
 }
@@ -109,24 +109,25 @@ function routineIn({ nodes, deployment }: Wire): (kind: FlightKind, to: string) 
 export function readFlights(input: Wire): FlightRecord[] {
   const { flights, processes } = input;
   if (flights.length === 0) return [];
-  const tellers = suspecting(input);
-  const plainOf = routineIn(input);
+  const suspecters = suspecting(input);
+  const downgrade = routineIn(input);
   const records: FlightRecord[] = [];
   for (let at = 0; at + flightStride <= flights.length; at += flightStride) {
-    const [from = 0, to = 0, number = 0, sentAt = 0, arrivesAt = Number.NaN, suspicion = 0, about = -1] =
+    const [from = 0, to = 0, kindNumber = 0, sentAt = 0, arrivesAt = Number.NaN, suspicion = 0, about = -1] =
       flights.subarray(at, at + flightStride);
     const sender = processes[from];
     const receiver = processes[to];
-    const sent = kindsByNumber[number];
-    if (sender === undefined || receiver === undefined || sent === undefined) continue;
-    const plain = plainOf(sent, receiver);
-    const tells = suspicion === 1 && (plain === 'ping' || plain === 'pong') && tellers.has(sender);
-    const key = `${sender}>${receiver} ${plain} ${sentAt}`;
+    const wireKind = kindsByNumber[kindNumber];
+    if (sender === undefined || receiver === undefined || wireKind === undefined) continue;
+    const kind = downgrade(wireKind, receiver);
+    const carriesSuspicion =
+      suspicion === 1 && (kind === 'ping' || kind === 'pong') && suspecters.has(sender);
+    const key = `${sender}>${receiver} ${kind} ${sentAt}`;
     records.push({
       key,
       from: sender,
       to: receiver,
-      kind: tells ? 'suspicion' : plain,
+      kind: carriesSuspicion ? 'suspicion' : kind,
       about: processes[about] ?? null,
       sentAt,
       arrivesAt,

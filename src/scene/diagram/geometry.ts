@@ -66,19 +66,19 @@ export const between = (a: Point, b: Point, share: number): Point => ({
 });
 
 /** Returns the point at the distance `length` from a, in the direction of b. */
-export function towards(a: Point, b: Point, away: number): Point {
-  const length = distance(a, b) || 1;
-  return between(a, b, away / length);
+export function towards(a: Point, b: Point, length: number): Point {
+  const total = distance(a, b) || 1;
+  return between(a, b, length / total);
 }
 
 export const overlaps = (a: Box, b: Box) =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-export const grown = (box: Box, by: number): Box => ({
-  left: box.left - by,
-  top: box.top - by,
-  right: box.right + by,
-  bottom: box.bottom + by,
+export const grown = (box: Box, padding: number): Box => ({
+  left: box.left - padding,
+  top: box.top - padding,
+  right: box.right + padding,
+  bottom: box.bottom + padding,
 });
 
 export const boxAround = ({ x, y, r }: Circle): Box => ({
@@ -132,13 +132,13 @@ const fixed = (value: number): number => Math.round(value * 1000) / 1000;
  * Returns the positions of the slot numbers 0, 4096, 8192 and 12288 inside the ring, for this font size. A
  * small ring gets none, because the client needs the room.
  */
-export function ringNumbers(geometry: Geometry, size: number): (Circle & { readonly slot: number })[] {
+export function ringNumbers(geometry: Geometry, fontSize: number): (Circle & { readonly slot: number })[] {
   const { ringInner } = geometry;
-  if (ringInner < 12 * size) return [];
+  if (ringInner < 12 * fontSize) return [];
   return [0, 4096, 8192, 12288].map((slot) => {
     const angle = slotAngle(slot);
-    const inward = 8 + size * (0.9 + Math.abs(Math.sin(angle)) * 1.2);
-    return { slot, r: size * 1.4, ...polar(geometry, angle, ringInner - inward) };
+    const inward = 8 + fontSize * (0.9 + Math.abs(Math.sin(angle)) * 1.2);
+    return { slot, r: fontSize * 1.4, ...polar(geometry, angle, ringInner - inward) };
   });
 }
 

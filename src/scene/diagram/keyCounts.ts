@@ -14,8 +14,8 @@ export interface KeyCount {
  * Returns the largest number with as many digits as `count`, but at least `minimum`. Room is reserved for
  * that number.
  */
-export const widestOf = (count: number, least: number): number =>
-  Math.max(least, 10 ** `${count}`.length - 1);
+export const widestOf = (count: number, minimum: number): number =>
+  Math.max(minimum, 10 ** `${count}`.length - 1);
 
 /**
  * Returns the text for a master's number of keys. Null for other nodes, and for a master that is dead or

@@ -13,13 +13,13 @@ import { isUsual, toneOf } from './status';
  */
 export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
   const { sentinel } = texts;
-  const plain = <N extends NodeView>(node: N): N => (isBoxed ? { ...node, zone: null } : node);
+  const withoutZone = <N extends NodeView>(node: N): N => (isBoxed ? { ...node, zone: null } : node);
   return {
     ...texts,
-    role: (node, standing) => texts.role(plain(node), standing),
+    role: (node, standing) => texts.role(withoutZone(node), standing),
     sentinel: sentinel && {
       ...sentinel,
-      role: (node) => sentinel.role(plain(node)),
+      role: (node) => sentinel.role(withoutZone(node)),
       state(node, status) {
         const verdicts = node.verdicts.filter(({ about }) => about === node.follows);
         const isCalm = status.kind === 'watches' || (status.kind === 'says' && verdicts.length === 0);
@@ -41,39 +41,53 @@ function halvesOf({ text, tone }: Line): LabelWording[] {
   }));
 }
 
-function usualWordings({ shape, status, titles, states, keys, roles: belowName }: Worded): LabelWording[] {
+function usualWordings({ shape, status, titles, states, keys, roles: shortRoles }: Worded): LabelWording[] {
   const doubtsMaster =
     status.kind === 'says' && ` ${shape.watch?.verdicts}`.includes(` ${shape.watch?.follows}:`);
   const tone = doubtsMaster ? 'suspected' : toneOf(status);
-  const briefs = shape.caption ? titles.flatMap((title) => title.split(' · ').slice(1)) : [];
-  const roles = [...titles, ...briefs].map((text): Line => ({ text, tone: 'ink' }));
-  const counted = withKeyCount(titles, keys);
-  const firsts = [...counted, ...roles];
-  const above = (heads: readonly Line[], texts: readonly string[]): LabelWording[] =>
+  const titlesWithoutName = shape.caption ? titles.flatMap((title) => title.split(' · ').slice(1)) : [];
+  const roles = [...titles, ...titlesWithoutName].map((text): Line => ({ text, tone: 'ink' }));
+  const titlesWithKeys = withKeyCount(titles, keys);
+  const firstLines = [...titlesWithKeys, ...roles];
+  const stack = (heads: readonly Line[], texts: readonly string[]): LabelWording[] =>
     heads.flatMap((head) => texts.map((text) => ({ lines: [head, { text, tone }] })));
-  const usual = isLong(shape.name)
-    ? above(firsts, belowName)
-    : [...above(counted, states), ...above(roles, keys ? [keys.text] : [])];
-  const said = states.map((text): Line => ({ text, tone }));
-  const both = firsts.flatMap((role) => said.map((state) => ({ lines: [role, state] })));
-  const alone = (lines: readonly Line[]): LabelWording[] => lines.map((line) => ({ lines: [line] }));
-  const plain = [...alone(firsts), ...roles.flatMap(halvesOf), ...alone([{ text: shape.name, tone }])];
-  const slots =
+  const calmWordings = isLong(shape.name)
+    ? stack(firstLines, shortRoles)
+    : [...stack(titlesWithKeys, states), ...stack(roles, keys ? [keys.text] : [])];
+  const stateLines = states.map((text): Line => ({ text, tone }));
+  const titleAndState = firstLines.flatMap((role) => stateLines.map((state) => ({ lines: [role, state] })));
+  const asSingleLines = (lines: readonly Line[]): LabelWording[] => lines.map((line) => ({ lines: [line] }));
+  const titlesOnly = [
+    ...asSingleLines(firstLines),
+    ...roles.flatMap(halvesOf),
+    ...asSingleLines([{ text: shape.name, tone }]),
+  ];
+  const withInlineState =
     shape.slots === ''
       ? []
       : states.flatMap((text) =>
           roles.map((role) => ({ ...role, text: `${role.text} · ${text}`, aside: ` · ${text}` })),
         );
-  if (isUsual(status) || said.length === 0)
-    return [...(slots.length === 0 ? usual : []), ...both, ...alone(slots), ...plain];
-  const joined = said.flatMap((state) =>
+  if (isUsual(status) || stateLines.length === 0)
+    return [
+      ...(withInlineState.length === 0 ? calmWordings : []),
+      ...titleAndState,
+      ...asSingleLines(withInlineState),
+      ...titlesOnly,
+    ];
+  const joined = stateLines.flatMap((state) =>
     roles.map(({ text }) => ({ ...state, text: `${text} · ${state.text}`, aside: `${text} · ` })),
   );
   // A name that is too long for the node's circle must stay in the label, so it takes the colour of the
   // state.
-  const named = isLong(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
-  const single = named.length > 0 ? joined : [...joined, ...said];
-  return [...both, ...alone([...single, ...named]), ...said.flatMap(halvesOf), ...plain];
+  const colouredNames = isLong(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
+  const oneLiners = colouredNames.length > 0 ? joined : [...joined, ...stateLines];
+  return [
+    ...titleAndState,
+    ...asSingleLines([...oneLiners, ...colouredNames]),
+    ...stateLines.flatMap(halvesOf),
+    ...titlesOnly,
+  ];
 }
 
 /**

@@ -14,35 +14,38 @@ const without = (lagNote: LagNote | null): StatedLag => ({ lag: null, behind: nu
 export function statedLag(
   node: ServerView,
   { lag, behind }: Pick<NodeMetrics, 'lag' | 'behind'>,
-  named: Named,
+  nodeByName: Named,
 ): StatedLag {
   const { unmeasured } = node;
   // A server that is still loading may yet turn out to have keys.
-  const lack = hasCopiedNothing(node) && node.condition !== 'loading' ? 'hasNoKeys' : 'lacksWrites';
-  if (unmeasured && unmeasured !== 'unled') return without(unmeasured === 'lacksWrites' ? lack : unmeasured);
+  const missingDataNote =
+    hasCopiedNothing(node) && node.condition !== 'loading' ? 'hasNoKeys' : 'lacksWrites';
+  if (unmeasured && unmeasured !== 'unled')
+    return without(unmeasured === 'lacksWrites' ? missingDataNote : unmeasured);
   if (!isStale(behind)) {
-    const keepsUp = !unmeasured && lag !== null && behind !== null && isFedByAll(node, named);
+    const keepsUp = !unmeasured && lag !== null && behind !== null && isFedByAll(node, nodeByName);
     return keepsUp ? { lag, behind, lagNote: null } : without(null);
   }
-  if (unmeasured || hasCopiedNothing(node)) return without(lack);
+  if (unmeasured || hasCopiedNothing(node)) return without(missingDataNote);
   // The lag in bytes is counted against the replica's own master, so it would be too low in a chain of
   // replicas.
-  return { lag: named(node.master ?? '')?.role === 'master' ? lag : null, behind, lagNote: null };
+  return { lag: nodeByName(node.master ?? '')?.role === 'master' ? lag : null, behind, lagNote: null };
 }
 
 /**
  * Whether the replica gets all acknowledged writes: every link up to a running master is up, and no living
  * server has acknowledged writes that this master lacks.
  */
-function isFedByAll(node: ServerView, named: Named): boolean {
+function isFedByAll(node: ServerView, nodeByName: Named): boolean {
   // A set ends the loop even if replicas follow each other in a circle.
   const chain = new Set([node]);
   for (const { process, role, master, linkUp, relations } of chain) {
     if (process !== 'up') return false;
-    if (role === 'master') return relations.lacksWritesOf.every((name) => named(name)?.process === 'dead');
-    const above = named(master ?? '');
-    if (!linkUp || !above || !isServer(above)) return false;
-    chain.add(above);
+    if (role === 'master')
+      return relations.lacksWritesOf.every((name) => nodeByName(name)?.process === 'dead');
+    const upstream = nodeByName(master ?? '');
+    if (!linkUp || !upstream || !isServer(upstream)) return false;
+    chain.add(upstream);
   }
   return false;
 }

@@ -81,7 +81,7 @@ export const scalesFor = (r: number): Pick<Layout, 'head' | 'dotScale'> => ({
   dotScale: r / 32.6,
 });
 
-/** From this many nodes on, only some have labels. From the second limit on, replicas are mere dots. */
+/** From this many nodes on, only some have labels. From the second limit on, nodes are mere dots. */
 export const crowdFrom = 20;
 
 export const dotsFrom = 100;

@@ -63,31 +63,33 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
     if (!running.has(name) || !running.has(master)) return [];
     const path = layout.route(from, to, layout);
     const length = lengthOf(path);
-    const size = Math.min(head, length * 0.5);
-    const end = Math.max(0, 1 - (size * 0.8) / length);
+    const headSize = Math.min(head, length * 0.5);
+    const shaftEnd = Math.max(0, 1 - (headSize * 0.8) / length);
     const { behind } = statedLag(node, metricsOf(node, metrics), (other) => byName.get(other));
     const state = stateOf(node, behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
-    const copied = state === 'copying' ? (node.copying ?? 0) * end : 0;
+    const copied = state === 'copying' ? (node.copying ?? 0) * shaftEnd : 0;
     const middle = pointAt(path, 0.5);
     const before = pointAt(path, 0.46);
-    const picked = linkName(master, name);
+    const selectionName = linkName(master, name);
     return [
       {
         key: name,
         master,
-        name: picked,
+        name: selectionName,
         shard,
         state,
         isCut: isCut(master, name),
         spoken: texts.link(master, name),
-        selected: selection === picked || selection === linkName(name, master),
+        selected: selection === selectionName || selection === linkName(name, master),
         recedes: state === 'follows' && isBystander(name, input) && isBystander(master, input),
         way: pathThrough(path.points),
         shaft:
-          gap > 0 ? partOf(path, 0, 0.5 - gap) + partOf(path, 0.5 + gap, end) : partOf(path, copied, end),
+          gap > 0
+            ? partOf(path, 0, 0.5 - gap) + partOf(path, 0.5 + gap, shaftEnd)
+            : partOf(path, copied, shaftEnd),
         copied: copied > 0 ? partOf(path, 0, copied) : '',
-        head: arrowHead(path.points.at(-1) ?? middle, pointAt(path, end * 0.97), size),
+        head: arrowHead(path.points.at(-1) ?? middle, pointAt(path, shaftEnd * 0.97), headSize),
         ...(!isCut(master, name) && fileOn(path, node, input, layout)),
         middle: { ...middle, turn: (Math.atan2(middle.y - before.y, middle.x - before.x) * 180) / Math.PI },
       },
@@ -103,9 +105,9 @@ export function threadOf({ nodes, selection }: StageInput, layout: Layout): read
   const link = readPicked(selection);
   if (!link || link.arrivesAt !== null) return null;
   const { from, to } = link;
-  const copies = (name: string, other: string): boolean =>
+  const isReplicaOf = (name: string, other: string): boolean =>
     nodes.some((node) => node.name === name && node.role === 'replica' && node.master === other);
-  const kind = copies(from, to) || copies(to, from) ? 'stream' : 'ping';
-  const [first, last] = copies(from, to) ? [to, from] : [from, to];
+  const kind = isReplicaOf(from, to) || isReplicaOf(to, from) ? 'stream' : 'ping';
+  const [first, last] = isReplicaOf(from, to) ? [to, from] : [from, to];
   return pathOf(first, last, kind, layout)?.points ?? null;
 }

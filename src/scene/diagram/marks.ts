@@ -15,9 +15,9 @@ const isUnique = (marks: readonly string[]): boolean => new Set(marks).size === 
  */
 function differences(names: readonly string[]): readonly string[] {
   const parts = names.map(partsOf);
-  const isShared = (at: number): boolean => parts.every((own) => own[at] === parts[0]?.[at]);
-  return parts.map((own) =>
-    own
+  const isShared = (at: number): boolean => parts.every((nameParts) => nameParts[at] === parts[0]?.[at]);
+  return parts.map((nameParts) =>
+    nameParts
       .filter((_, at) => !isShared(at))
       .map((part) => (/^\d/.test(part) ? part.replace(/^0+(?=.)/, '') : part.slice(0, 1)))
       .reduce((mark, part) => (/\d$/.test(mark) && /^\d/.test(part) ? `${mark}-${part}` : mark + part), ''),
@@ -28,23 +28,25 @@ function differences(names: readonly string[]): readonly string[] {
  * Returns a unique short mark for each name: 0 for cache-0, 11 for 10.57.88.11. One strategy for all names is
  * preferred. Otherwise each name gets the first mark that no other has, and the rest are numbered: #7.
  */
-export function marksOf(names: readonly string[], longest = LONGEST): ReadonlyMap<string, string> {
-  const marks = new Map(names.flatMap((name) => (name.length > longest ? [] : [[name, name] as const])));
-  const long = names.filter((name) => !marks.has(name));
-  const ways = [
-    long.map((name) => numbersOf(name).at(-1) ?? ''),
-    differences(long),
-    long.map((name) => numbersOf(name).at(-2) ?? ''),
-    long.map((name) => name.slice(0, 3)),
+export function marksOf(names: readonly string[], maxLength = LONGEST): ReadonlyMap<string, string> {
+  const marks = new Map(names.flatMap((name) => (name.length > maxLength ? [] : [[name, name] as const])));
+  const longNames = names.filter((name) => !marks.has(name));
+  const strategies = [
+    longNames.map((name) => numbersOf(name).at(-1) ?? ''),
+    differences(longNames),
+    longNames.map((name) => numbersOf(name).at(-2) ?? ''),
+    longNames.map((name) => name.slice(0, 3)),
   ];
   const taken = new Set(marks.values());
   const isFree = (mark: string): boolean => mark !== '' && !isLong(mark) && !taken.has(mark);
-  const whole = ways.find((way) => way.every(isFree) && isUnique(way));
-  for (const way of whole ? [whole] : ways) {
-    const open = long.flatMap((name, at) => (marks.has(name) ? [] : { name, mark: way[at] ?? '' }));
+  const strategyForAll = strategies.find((candidates) => candidates.every(isFree) && isUnique(candidates));
+  for (const candidates of strategyForAll ? [strategyForAll] : strategies) {
+    const unmarked = longNames.flatMap((name, at) =>
+      marks.has(name) ? [] : { name, mark: candidates[at] ?? '' },
+    );
     const uses = new Map<string, number>();
-    for (const { mark } of open) uses.set(mark, (uses.get(mark) ?? 0) + 1);
-    for (const { name, mark } of open) {
+    for (const { mark } of unmarked) uses.set(mark, (uses.get(mark) ?? 0) + 1);
+    for (const { name, mark } of unmarked) {
       if (uses.get(mark) !== 1 || !isFree(mark)) continue;
       marks.set(name, mark);
       taken.add(mark);
@@ -65,9 +67,9 @@ export const shownName = (name: string): string =>
 export const LEAST_LETTERS = 12;
 
 /** Returns the radius of the smallest node that has room for this mark, px. */
-export const radiusFor = (mark: string, least = LEAST_LETTERS): number =>
-  least * (0.29 * Math.max(2, mark.length) + 0.12);
+export const radiusFor = (mark: string, minFontSize = LEAST_LETTERS): number =>
+  minFontSize * (0.29 * Math.max(2, mark.length) + 0.12);
 
 /** Returns the font size of the mark inside a node of radius `r`, px. */
-export const captionSize = (mark: string, r: number, least = LEAST_LETTERS): number =>
-  Math.max(least, r * (mark.length > 3 || r >= 26 ? 0.56 : 0.7));
+export const captionSize = (mark: string, r: number, minFontSize = LEAST_LETTERS): number =>
+  Math.max(minFontSize, r * (mark.length > 3 || r >= 26 ? 0.56 : 0.7));

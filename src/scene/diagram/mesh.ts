@@ -23,14 +23,14 @@ const knows = (node: NodeView, other: NodeView): boolean =>
  */
 export function meshPath(from: Seat, to: Seat, { geometry }: Layout): Path {
   const middle = between(from, to, 0.5);
-  const lacking = geometry ? geometry.client * 1.2 - distance(middle, geometry) : 0;
-  if (!geometry || lacking <= 0) return pathBetween(from, [], to);
+  const missingClearance = geometry ? geometry.client * 1.2 - distance(middle, geometry) : 0;
+  if (!geometry || missingClearance <= 0) return pathBetween(from, [], to);
   const side = from.name < to.name ? 1 : -1;
   const across = { x: middle.x + side * (to.y - from.y), y: middle.y - side * (to.x - from.x) };
   const control =
     distance(middle, geometry) < 1
-      ? towards(middle, across, 2 * lacking)
-      : towards(middle, geometry, -2 * lacking);
+      ? towards(middle, across, 2 * missingClearance)
+      : towards(middle, geometry, -2 * missingClearance);
   return pathBetween(from, bowThrough(from, control, to), to);
 }
 

@@ -54,10 +54,10 @@ function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput,
     const receiver = nodes.find(({ name }) => name === to);
     if (kind === 'voteRequest') return receiver?.process !== 'up' || isCut(from, to);
     if (kind !== 'vote' || !receiver || !isCut(from, to)) return false;
-    const own = receiver.role === 'sentinel' ? 1 : 0;
+    const ownVote = receiver.role === 'sentinel' ? 1 : 0;
     return (
       (votesOf(receiver)?.have ?? Infinity) <
-      own + sent.filter((each) => each.kind === kind && each.to === to).length
+      ownVote + sent.filter((each) => each.kind === kind && each.to === to).length
     );
   };
 }
@@ -98,19 +98,20 @@ const order: readonly ArrowKind[] = [
  */
 export function messagesIn(
   { nodes, cuts, whatIf, hidesConditions }: Pick<StageInput, 'nodes' | 'cuts' | 'whatIf' | 'hidesConditions'>,
-  flying: readonly Pick<FlightRecord, 'kind' | 'from' | 'to' | 'about'>[],
+  inFlight: readonly Pick<FlightRecord, 'kind' | 'from' | 'to' | 'about'>[],
 ): Message[] {
   if (whatIf || hidesConditions || nodes.length > MOST_WITH_MESSAGES) return [];
-  const sent = nodes.flatMap(({ name: from, sent: own = [] }) =>
-    own.map(({ kind, to, about = null }): Message => ({ kind, from, to, about })),
+  const sent = nodes.flatMap(({ name: from, sent: sentByNode = [] }) =>
+    sentByNode.map(({ kind, to, about = null }): Message => ({ kind, from, to, about })),
   );
-  const walled = sent.length > 0 && cuts.length > 0 ? divisionOf(cuts, nodes).walled : null;
+  const isolated = sent.length > 0 && cuts.length > 0 ? divisionOf(cuts, nodes).walled : null;
   const messages = sent
     .filter((message) => !isLeftOver(message, { nodes, cuts }))
     .filter(
-      ({ kind, from, to, about }) => kind.startsWith('vote') || !walled?.has(from) || walled.has(about ?? to),
+      ({ kind, from, to, about }) =>
+        kind.startsWith('vote') || !isolated?.has(from) || isolated.has(about ?? to),
     );
-  for (const { kind, from, to, about } of flying)
+  for (const { kind, from, to, about } of inFlight)
     if ((kind === 'update' || kind === 'handover') && messages.every((other) => other.to !== to))
       messages.push({ kind, from, to, about });
   if (messages.length === 0) return [];

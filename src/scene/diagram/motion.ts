@@ -23,12 +23,12 @@ export interface Mover {
    * leaves the track.
    */
   progress: number;
-  foot: number;
+  trackExit: number;
   /** The fraction of its path at which a lost message stops. */
-  end: number;
+  stopsAt: number;
   /** `travelMs` is the wall time for the whole path. `shownMs` is the wall time since the dot started. */
-  span: number;
-  shown: number;
+  travelMs: number;
+  shownMs: number;
   /** The wall ms since a lost message stopped and began to fade. */
   fading: number;
   readonly sentAt: number;
@@ -50,9 +50,9 @@ export interface Mover {
 export interface Motion {
   movers: Mover[];
   /** The keys of the messages in the current and the previous input, so that none is started twice. */
-  seen: Set<string>;
-  before: Set<string>;
-  buffer: Float64Array | null;
+  currentKeys: Set<string>;
+  previousKeys: Set<string>;
+  lastFlights: Float64Array | null;
   at: number;
   playing: boolean;
   generation: number;
@@ -79,9 +79,9 @@ const latestUs = 1_000_000;
 
 export const createMotion = (): Motion => ({
   movers: [],
-  seen: new Set(),
-  before: new Set(),
-  buffer: null,
+  currentKeys: new Set(),
+  previousKeys: new Set(),
+  lastFlights: null,
   at: 0,
   playing: false,
   generation: -1,
@@ -132,10 +132,10 @@ export const isLost = ({ arrivesAt }: Pick<Mover, 'arrivesAt'>): boolean => Numb
  */
 function limitOf(mover: Mover, { at, layout }: Motion): number {
   const { sentAt, arrivesAt, path } = mover;
-  if (isLost(mover)) return mover.end;
+  if (isLost(mover)) return mover.stopsAt;
   if (arrivesAt <= at) return 1;
-  const clear = Math.min(0.5, (clearOf * (layout?.geometry?.road ?? 0)) / Math.max(1, lengthOf(path)));
-  return Math.max(clear, Math.min(0.95, (at - sentAt) / (arrivesAt - sentAt)));
+  const minProgress = Math.min(0.5, (clearOf * (layout?.geometry?.road ?? 0)) / Math.max(1, lengthOf(path)));
+  return Math.max(minProgress, Math.min(0.95, (at - sentAt) / (arrivesAt - sentAt)));
 }
 
 /**
@@ -143,15 +143,15 @@ function limitOf(mover: Mover, { at, layout }: Motion): number {
  * track, and then alone.
  */
 function behind(mover: Mover, limit: number): number {
-  const { lead, foot, path } = mover;
+  const { lead, trackExit, path } = mover;
   if (!lead || lead.gone) return limit;
-  const along = (lead.progress * lengthOf(lead.path)) / Math.max(1, lengthOf(path));
-  return along < foot ? along : limit < 1 ? foot : 1;
+  const leadProgress = (lead.progress * lengthOf(lead.path)) / Math.max(1, lengthOf(path));
+  return leadProgress < trackExit ? leadProgress : limit < 1 ? trackExit : 1;
 }
 
 /** Whether the message is still drawn as one dot with its `lead`. */
-export const isCarried = ({ lead, progress, foot }: Mover): boolean =>
-  lead !== null && !lead.gone && progress < foot;
+export const isCarried = ({ lead, progress, trackExit }: Mover): boolean =>
+  lead !== null && !lead.gone && progress < trackExit;
 
 // ── Setting out ────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -176,7 +176,7 @@ function setOut(
   const path = pathOf(record.from, record.to, record.kind, layout);
   if (!path) return null;
   const { from, to, kind, sentAt, arrivesAt } = record;
-  const real = isLost(record) ? 0 : (arrivesAt - sentAt) / 1000 / Math.max(speed, 1e-6);
+  const simulatedMs = isLost(record) ? 0 : (arrivesAt - sentAt) / 1000 / Math.max(speed, 1e-6);
   const after = others.find(
     (other) =>
       other.from === to &&
@@ -189,10 +189,13 @@ function setOut(
     shard: layout.seats.get(from)?.shard ?? 0,
     path,
     progress: 0,
-    foot: footOf(to, path, layout),
-    end: endOf(from, to, path, layout, walls),
-    span: Math.min(3000, Math.max(isLive && groupOf(kind) === 'weight' ? liveMs : leastTime(kind), real)),
-    shown: 0,
+    trackExit: footOf(to, path, layout),
+    stopsAt: endOf(from, to, path, layout, walls),
+    travelMs: Math.min(
+      3000,
+      Math.max(isLive && groupOf(kind) === 'weight' ? liveMs : leastTime(kind), simulatedMs),
+    ),
+    shownMs: 0,
     fading: 0,
     lead: null,
     after: after ?? null,
@@ -219,24 +222,24 @@ function endOf(from: string, to: string, path: Path, layout: Layout, walls: Cros
  * Merges the messages that one node sends to many at once into one dot for each direction of the track. They
  * split off one by one.
  */
-function gather(fresh: readonly Mover[], { seats, track }: Layout): void {
+function gather(newDots: readonly Mover[], { seats, track }: Layout): void {
   if (!track) return;
   const leads = new Map<string, Mover>();
-  const wayOf = ({ kind, from, to }: Mover): string => {
+  const broadcastKey = ({ kind, from, to }: Mover): string => {
     const a = seats.get(from);
     const b = seats.get(to);
     return `${kind} ${from} ${a && b && track.isForward(a, b)}`;
   };
-  const heavy = fresh.filter((mover) => groupOf(mover.kind) === 'weight' && !isLost(mover));
-  for (const mover of heavy) {
-    const lead = leads.get(wayOf(mover));
-    if (!lead || lengthOf(mover.path) > lengthOf(lead.path)) leads.set(wayOf(mover), mover);
+  const decisive = newDots.filter((mover) => groupOf(mover.kind) === 'weight' && !isLost(mover));
+  for (const mover of decisive) {
+    const lead = leads.get(broadcastKey(mover));
+    if (!lead || lengthOf(mover.path) > lengthOf(lead.path)) leads.set(broadcastKey(mover), mover);
   }
-  for (const mover of heavy) {
-    const lead = leads.get(wayOf(mover));
+  for (const mover of decisive) {
+    const lead = leads.get(broadcastKey(mover));
     if (!lead || lead === mover) continue;
     mover.lead = lead;
-    mover.span = (lead.span * lengthOf(mover.path)) / lengthOf(lead.path);
+    mover.travelMs = (lead.travelMs * lengthOf(mover.path)) / lengthOf(lead.path);
   }
 }
 
@@ -250,7 +253,7 @@ export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls:
     Object.assign(motion, createMotion(), { generation: input.generation, routine: voting ? 0 : 1 });
   if (motion.layout !== layout) moveOver(motion, layout);
   Object.assign(motion, { at: input.at, playing: input.playing, voting, walls });
-  if (motion.buffer !== input.flights) setOutAll(motion, input, layout);
+  if (motion.lastFlights !== input.flights) setOutAll(motion, input, layout);
   if (input.isLive) dropLate(motion);
 }
 
@@ -263,30 +266,31 @@ function dropLate(motion: Motion): void {
 }
 
 function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {
-  motion.buffer = input.flights;
-  motion.before = motion.seen;
-  motion.seen = new Set();
-  const crowd = { heartbeat: 0, gossip: 0, weight: 0, data: 0 };
-  for (const { kind } of motion.movers) crowd[groupOf(kind)]++;
-  const fresh: Mover[] = [];
+  motion.lastFlights = input.flights;
+  motion.previousKeys = motion.currentKeys;
+  motion.currentKeys = new Set();
+  const countByGroup = { heartbeat: 0, gossip: 0, weight: 0, data: 0 };
+  for (const { kind } of motion.movers) countByGroup[groupOf(kind)]++;
+  const newDots: Mover[] = [];
   for (const record of readFlights(input)) {
-    motion.seen.add(record.key);
+    motion.currentKeys.add(record.key);
     const group = groupOf(record.kind);
-    if (motion.before.has(record.key) || crowd[group] >= mostOf(group, input.nodes.length)) continue;
+    if (motion.previousKeys.has(record.key) || countByGroup[group] >= mostOf(group, input.nodes.length))
+      continue;
     const mover = isWanted(record, input, motion) ? setOut(record, input, layout, motion) : null;
     if (!mover) continue;
-    crowd[group]++;
-    fresh.push(mover);
+    countByGroup[group]++;
+    newDots.push(mover);
     motion.movers.push(mover);
   }
-  gather(fresh, layout);
-  if (!input.playing || input.settings.reducedMotion) for (const mover of fresh) stand(mover, motion);
+  gather(newDots, layout);
+  if (!input.playing || input.settings.reducedMotion) for (const mover of newDots) stand(mover, motion);
 }
 
 /** Places a dot for a picture without motion: as far as the message has come, and always on the track. */
 function stand(mover: Mover, motion: Motion): void {
   const limit = Math.min(isLost(mover) ? 1 : 0.8, limitOf(mover, motion));
-  mover.progress = mover.lead ? Math.min(limit, mover.foot) : limit;
+  mover.progress = mover.lead ? Math.min(limit, mover.trackExit) : limit;
 }
 
 /** Moves the dots onto the paths of a new layout. */
@@ -294,8 +298,8 @@ function moveOver(motion: Motion, layout: Layout): void {
   motion.layout = layout;
   for (const mover of motion.movers) {
     mover.path = pathOf(mover.from, mover.to, mover.kind, layout) ?? mover.path;
-    mover.foot = footOf(mover.to, mover.path, layout);
-    mover.end = endOf(mover.from, mover.to, mover.path, layout, motion.walls);
+    mover.trackExit = footOf(mover.to, mover.path, layout);
+    mover.stopsAt = endOf(mover.from, mover.to, mover.path, layout, motion.walls);
   }
 }
 
@@ -305,21 +309,21 @@ function moveOver(motion: Motion, layout: Layout): void {
  * Advances all dots by `elapsed` wall ms. Returns whether any dot is left to animate, which is never the case
  * while paused.
  */
-export function advance(motion: Motion, elapsed: number, still: boolean): boolean {
+export function advance(motion: Motion, elapsed: number, reducedMotion: boolean): boolean {
   if (!motion.playing) return false;
   const target = motion.voting ? 0 : 1;
-  const step = still ? 1 : elapsed / routineFadesMs;
+  const step = reducedMotion ? 1 : elapsed / routineFadesMs;
   motion.routine += Math.max(-step, Math.min(step, target - motion.routine));
   for (const mover of motion.movers) {
     if (mover.after && !mover.after.gone) continue;
-    mover.shown += elapsed;
-    if (still) {
-      mover.gone = mover.shown > readableMs && (isLost(mover) || mover.arrivesAt <= motion.at);
+    mover.shownMs += elapsed;
+    if (reducedMotion) {
+      mover.gone = mover.shownMs > readableMs && (isLost(mover) || mover.arrivesAt <= motion.at);
       continue;
     }
     const limit = behind(mover, limitOf(mover, motion));
-    mover.progress = Math.max(mover.progress, Math.min(limit, mover.progress + elapsed / mover.span));
-    if (isLost(mover) && mover.progress >= mover.end) mover.fading += elapsed;
+    mover.progress = Math.max(mover.progress, Math.min(limit, mover.progress + elapsed / mover.travelMs));
+    if (isLost(mover) && mover.progress >= mover.stopsAt) mover.fading += elapsed;
     mover.gone =
       mover.progress >= 1 || mover.fading > fadeMs || (isRoutine(mover.kind) && motion.routine === 0);
   }

@@ -119,44 +119,46 @@ const migrationEnd = ({ name }: ServerView, { subject, texts }: StageInput): str
 
 function ofServer(
   node: ServerView,
-  world: StatusContext,
+  context: StatusContext,
   { input, layout }: NodesRequest,
 ): [Own, () => Said] {
   const { texts, deployment } = input;
-  const slotted = deployment === 'cluster';
-  const doubt = doubtOf(node, world);
+  const isCluster = deployment === 'cluster';
+  const doubt = doubtOf(node, context);
   const metrics = metricsOf(node, input.metrics);
-  const standing = standingOf(node, world);
+  const standing = standingOf(node, context);
   const look =
-    standing === 'left' ? standing : lookOf(node, world.outsiders.has(node.name) ? 'outside' : node.role);
-  const own: Own = {
+    standing === 'left' ? standing : lookOf(node, context.outsiders.has(node.name) ? 'outside' : node.role);
+  const fields: Own = {
     look,
-    slots: slotted ? rangesText(node.slots) : '',
-    claims: slotted && node.claims ? rangesText(node.claims) : null,
+    slots: isCluster ? rangesText(node.slots) : '',
+    claims: isCluster && node.claims ? rangesText(node.claims) : null,
     watch: null,
     doubt: node.state === 'failed' ? null : doubt,
     spoken: texts.serverName(
-      { ...node, cutOff: world.walled.has(node.name) },
-      statusOf(node, metrics, null, world),
+      { ...node, cutOff: context.walled.has(node.name) },
+      statusOf(node, metrics, null, context),
     ),
     crowned:
       look === 'master' &&
       (node.slots.length > 0 || (node.relations.replaced && Boolean(node.claims?.length))) &&
       layout.detail === 'labels',
   };
-  const say = (): Said => {
-    const found = statusOf(node, metrics, doubt, world);
+  const labelText = (): Said => {
+    const actualStatus = statusOf(node, metrics, doubt, context);
     // While a student looks for the fault, the only master whose label names no slots would give it away.
-    const isMasked = input.hidesConditions && slotted && own.crowned;
-    const status: Status = isMasked ? { ...found, kind: 'serves' } : found;
-    const told = standing === 'master' ? masterStanding(node, world, input) : standing;
+    const isMasked = input.hidesConditions && isCluster && fields.crowned;
+    const status: Status = isMasked ? { ...actualStatus, kind: 'serves' } : actualStatus;
+    const shownStanding = standing === 'master' ? masterStanding(node, context, input) : standing;
     const isToldByRole = standing === 'dead' || standing === 'candidate';
-    const end = own.look === 'master' ? migrationEnd(node, input) : undefined;
-    const role = [node, { ...node, master: null }].map((each) => end ?? texts.role(each, told));
-    const rivalry = world.rivalries.get(node.name);
+    const migrationRole = fields.look === 'master' ? migrationEnd(node, input) : undefined;
+    const role = [node, { ...node, master: null }].map(
+      (each) => migrationRole ?? texts.role(each, shownStanding),
+    );
+    const rivalry = context.rivalries.get(node.name);
     if (rivalry?.by === 'epoch') role.push(texts.role({ ...node, zone: null }, 'master'));
     // On a new master, "0 keys" would read as a loss.
-    const omitsZero = look === 'outside' || (told === 'promoted' && !slotted);
+    const omitsZero = look === 'outside' || (shownStanding === 'promoted' && !isCluster);
     return {
       status,
       rivalry: rivalry && texts[rivalry.by](rivalry.value),
@@ -166,17 +168,17 @@ function ofServer(
       keys: omitsZero && node.keys === 0 ? null : keyCountOf(node, input),
     };
   };
-  return [own, say];
+  return [fields, labelText];
 }
 
 function ofSentinel(
   node: SentinelView,
-  world: StatusContext,
+  context: StatusContext,
   { input: { texts } }: NodesRequest,
 ): [Own, () => Said] {
   const { verdicts, failover, tilt, follows } = node;
-  const status = watchOf(node, world);
-  const own: Own = {
+  const status = watchOf(node, context);
+  const fields: Own = {
     look: lookOf(node, failover ? 'leader' : 'watcher'),
     slots: '',
     claims: null,
@@ -187,47 +189,49 @@ function ofSentinel(
       follows,
     },
     doubt: null,
-    spoken: texts.sentinel?.name({ ...node, cutOff: world.walled.has(node.name) }, status) ?? '',
+    spoken: texts.sentinel?.name({ ...node, cutOff: context.walled.has(node.name) }, status) ?? '',
     crowned: false,
   };
-  const say = (): Said => ({
+  const labelText = (): Said => ({
     status,
     role: [texts.sentinel?.role(node) ?? ''],
     state: texts.sentinel?.state(node, status) ?? [],
   });
-  return [own, say];
+  return [fields, labelText];
 }
 
 /**
  * Adds the node's version to its label, for a world of mixed versions. A label of one line then drops the
  * number of keys, for lack of room.
  */
-function withVersion(said: Said, node: NodeView, { labels, height }: Layout): Said {
-  const short = said.role.at(-1) ?? '';
+function withVersion(text: Said, node: NodeView, { labels, height }: Layout): Said {
+  const short = text.role.at(-1) ?? '';
   const roles = rolesWithVersion(short, node, height);
   const isOneLine = labels.get(node.name)?.lines === 1;
   return {
-    ...said,
-    role: [...roles, ...said.role],
+    ...text,
+    role: [...roles, ...text.role],
     brief: [...roles, short],
     ...(isOneLine && { keys: null }),
   };
 }
 
-function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Marked): Worded {
+function shapeOf(node: NodeView, seat: Seat, context: StatusContext, request: Marked): Worded {
   const { input, layout } = request;
   const { name, role, process, state, needed, suspectedBy } = node;
-  const place = layout.labels.get(name);
-  const cutOff = world.walled.has(name);
-  const [own, say] = isServer(node) ? ofServer(node, world, request) : ofSentinel(node, world, request);
+  const labelPosition = layout.labels.get(name);
+  const cutOff = context.walled.has(name);
+  const [fields, labelText] = isServer(node)
+    ? ofServer(node, context, request)
+    : ofSentinel(node, context, request);
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
-  const said = world.isMixed ? withVersion(say(), node, layout) : say();
-  const spoken = world.isMixed ? `${own.spoken}, ${versionName(node.version)}` : own.spoken;
+  const text = context.isMixed ? withVersion(labelText(), node, layout) : labelText();
+  const spoken = context.isMixed ? `${fields.spoken}, ${versionName(node.version)}` : fields.spoken;
   const caption = captionOf(seat, request);
-  const least = place || layout.detail === 'bands' || isLabelled(name, input) ? leastNotable : 0;
+  const minRadius = labelPosition || layout.detail === 'bands' || isLabelled(name, input) ? leastNotable : 0;
   const shape: NodeShape = {
-    ...own,
+    ...fields,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
     described: input.playing
       ? ''
@@ -240,28 +244,32 @@ function shapeOf(node: NodeView, seat: Seat, world: StatusContext, request: Mark
     needed,
     x: seat.x,
     y: seat.y,
-    r: Math.max(seat.r, caption ? radiusFor(caption, request.type.least) : least),
+    r: Math.max(seat.r, caption ? radiusFor(caption, request.type.least) : minRadius),
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
     failing: failingAt(node, input),
-    timer: timerOf(node, world),
+    timer: timerOf(node, context),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
-    ballots: (place?.beside === false ? place.y > seat.y : seat.y + 2.1 * seat.r > layout.height) ? -1 : 1,
+    ballots: (
+      labelPosition?.beside === false ? labelPosition.y > seat.y : seat.y + 2.1 * seat.r > layout.height
+    )
+      ? -1
+      : 1,
     cutOff,
     isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,
     highlighted: input.highlight.includes(name),
     ...(input.only?.includes(name) === false && { isDimmed: true }),
     disputed: input.disputed.includes(name),
-    recedes: isUsual(said.status) && isBystander(name, input) && !node.sent,
+    recedes: isUsual(text.status) && isBystander(name, input) && !node.sent,
     caption,
     label: null,
   };
-  const { status, keys, rivalry, isToldByRole, brief = said.role.slice(-1) } = said;
-  const titles = titlesOf(seat, said.role, request);
-  return { shape, status, keys, rivalry, isToldByRole, titles, roles: brief, states: said.state };
+  const { status, keys, rivalry, isToldByRole, brief = text.role.slice(-1) } = text;
+  const titles = titlesOf(seat, text.role, request);
+  return { shape, status, keys, rivalry, isToldByRole, titles, roles: brief, states: text.state };
 }
 
 /**
@@ -280,14 +288,14 @@ const isNotable = (node: NodeView, { selection, highlight, whatIf, key, subject 
   highlight.includes(node.name) ||
   (whatIf?.names.includes(node.name) ?? false);
 
-export function wordedNodes(request: NodesRequest, world: StatusContext): Worded[] {
+export function wordedNodes(request: NodesRequest, context: StatusContext): Worded[] {
   const { input, layout } = request;
   const names = input.nodes.length < dotsFrom ? input.nodes.map(({ name }) => name) : [];
   const marked = { ...request, marks: marksOf(names) };
   return input.nodes.flatMap((node) => {
     const seat = layout.seats.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);
-    return seat && isShown ? [shapeOf(node, seat, world, marked)] : [];
+    return seat && isShown ? [shapeOf(node, seat, context, marked)] : [];
   });
 }
 

@@ -23,9 +23,11 @@ const upTo = (end: number): number[] =>
  * node's row, which fills last.
  */
 function inRows(beside: Spot, { labels, shown = [] }: Places, name: string, size: Size): Spot {
-  const own = labels.get(name)?.box;
+  const ownLabel = labels.get(name)?.box;
   const isFree = [...labels.values(), ...shown].every(({ box }) => !overlaps(boxAt(beside, size), box));
-  return isFree || !own ? beside : { left: Math.max(step, own.right - size.width), top: own.bottom };
+  return isFree || !ownLabel
+    ? beside
+    : { left: Math.max(step, ownLabel.right - size.width), top: ownLabel.bottom };
 }
 
 /**
@@ -40,20 +42,20 @@ function onCard(places: Places, card: Box, name: string, size: Size): Spot {
   ];
   const label = labels.get(name);
   const middle = (card.left + card.right - size.width) / 2;
-  const add = addButtonOn(places);
-  const within = (left: number, end: number): number =>
+  const addButton = addButtonOn(places);
+  const clampLeft = (left: number, end: number): number =>
     Math.max(step, Math.min(left, end - size.width - step));
   const lefts = [label?.anchor === 'start' ? label.box.left : middle, card.right - size.width - step];
-  const own = upTo(card.bottom - card.top).flatMap((down) =>
-    lefts.map((left) => ({ left: within(left, width), top: card.top + down })),
+  const onOwnCard = upTo(card.bottom - card.top).flatMap((down) =>
+    lefts.map((left) => ({ left: clampLeft(left, width), top: card.top + down })),
   );
-  const foot = [middle, width / 2].map((left) => ({
-    left: within(left, add.x - add.r),
+  const atBottom = [middle, width / 2].map((left) => ({
+    left: clampLeft(left, addButton.x - addButton.r),
     top: height - size.height - 1,
   }));
   const isFree = (at: Spot): boolean =>
     at.top + size.height < height && !taken.some((box) => overlaps(grown(boxAt(at, size), 2), box));
-  return [...own, ...foot].find(isFree) ?? spot(places, name, size);
+  return [...onOwnCard, ...atBottom].find(isFree) ?? spot(places, name, size);
 }
 
 /**
@@ -67,8 +69,9 @@ function offArrows(at: Spot, size: Size, layout: Layout & Pick<Places, 'shown'>)
     box.right < width &&
     ![...arrows, ...seats.values()].some((circle) => touchesCircle(grown(box, step), circle)) &&
     ![...labels.values(), ...shown].some((other) => overlaps(box, other.box));
-  const places = arrows.length > 0 ? [0, 16, -16, 32, -32].map((by) => ({ ...at, left: at.left + by })) : [];
-  return places.find((place) => isFree(boxAt(place, size))) ?? at;
+  const candidates =
+    arrows.length > 0 ? [0, 16, -16, 32, -32].map((by) => ({ ...at, left: at.left + by })) : [];
+  return candidates.find((place) => isFree(boxAt(place, size))) ?? at;
 }
 
 /**
@@ -87,12 +90,12 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
   const touches = (box: Box, r: number): boolean => touchesCircle(box, { ...geometry, r });
   // The nearest nodes are tested first, since they rule out most positions.
   const others = [...seats.values()].toSorted((a, b) => distance(a, seat) - distance(b, seat));
-  const isAtOwn = (at: Spot): boolean => {
+  const isNearestToOwnNode = (at: Spot): boolean => {
     const box = boxAt(at, size);
-    const own = gapTo(box, seat);
-    return others.every((other) => gapTo(box, other) >= own);
+    const ownGap = gapTo(box, seat);
+    return others.every((other) => gapTo(box, other) >= ownGap);
   };
-  if (!touches(boxAt(beside, size), ring) && isAtOwn(beside)) return beside;
+  if (!touches(boxAt(beside, size), ring) && isNearestToOwnNode(beside)) return beside;
   const circles = [
     ...[...seats.values()].flatMap((each) => footprint(each, seats.size < crowdFrom)),
     ...(layout.arrows ?? []),
@@ -103,35 +106,35 @@ export function promptSpot(layout: Layout & Pick<Places, 'shown'>, name: string,
     !touches(box, ring) &&
     !circles.some((circle) => touchesCircle(box, circle)) &&
     ![grown(boxAround(seat), step), ...boxes].some((other) => overlaps(box, other));
-  const away = ({ left, top }: Spot): number =>
+  const distanceToNode = ({ left, top }: Spot): number =>
     distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
-  const places = upTo(layout.height - size.height)
+  const candidates = upTo(layout.height - size.height)
     .flatMap((top) => upTo(layout.width - size.width).map((left) => ({ left, top })))
-    .map((at) => ({ at, far: away(at) }))
+    .map((at) => ({ at, far: distanceToNode(at) }))
     .toSorted((a, b) => a.far - b.far)
     .map(({ at }) => at);
-  const nearest = (isFit: (box: Box) => boolean): Spot | undefined =>
-    places.find((at) => isAtOwn(at) && isFit(boxAt(at, size)));
+  const findNearest = (accepts: (box: Box) => boolean): Spot | undefined =>
+    candidates.find((at) => isNearestToOwnNode(at) && accepts(boxAt(at, size)));
   const nodes = [...seats.values()].map((each) => grown(boxAround(each), step));
   /**
    * Finds a position that covers the ring, but stays outside radius `r`, since replies are shown inside the
    * ring.
    */
-  const onRing = (r: number): Spot | undefined =>
-    nearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other)));
+  const findOnRing = (r: number): Spot | undefined =>
+    findNearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other)));
   const gapToOwn = (at: Spot): number => gapTo(boxAt(at, size), seat);
-  const closest = (): Spot | undefined =>
-    places
+  const findClosestFree = (): Spot | undefined =>
+    candidates
       .filter((at) => gapToOwn(at) <= 2 * size.height && isFree(boxAt(at, size)))
       .toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
   // Covering a bit of the track, or even of the ring, is better than seeming to belong to another node.
   return (
-    nearest((box) => !touches(box, road + lane + 2) && isFree(box)) ??
-    nearest(isFree) ??
-    onRing(ringInner) ??
-    onRing(client + step) ??
-    (layout.height < tiny ? closest() : undefined) ??
-    (isAtOwn(beside) ? beside : null)
+    findNearest((box) => !touches(box, road + lane + 2) && isFree(box)) ??
+    findNearest(isFree) ??
+    findOnRing(ringInner) ??
+    findOnRing(client + step) ??
+    (layout.height < tiny ? findClosestFree() : undefined) ??
+    (isNearestToOwnNode(beside) ? beside : null)
   );
 }
 

@@ -19,8 +19,8 @@ const grouped = new WeakMap<Float64Array, Grouped>();
  */
 export function requestsByServer({ requests, hidesConditions }: Input): Grouped {
   if (!requests || hidesConditions) return none;
-  const known = grouped.get(requests);
-  if (known) return known;
+  const cached = grouped.get(requests);
+  if (cached) return cached;
   const groups = new Map<number, TracedRequest[]>();
   for (const request of unpackRequests(requests)) {
     const group = groups.get(request.server);

@@ -23,7 +23,7 @@ function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | 
 
 interface Shaped extends Pick<StageInput, 'texts'> {
   /** The other inputs that the shapes depend on, as JSON. */
-  readonly given: string;
+  readonly cacheKey: string;
   readonly shapes: readonly SegmentShape[];
 }
 
@@ -46,45 +46,47 @@ function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
 export function segmentShapes(input: StageInput, isBand: boolean): readonly SegmentShape[] {
   const { ring, nodes, selection, texts, data, playing } = input;
   const hot = playing ? null : data?.hot;
-  const facts = hot
+  const hotKeyNotes = hot
     ? [{ slot: hot.slot, text: texts.data.hotKey(hot.key, hot.slot, Math.round(hot.share * 100)) }]
     : [];
   const unaware = unawareIn(nodes);
-  const given = JSON.stringify([
+  const cacheKey = JSON.stringify([
     isBand,
     selection,
-    facts,
+    hotKeyNotes,
     [...unaware],
     nodes.filter(isWell).map(({ name }) => name),
   ]);
-  const known = latest.get(ring);
-  if (known?.given === given && known.texts === texts) return known.shapes;
-  const shapes = shapesOf(input, facts, unaware, isBand);
-  latest.set(ring, { given, texts, shapes });
+  const cached = latest.get(ring);
+  if (cached?.cacheKey === cacheKey && cached.texts === texts) return cached.shapes;
+  const shapes = shapesOf(input, hotKeyNotes, unaware, isBand);
+  latest.set(ring, { cacheKey, texts, shapes });
   return shapes;
 }
 
 /** Builds the shapes, and merges neighbouring segments that have the same owner and service. */
 function shapesOf(
   { ring, nodes, selection, texts }: StageInput,
-  facts: readonly { readonly slot: number; readonly text: string }[],
+  hotKeyNotes: readonly { readonly slot: number; readonly text: string }[],
   unaware: ReadonlySet<string>,
   isBand: boolean,
 ): SegmentShape[] {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const pieces: { segment: Segment; service: Service; last: number }[] = [];
   for (const segment of ring) {
-    const open = pieces.at(-1);
+    const previous = pieces.at(-1);
     const service = serviceOf(segment, byName.get(segment.owner ?? ''));
-    const same =
-      open?.segment.owner === segment.owner && open.service === service && open.last + 1 === segment.first;
-    if (same) open.last = segment.last;
+    const continuesPrevious =
+      previous?.segment.owner === segment.owner &&
+      previous.service === service &&
+      previous.last + 1 === segment.first;
+    if (continuesPrevious) previous.last = segment.last;
     else pieces.push({ segment, service, last: segment.last });
   }
   return pieces.map(({ segment: { first, owner, shard, served }, service, last }) => {
     const name = slotsName(first, last);
     const partly = service === 'readOnly' || service === 'writeOnly' ? [texts.partly[service]] : [];
-    const within = facts.flatMap(({ slot, text }) => (first <= slot && slot <= last ? text : []));
+    const notesInRange = hotKeyNotes.flatMap(({ slot, text }) => (first <= slot && slot <= last ? text : []));
     return {
       key: `${first}`,
       name,
@@ -93,9 +95,11 @@ function shapesOf(
       resumes: service === 'down' && unaware.has(owner ?? ''),
       from: slotAngle(first),
       to: slotAngle(last + 1),
-      spoken: [texts.segment([first, last], owner, served || partly.length > 0), ...partly, ...within].join(
-        ', ',
-      ),
+      spoken: [
+        texts.segment([first, last], owner, served || partly.length > 0),
+        ...partly,
+        ...notesInRange,
+      ].join(', '),
       selected: selection === name,
     };
   });
@@ -110,10 +114,10 @@ export function migrationShapes({ nodes }: StageInput, isBand: boolean): Migrati
     migrations.flatMap(({ end, peer, slots, share }) => {
       const target = servers.find((node) => node.name === peer);
       if (end !== 'source' || process === 'dead' || !target) return [];
-      let left = share * slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
+      let slotsToMark = share * slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
       return slots.map(([first, last]) => {
-        const sent = Math.min(left, last - first + 1);
-        left -= sent;
+        const sent = Math.min(slotsToMark, last - first + 1);
+        slotsToMark -= sent;
         const shard = isBand ? bandHue(target.shard) : target.shard;
         const from = slotAngle(first);
         const to = slotAngle(last + 1);

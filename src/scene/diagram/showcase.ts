@@ -82,10 +82,10 @@ const urgency = (exchange: Exchange): number =>
  */
 const isTold = (exchange: Exchange): boolean => exchange.done && urgency(exchange) === 2;
 
-const begin = (latest: Exchange | null, generation: number, whole: boolean): Showcase => ({
+const begin = (latest: Exchange | null, generation: number, revealsAll: boolean): Showcase => ({
   generation,
   latest,
-  shown: latest && (whole || isTold(latest) ? latest : asked(latest, 0)),
+  shown: latest && (revealsAll || isTold(latest) ? latest : asked(latest, 0)),
   age: 0,
 });
 
@@ -95,9 +95,9 @@ const begin = (latest: Exchange | null, generation: number, whole: boolean): Sho
  */
 function isOvertaken(old: Exchange, next: Exchange): boolean {
   const isSame = idOf(old) === idOf(next);
-  const was = old.hops.at(-1)?.answer;
-  const is = next.hops.at(-1)?.answer;
-  if (isSame && old.number === 0 && was && is && was !== is) return true;
+  const oldAnswer = old.hops.at(-1)?.answer;
+  const newAnswer = next.hops.at(-1)?.answer;
+  if (isSame && old.number === 0 && oldAnswer && newAnswer && oldAnswer !== newAnswer) return true;
   const isKept = (hop: Hop) =>
     isSame && next.hops.some(({ to, askedAt }) => to === hop.to && askedAt === hop.askedAt);
   const until = (next.changedAt ?? -Infinity) + ARRIVING_US;
@@ -105,42 +105,45 @@ function isOvertaken(old: Exchange, next: Exchange): boolean {
 }
 
 /** Returns the next playback state under reduced motion, where all known steps are shown at once. */
-function atOnce(showcase: Showcase, next: Exchange | null, elapsed: number): Showcase {
-  const { latest, shown, generation } = showcase;
+function atOnce(state: Showcase, next: Exchange | null, elapsed: number): Showcase {
+  const { latest, shown, generation } = state;
   if (next && (!latest || idOf(next) !== idOf(latest))) return begin(next, generation, true);
-  const known = next ?? latest;
-  if (!known || !shown) return showcase;
-  return isWhole(shown, known)
-    ? { ...showcase, age: showcase.age + elapsed }
-    : begin(known, generation, true);
+  const request = next ?? latest;
+  if (!request || !shown) return state;
+  return isWhole(shown, request) ? { ...state, age: state.age + elapsed } : begin(request, generation, true);
 }
 
 /**
  * Advances the playback by `elapsed` wall ms: reveals the next step, or switches to a newer request. `shown`
  * stays the same object while there is nothing new to draw.
  */
-export function choose(showcase: Showcase, input: StageInput, elapsed: number): Showcase {
+export function choose(state: Showcase, input: StageInput, elapsed: number): Showcase {
   const { exchanges, playing, generation, settings } = input;
   const next = exchanges[0] ?? null;
   if (!playing) return begin(next, generation, true);
-  const whole = settings.reducedMotion;
-  const { latest: before, shown } = showcase;
-  if (!before || !shown || generation !== showcase.generation) return begin(next, generation, whole);
-  if (!next && (input.isLive || before.client === CLIENTS)) return begin(null, generation, whole);
-  const isSame = next !== null && idOf(next) === idOf(before);
-  if (next && (isOvertaken(shown, next) || isOvertaken(before, next)))
-    return begin(next, generation, whole || isSame);
-  if (whole) return atOnce(showcase, next, elapsed);
-  const latest = isSame ? next : before;
-  const age = showcase.age + elapsed;
-  const isRead = age >= readMs[shown.hops.at(-1)?.how ?? 'waiting'];
-  const isOver = isWhole(shown, latest);
-  const isPast = next !== null && urgency(latest) < 2 && (input.isLive || isOutdated(latest.hops, next.hops));
-  if (next && !isSame && ((isOver && isRead) || isPast || urgency(next) > Math.min(1, urgency(latest))))
+  const revealsAll = settings.reducedMotion;
+  const { latest: previous, shown } = state;
+  if (!previous || !shown || generation !== state.generation) return begin(next, generation, revealsAll);
+  if (!next && (input.isLive || previous.client === CLIENTS)) return begin(null, generation, revealsAll);
+  const isSame = next !== null && idOf(next) === idOf(previous);
+  if (next && (isOvertaken(shown, next) || isOvertaken(previous, next)))
+    return begin(next, generation, revealsAll || isSame);
+  if (revealsAll) return atOnce(state, next, elapsed);
+  const latest = isSame ? next : previous;
+  const age = state.age + elapsed;
+  const hasStayedLongEnough = age >= readMs[shown.hops.at(-1)?.how ?? 'waiting'];
+  const hasNoMoreSteps = isWhole(shown, latest);
+  const isObsolete =
+    next !== null && urgency(latest) < 2 && (input.isLive || isOutdated(latest.hops, next.hops));
+  if (
+    next &&
+    !isSame &&
+    ((hasNoMoreSteps && hasStayedLongEnough) || isObsolete || urgency(next) > Math.min(1, urgency(latest)))
+  )
     return begin(next, generation, false);
-  if (!isOver && isTold(latest)) return begin(latest, generation, true);
-  return isOver || !isRead
-    ? { ...showcase, latest, age }
+  if (!hasNoMoreSteps && isTold(latest)) return begin(latest, generation, true);
+  return hasNoMoreSteps || !hasStayedLongEnough
+    ? { ...state, latest, age }
     : { generation, latest, shown: further(shown, latest), age: 0 };
 }
 

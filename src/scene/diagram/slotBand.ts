@@ -78,6 +78,10 @@ export function boundaryNear(
   reach: number,
 ): Boundary | null {
   if (slotNear(point, band, reach) === null) return null;
-  const away = ({ at }: Boundary): number => Math.abs(band.slotsTo(point, at)) * band.slotWidth;
-  return boundaries.filter((each) => away(each) <= reach).toSorted((a, b) => away(a) - away(b))[0] ?? null;
+  const distanceTo = ({ at }: Boundary): number => Math.abs(band.slotsTo(point, at)) * band.slotWidth;
+  return (
+    boundaries
+      .filter((each) => distanceTo(each) <= reach)
+      .toSorted((a, b) => distanceTo(a) - distanceTo(b))[0] ?? null
+  );
 }

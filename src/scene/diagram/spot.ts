@@ -34,7 +34,7 @@ export function shownIn(
   { layout, nodes, chips, walls, taken = [] }: Scene,
   letters: Letters,
 ): NonNullable<Places['shown']> {
-  const strays = nodes.flatMap(({ name, label }) => {
+  const strayLabels = nodes.flatMap(({ name, label }) => {
     const place = layout.labels.get(name)?.box;
     return label
       ? [label.kept ?? boxesOf(label, letters)]
@@ -42,7 +42,7 @@ export function shownIn(
           .filter((box) => !place || !isWithin(box, grown(place, 1)))
       : [];
   });
-  const others = [...taken, ...strays, ...(layout.taken ?? []), ...wallBoxes(walls, letters)];
+  const others = [...taken, ...strayLabels, ...(layout.taken ?? []), ...wallBoxes(walls, letters)];
   return [...chips.map(({ node, box }) => ({ node, box })), ...others.map((box) => ({ node: null, box }))];
 }
 
@@ -83,9 +83,9 @@ export const boxAt = ({ left, top }: Spot, { width, height }: Size): Box => ({
 });
 
 function shared(a: Box, b: Box): number {
-  const across = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-  const down = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-  return across > 0 && down > 0 ? across * down : 0;
+  const overlapX = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+  const overlapY = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+  return overlapX > 0 && overlapY > 0 ? overlapX * overlapY : 0;
 }
 
 const shares = [0, 0.25, 0.5, 0.75, 1];
@@ -106,16 +106,16 @@ function onRing(box: Box, { geometry }: Places): number {
 const clientBox = ({ geometry }: Places): Box[] =>
   geometry ? [boxAround({ ...geometry, r: geometry.client })] : [];
 
-function covered(box: Box, name: string, places: Places): number {
-  let sum = onRing(box, places) * prices.ring;
-  for (const client of clientBox(places)) sum += shared(box, client) * prices.label;
-  for (const [other, seat] of places.seats)
+function covered(box: Box, name: string, layout: Places): number {
+  let sum = onRing(box, layout) * prices.ring;
+  for (const client of clientBox(layout)) sum += shared(box, client) * prices.label;
+  for (const [other, seat] of layout.seats)
     if (other !== name) sum += shared(box, withCrown(seat)) * prices.node;
-  for (const [other, label] of places.labels) {
+  for (const [other, label] of layout.labels) {
     const area = other === name ? 0 : shared(box, label.box);
     if (area > 0) sum += elsewhere + area * prices.label; // one covered letter is worth another place
   }
-  for (const data of places.shown ?? [])
+  for (const data of layout.shown ?? [])
     if (overlaps(box, data.box)) sum += inWay + shared(box, data.box) * prices.node;
   return sum;
 }
@@ -133,29 +133,29 @@ function isInWay(box: Box, seat: Circle, { geometry }: Places): boolean {
 }
 
 /** Returns a centred position at the bottom of the stage, or at the top if that hides less of the node. */
-function across(size: Size, own: readonly Box[], { width, height }: Places): Spot {
+function across(size: Size, nodeBoxes: readonly Box[], { width, height }: Places): Spot {
   const left = (width - size.width) / 2;
-  const hidden = (at: Spot) => own.reduce((sum, box) => sum + shared(boxAt(at, size), box), 0);
-  const foot = { left, top: height - size.height - edge };
-  const head = { left, top: edge };
-  return hidden(foot) <= hidden(head) ? foot : head;
+  const hiddenArea = (at: Spot) => nodeBoxes.reduce((sum, box) => sum + shared(boxAt(at, size), box), 0);
+  const atBottom = { left, top: height - size.height - edge };
+  const atTop = { left, top: edge };
+  return hiddenArea(atBottom) <= hiddenArea(atTop) ? atBottom : atTop;
 }
 
 /**
  * Lists the candidate positions along each side of the node and of its label: flush with either end, and
  * centred. They are shifted to stay within the stage.
  */
-function choicesBeside(own: readonly Box[], { width, height }: Size, stage: Places): Spot[] {
-  const within = (at: number, end: number) => Math.min(Math.max(at, edge), end - edge);
-  return own.flatMap(({ left, right, top, bottom }) => {
-    const across = [left, right - width, (left + right - width) / 2];
-    const down = [top, bottom - height, (top + bottom - height) / 2];
+function choicesBeside(nodeBoxes: readonly Box[], { width, height }: Size, stage: Places): Spot[] {
+  const clamp = (at: number, end: number) => Math.min(Math.max(at, edge), end - edge);
+  return nodeBoxes.flatMap(({ left, right, top, bottom }) => {
+    const lefts = [left, right - width, (left + right - width) / 2];
+    const tops = [top, bottom - height, (top + bottom - height) / 2];
     return [
       ...[bottom + gap, top - gap - height].flatMap((side) =>
-        across.map((at) => ({ left: within(at, stage.width - width), top: side })),
+        lefts.map((at) => ({ left: clamp(at, stage.width - width), top: side })),
       ),
       ...[right + gap, left - gap - width].flatMap((side) =>
-        down.map((at) => ({ left: side, top: within(at, stage.height - height) })),
+        tops.map((at) => ({ left: side, top: clamp(at, stage.height - height) })),
       ),
     ];
   });
@@ -175,12 +175,12 @@ const step = 8;
  * Returns `at` if a box there covers nothing, else the free position that is nearest to the node. If none is
  * free, `at` stays.
  */
-function clearOf(at: Spot, size: Size, seat: Circle, places: Places): Spot {
-  const { seats, labels, shown = [], width, height } = places;
+function clearOf(at: Spot, size: Size, seat: Circle, layout: Places): Spot {
+  const { seats, labels, shown = [], width, height } = layout;
   const taken = [
     ...[...seats.values()].map(withCrown),
     ...[...labels.values(), ...shown].map(({ box }) => box),
-    ...clientBox(places),
+    ...clientBox(layout),
   ];
   const isClear = (box: Box): boolean => !taken.some((other) => overlaps(box, other));
   if (isClear(boxAt(at, size))) return at;
@@ -188,52 +188,52 @@ function clearOf(at: Spot, size: Size, seat: Circle, places: Places): Spot {
   for (let top = edge; top + size.height <= height - edge; top += step)
     for (let left = edge; left + size.width <= width - edge; left += step) {
       const box = boxAt({ left, top }, size);
-      const away = gapTo(box, seat);
-      if (away >= best.cost || !isClear(grown(box, 2))) continue;
-      const cost = away + (isInWay(box, seat, places) ? size.width : 0);
+      const gapToNode = gapTo(box, seat);
+      if (gapToNode >= best.cost || !isClear(grown(box, 2))) continue;
+      const cost = gapToNode + (isInWay(box, seat, layout) ? size.width : 0);
       if (cost < best.cost) best = { at: { left, top }, cost };
     }
   return best.at;
 }
 
 /** Returns the top left corner for a box of this size beside the named node, in px of the stage. */
-export function spot(places: Places, name: string, size: Size): Spot {
-  const at = cheapest(places, name, size);
-  const seat = places.seats.get(name);
-  const isButton = size.height <= buttonHeight && size.width <= places.width * broad;
-  return seat && isButton ? clearOf(at, size, seat, places) : at;
+export function spot(layout: Places, name: string, size: Size): Spot {
+  const at = cheapest(layout, name, size);
+  const seat = layout.seats.get(name);
+  const isButton = size.height <= buttonHeight && size.width <= layout.width * broad;
+  return seat && isButton ? clearOf(at, size, seat, layout) : at;
 }
 
-function cheapest(places: Places, name: string, size: Size): Spot {
-  const seat = places.seats.get(name);
-  const label = places.labels.get(name);
-  const own = [
+function cheapest(layout: Places, name: string, size: Size): Spot {
+  const seat = layout.seats.get(name);
+  const label = layout.labels.get(name);
+  const nodeBoxes = [
     ...(seat ? [grown(withCrown(seat), mark)] : []),
     ...(label ? [label.box] : []),
-    ...(places.shown ?? []).flatMap(({ node, box }) => (node === name ? box : [])),
+    ...(layout.shown ?? []).flatMap(({ node, box }) => (node === name ? box : [])),
   ]; // the first choice is under the last of them
-  const words = own.at(-1);
-  if (!seat || !words || size.width > places.width * broad) return across(size, own, places);
+  const anchorBox = nodeBoxes.at(-1);
+  if (!seat || !anchorBox || size.width > layout.width * broad) return across(size, nodeBoxes, layout);
   const isCentred = !label || label.anchor === 'middle';
-  const flush = label?.anchor === 'end' ? words.right - size.width : words.left;
+  const flushLeft = label?.anchor === 'end' ? anchorBox.right - size.width : anchorBox.left;
   const under = {
-    left: isCentred ? (words.left + words.right - size.width) / 2 : flush,
-    top: words.bottom + gap,
+    left: isCentred ? (anchorBox.left + anchorBox.right - size.width) / 2 : flushLeft,
+    top: anchorBox.bottom + gap,
   };
-  const atEdge = across(size, own, places);
+  const atEdge = across(size, nodeBoxes, layout);
   let best: { readonly at: Spot; readonly cost: number } | null = null;
-  for (const at of [under, ...choicesBeside(own, size, places)]) {
+  for (const at of [under, ...choicesBeside(nodeBoxes, size, layout)]) {
     const box = boxAt(at, size);
-    if (!isOnStage(box, places) || own.some((each) => overlaps(box, each))) continue;
+    if (!isOnStage(box, layout) || nodeBoxes.some((each) => overlaps(box, each))) continue;
     const price =
-      covered(box, name, places) + (at === under ? 0 : elsewhere) + (isInWay(box, seat, places) ? inWay : 0);
+      covered(box, name, layout) + (at === under ? 0 : elsewhere) + (isInWay(box, seat, layout) ? inWay : 0);
     if (!best || price < best.cost) best = { at, cost: price };
   }
   if (!best) return atEdge;
-  const last = boxAt(atEdge, size);
-  const isFree = !isInWay(last, seat, places) && !own.some((each) => overlaps(last, each));
-  const isBetter = isFree && covered(last, name, places) + elsewhere < best.cost;
-  return isBetter && isInWay(boxAt(best.at, size), seat, places) ? atEdge : best.at;
+  const edgeBox = boxAt(atEdge, size);
+  const isFree = !isInWay(edgeBox, seat, layout) && !nodeBoxes.some((each) => overlaps(edgeBox, each));
+  const isBetter = isFree && covered(edgeBox, name, layout) + elsewhere < best.cost;
+  return isBetter && isInWay(boxAt(best.at, size), seat, layout) ? atEdge : best.at;
 }
 
 /**

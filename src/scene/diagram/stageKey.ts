@@ -8,13 +8,17 @@ import { cutTo, keyText, showIn, valueText } from '../../story/key/text';
 function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
   const name = keyText(key);
   return copies.map(({ name: node, value, ttl, differs }) => {
-    const sign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
-    const end = `${ttl === null ? '' : ` TTL ${ttl}`}${sign}${differs && master ? ` ${master}` : ''}`;
-    const text = (most?: number): string =>
-      !value ? '(nil)' : value.type === 'stream' ? words.key.entries(value.count) : valueText(value, most);
+    const differsSign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
+    const suffix = `${ttl === null ? '' : ` TTL ${ttl}`}${differsSign}${differs && master ? ` ${master}` : ''}`;
+    const text = (maxLength?: number): string =>
+      !value
+        ? '(nil)'
+        : value.type === 'stream'
+          ? words.key.entries(value.count)
+          : valueText(value, maxLength);
     return {
       node,
-      wordings: [`${cutTo(name, 14)} ${text(16)}${end}`, text(16) + end, text(9) + end, text(5)],
+      wordings: [`${cutTo(name, 14)} ${text(16)}${suffix}`, text(16) + suffix, text(9) + suffix, text(5)],
       ...(ttl === null && { value: text(9) }),
       differs: differs !== null,
       isEmpty: value === null,

@@ -70,13 +70,13 @@ export function statusContextOf(
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const segments = new Map<string | null, Segment[]>();
   for (const segment of ring) {
-    const own = segments.get(segment.owner);
-    if (own) own.push(segment);
+    const ownerSegments = segments.get(segment.owner);
+    if (ownerSegments) ownerSegments.push(segment);
     else segments.set(segment.owner, [segment]);
   }
-  const free = (names: readonly string[]) =>
+  const connectedNodes = (names: readonly string[]) =>
     new Set(names.filter((name) => byName.has(name) && !walled.has(name)));
-  const links = cuts.map(({ from, to }) => [free(from), free(to)] as const);
+  const links = cuts.map(({ from, to }) => [connectedNodes(from), connectedNodes(to)] as const);
   const servers = nodes.filter(isServer);
   return {
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
@@ -113,19 +113,19 @@ export function statusContextOf(
  */
 export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Doubt | null {
   if (node.slots.length === 0) return null;
-  const needs = node.suspectedBy.flatMap((name) => {
-    const by = nodes.get(name);
-    if (!by || (walled.has(name) && !walled.has(node.name))) return [];
-    if (by.role === 'sentinel') return by.follows === node.name ? by.quorum : [];
-    return by.role === 'master' && by.slots.length > 0 ? node.needed : [];
+  const quorums = node.suspectedBy.flatMap((name) => {
+    const observer = nodes.get(name);
+    if (!observer || (walled.has(name) && !walled.has(node.name))) return [];
+    if (observer.role === 'sentinel') return observer.follows === node.name ? observer.quorum : [];
+    return observer.role === 'master' && observer.slots.length > 0 ? node.needed : [];
   });
   // A sentinel that has yet to time out may have the lowest quorum.
-  const coming = (node.sentinelOutlook?.missedBy ?? []).flatMap((name) => {
-    const by = nodes.get(name);
-    return by?.role === 'sentinel' && by.follows === node.name ? by.quorum : [];
+  const pendingQuorums = (node.sentinelOutlook?.missedBy ?? []).flatMap((name) => {
+    const observer = nodes.get(name);
+    return observer?.role === 'sentinel' && observer.follows === node.name ? observer.quorum : [];
   });
-  const need = Math.min(...needs, ...coming);
-  return needs.length === 0 ? null : { have: Math.min(needs.length, need), need };
+  const need = Math.min(...quorums, ...pendingQuorums);
+  return quorums.length === 0 ? null : { have: Math.min(quorums.length, need), need };
 }
 
 /**
@@ -138,15 +138,15 @@ const isFormer = ({ role, slots, chosen, relations }: ServerView): boolean =>
 const isUnserved = ({ name, process }: ServerView, { slotted, segments }: StatusContext): boolean =>
   slotted && process === 'dead' && (segments.get(name)?.every(({ served }) => !served) ?? false);
 
-export function standingOf(node: ServerView, world: StatusContext): Standing {
+export function standingOf(node: ServerView, context: StatusContext): Standing {
   const { role, slots, election, chosen, spare } = node;
-  if (world.retired.has(node.name)) return 'left';
+  if (context.retired.has(node.name)) return 'left';
   if (role === 'replica') return election?.phase === 'waitingVotes' ? 'candidate' : 'replica';
   if (isFormer(node)) return 'former';
-  if (isUnserved(node, world)) return 'dead';
-  if (world.slotted || slots.length > 0 || (chosen && node.process !== 'dead')) return 'master';
+  if (isUnserved(node, context)) return 'dead';
+  if (context.slotted || slots.length > 0 || (chosen && node.process !== 'dead')) return 'master';
   if (spare) return 'spare';
-  if (world.owners.size === 0) return 'master';
+  if (context.owners.size === 0) return 'master';
   return node.process === 'dead' ? 'former' : 'second';
 }
 
@@ -164,7 +164,7 @@ function conditionOf({ condition, pausedBy, diskStalled, relations, ending }: Se
   return condition;
 }
 
-function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContext): StateKind {
+function ofMaster(node: ServerView, blocker: Blocker | null, context: StatusContext): StateKind {
   const {
     slots,
     claims,
@@ -172,25 +172,25 @@ function ofMaster(node: ServerView, blocker: Blocker | null, world: StatusContex
     relations: { writers },
   } = node;
   if (node.refusedVote) return 'refusesVote';
-  if (isFormer(node) && world.slotted && claims !== null) return 'deposed';
+  if (isFormer(node) && context.slotted && claims !== null) return 'deposed';
   if (isFormer(node) && (writers === 'all' || writers === 'some')) return 'stillWrites';
-  if (world.walled.has(node.name)) return 'cutOff';
+  if (context.walled.has(node.name)) return 'cutOff';
   // The client is blocked at another server, but is cut from this one too.
-  if (blocker?.client && blocker.node !== node.name && world.isApart(blocker.client, node.name))
+  if (blocker?.client && blocker.node !== node.name && context.isApart(blocker.client, node.name))
     return 'barred';
   if (blocker) return 'blocked';
-  if (world.cutFrom(node).length > 0) return 'linkCut';
-  if (world.slotted)
+  if (context.cutFrom(node).length > 0) return 'linkCut';
+  if (context.slotted)
     return slots.length > 0 ? 'serves' : claims !== null ? 'up' : knows === 1 ? 'stranger' : 'empty';
   return writers === null ? 'up' : `${writers === 'none' ? 'no' : writers}Writes`;
 }
 
-function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, world: StatusContext): StateKind {
-  const master = world.nodes.get(node.master ?? '');
-  if (world.walled.has(node.name)) return 'cutOff';
+function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, context: StatusContext): StateKind {
+  const master = context.nodes.get(node.master ?? '');
+  if (context.walled.has(node.name)) return 'cutOff';
   if (node.relations.manualFailover) return 'takesOver';
   if (!master) return node.linkUp ? 'up' : 'noMaster';
-  const isCut = world.cutFrom(node).length > 0;
+  const isCut = context.cutFrom(node).length > 0;
   if (node.copyLoop?.cause === 'format') return 'cannotCopy';
   if (node.copyLoop && master.process === 'up' && !isCut) return 'copiesAgain';
   if (node.copying !== null && !isCut) return 'copying';
@@ -205,17 +205,17 @@ function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, world: Stat
   return behind === null ? 'up' : 'keepsUp';
 }
 
-function kindOf(node: ServerView, seen: Omit<Status, 'kind' | 'others'>, world: StatusContext): StateKind {
+function kindOf(node: ServerView, facts: Omit<Status, 'kind' | 'others'>, context: StatusContext): StateKind {
   const { process, election, state } = node;
-  if (world.retired.has(node.name)) return 'shutDown';
+  if (context.retired.has(node.name)) return 'shutDown';
   const condition = process === 'up' ? conditionOf(node) : null;
   if (condition) return condition;
-  if (seen.doubt && state === 'suspected') return 'suspected';
-  if (process !== 'up') return isUnserved(node, world) ? 'unserved' : process;
+  if (facts.doubt && state === 'suspected') return 'suspected';
+  if (process !== 'up') return isUnserved(node, context) ? 'unserved' : process;
   if (election) return election.phase;
   if (node.chosen && node.slots.length === 0) return 'chosen';
-  if (seen.doubt && state === 'failed') return 'failed';
-  return node.role === 'master' ? ofMaster(node, seen.blocker, world) : ofReplica(node, seen, world);
+  if (facts.doubt && state === 'failed') return 'failed';
+  return node.role === 'master' ? ofMaster(node, facts.blocker, context) : ofReplica(node, facts, context);
 }
 
 /**
@@ -243,15 +243,16 @@ export function statusOf(
   node: ServerView,
   metrics: NodeMetrics,
   doubt: Doubt | null,
-  world: StatusContext,
+  context: StatusContext,
 ): Status {
-  const { blocker = null, readBlocker } = world.segments.get(node.name)?.find(({ served }) => !served) ?? {};
-  const stated = statedLag(node, metrics, (name) => world.nodes.get(name));
-  const seen = { offset: metrics.offset, ...stated, doubt, blocker };
-  const kind = kindOf(node, seen, world);
-  const successor = kind === 'dead' && isFormer(node) ? world.owners.get(node.shard) : undefined;
-  const others = kind === 'linkCut' ? world.cutFrom(node) : successor === undefined ? [] : [successor];
-  return { ...seen, readsFail: readBlocker !== undefined, kind, others, timer: timerOf(node, world) };
+  const { blocker = null, readBlocker } =
+    context.segments.get(node.name)?.find(({ served }) => !served) ?? {};
+  const lag = statedLag(node, metrics, (name) => context.nodes.get(name));
+  const facts = { offset: metrics.offset, ...lag, doubt, blocker };
+  const kind = kindOf(node, facts, context);
+  const successor = kind === 'dead' && isFormer(node) ? context.owners.get(node.shard) : undefined;
+  const others = kind === 'linkCut' ? context.cutFrom(node) : successor === undefined ? [] : [successor];
+  return { ...facts, readsFail: readBlocker !== undefined, kind, others, timer: timerOf(node, context) };
 }
 
 /**
@@ -271,32 +272,32 @@ function leaderOf({ name, vote, configEpoch }: SentinelView, { nodes }: StatusCo
   return leader.failover?.epoch === vote.epoch && configEpoch < vote.epoch ? leader.name : null;
 }
 
-function watchKindOf(sentinel: SentinelView, world: StatusContext): WatchKind {
+function watchKindOf(sentinel: SentinelView, context: StatusContext): WatchKind {
   const { name, process, failover, tilt, verdicts, follows } = sentinel;
   if (process !== 'up') return process;
   if (follows === null) return 'idle';
   if (tilt) return 'tilt';
   if (failover) return isAsking(sentinel) ? 'asksVotes' : 'leads';
-  if (leaderOf(sentinel, world) !== null) return 'voted';
+  if (leaderOf(sentinel, context) !== null) return 'voted';
   if (verdicts.some(({ about }) => about === follows)) return 'says';
-  if (world.walled.has(name)) return 'cutOff';
-  if (sentinel.isUnanswered && world.cutFrom(sentinel).length === 0) return 'unanswered';
+  if (context.walled.has(name)) return 'cutOff';
+  if (sentinel.isUnanswered && context.cutFrom(sentinel).length === 0) return 'unanswered';
   if (verdicts.length > 0) return 'says';
-  return world.cutFrom(sentinel).length > 0 ? 'linkCut' : 'watches';
+  return context.cutFrom(sentinel).length > 0 ? 'linkCut' : 'watches';
 }
 
-export function watchOf(sentinel: SentinelView, world: StatusContext): WatchStatus {
-  const kind = watchKindOf(sentinel, world);
-  return { kind, others: kind === 'linkCut' ? world.cutFrom(sentinel) : [] };
+export function watchOf(sentinel: SentinelView, context: StatusContext): WatchStatus {
+  const kind = watchKindOf(sentinel, context);
+  return { kind, others: kind === 'linkCut' ? context.cutFrom(sentinel) : [] };
 }
 
 /** Returns the votes that a replica or sentinel has and needs, while it asks for them. Otherwise null. */
 export function votesOf(node: NodeView): Doubt | null {
-  const asked =
+  const election =
     node.role === 'sentinel'
       ? isAsking(node) && node.failover
       : node.election?.phase === 'waitingVotes' && node.election;
-  return asked ? { have: asked.votes, need: asked.needed } : null;
+  return election ? { have: election.votes, need: election.needed } : null;
 }
 
 type Kind = StateKind | WatchKind;
@@ -346,5 +347,5 @@ export const isStanding = (node: NodeView): boolean =>
   node.role === 'sentinel' ? isAsking(node) : node.election !== null || node.chosen;
 
 /** Returns the style in which to draw a node: dead, frozen or candidate, and otherwise `defaultLook`. */
-export const lookOf = (node: NodeView, plain: Look): Look =>
-  node.process !== 'up' ? node.process : votesOf(node) ? 'candidate' : plain;
+export const lookOf = (node: NodeView, defaultLook: Look): Look =>
+  node.process !== 'up' ? node.process : votesOf(node) ? 'candidate' : defaultLook;

@@ -14,8 +14,13 @@ export function withSymptomTexts(input: StageInput): StageInput {
   const { texts, whatIf } = input;
   if (!whatIf?.symptoms) return input;
   const { silent, unlinked } = whatIf.symptoms;
-  const words: Partial<Record<string, string>> = { dead: silent, cutOff: unlinked, linkCut: unlinked };
-  const instead = (kind: string): readonly string[] | null => (words[kind] ? [words[kind]] : null);
+  const symptomByKind: Partial<Record<string, string>> = {
+    dead: silent,
+    cutOff: unlinked,
+    linkCut: unlinked,
+  };
+  const symptomFor = (kind: string): readonly string[] | null =>
+    symptomByKind[kind] ? [symptomByKind[kind]] : null;
   const { sentinel } = texts;
   return {
     ...input,
@@ -24,20 +29,20 @@ export function withSymptomTexts(input: StageInput): StageInput {
       cut: () => unlinked,
       role: (node, standing) => texts.role(node, standing === 'dead' ? 'master' : standing),
       state: (node, status) =>
-        lacksReplica(node, status) ? [] : (instead(status.kind) ?? texts.state(node, status)),
+        lacksReplica(node, status) ? [] : (symptomFor(status.kind) ?? texts.state(node, status)),
       serverName(node, status) {
         if (lacksReplica(node, status)) return `${node.name}, ${texts.role(node, 'master')}`;
-        const word = words[node.process] ?? words[status.kind];
-        return word
-          ? `${node.name}, ${texts.role(node, node.role)}, ${word}`
+        const symptom = symptomByKind[node.process] ?? symptomByKind[status.kind];
+        return symptom
+          ? `${node.name}, ${texts.role(node, node.role)}, ${symptom}`
           : texts.serverName(node, status);
       },
       sentinel: sentinel && {
         ...sentinel,
-        state: (node, status) => instead(status.kind) ?? sentinel.state(node, status),
+        state: (node, status) => symptomFor(status.kind) ?? sentinel.state(node, status),
         name: (node, status) =>
-          words[status.kind]
-            ? `${node.name}, ${sentinel.role(node)}, ${words[status.kind]}`
+          symptomByKind[status.kind]
+            ? `${node.name}, ${sentinel.role(node)}, ${symptomByKind[status.kind]}`
             : sentinel.name(node, status),
       },
     },

@@ -31,16 +31,16 @@ const wide: TypeScale = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
  * it.
  */
 function onSlide(width: number): TypeScale {
-  const least = Math.min(33, 22 * Math.max(1, width / 1280));
-  return { title: least * 1.07, facts: least, mono: least, line: least * 1.25, least };
+  const minSize = Math.min(33, 22 * Math.max(1, width / 1280));
+  return { title: minSize * 1.07, facts: minSize, mono: minSize, line: minSize * 1.25, least: minSize };
 }
 
 export function typeScale(width: number, theme: StageTheme): TypeScale {
   // A narrow stage on a slide is scaled up as a whole.
   if (theme === 'slide') return width >= 560 ? onSlide(width) : { ...narrow, least: 12 };
   const size = width < 560 ? narrow : width < 900 ? middle : wide;
-  const grown = Math.min(1.35, Math.max(1, width / 1280)); // people sit further away from a large screen
-  const scale = Math.max(grown, theme !== 'projector' ? 1 : width < 560 ? 1.1 : 1.3);
+  const largeScreenScale = Math.min(1.35, Math.max(1, width / 1280)); // people sit further away from a large screen
+  const scale = Math.max(largeScreenScale, theme !== 'projector' ? 1 : width < 560 ? 1.1 : 1.3);
   const { title, facts, mono, line } = size;
   return { title: title * scale, facts: facts * scale, mono: mono * scale, line: line * scale };
 }

@@ -13,8 +13,8 @@ const LOW = 300;
  * Returns the alternative texts that name a node's version, the longest first: with its role, alone, and as a
  * bare number.
  */
-export const rolesWithVersion = (role: string, node: NodeView, height: number): readonly string[] => [
-  ...(height < LOW ? [] : [`${role} · ${versionName(node.version)}`]),
+export const rolesWithVersion = (role: string, node: NodeView, stageHeight: number): readonly string[] => [
+  ...(stageHeight < LOW ? [] : [`${role} · ${versionName(node.version)}`]),
   versionName(node.version),
   numberOf(node),
 ];

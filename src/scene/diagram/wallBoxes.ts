@@ -8,11 +8,16 @@ export function wallBoxes(walls: readonly WallShape[], { type, measure }: Letter
   return walls.flatMap(({ signs, words }) => {
     const boxes = signs.map(({ x, y }) => boxAround({ x, y, r: (10 * type.facts) / 14 }));
     if (!words) return boxes;
-    const across = measure(words.text, 'strong', type.facts) / 2;
-    const down = type.line / 2;
+    const halfWidth = measure(words.text, 'strong', type.facts) / 2;
+    const halfHeight = type.line / 2;
     return [
       ...boxes,
-      { left: words.x - across, right: words.x + across, top: words.y - down, bottom: words.y + down },
+      {
+        left: words.x - halfWidth,
+        right: words.x + halfWidth,
+        top: words.y - halfHeight,
+        bottom: words.y + halfHeight,
+      },
     ];
   });
 }

@@ -29,11 +29,11 @@ const STEP = 8;
 
 /** Wraps a text into as few lines as fit `width`, and balances them to about the same width. */
 export function wrap(text: string, width: number, widthOf: (text: string) => number): string[] {
-  const within = (most: number) => (line: string) => widthOf(line) <= most;
-  const words = text.split(' ').flatMap((word) => (word === '' ? [] : piecesOf(word, within(width))));
-  let lines = fill(words, within(width));
-  for (let most = width - STEP; lines.length > 1 && most > 0; most -= STEP) {
-    const narrower = fill(words, within(most));
+  const fitsWithin = (maxWidth: number) => (line: string) => widthOf(line) <= maxWidth;
+  const words = text.split(' ').flatMap((word) => (word === '' ? [] : piecesOf(word, fitsWithin(width))));
+  let lines = fill(words, fitsWithin(width));
+  for (let maxWidth = width - STEP; lines.length > 1 && maxWidth > 0; maxWidth -= STEP) {
+    const narrower = fill(words, fitsWithin(maxWidth));
     if (narrower.length > lines.length) break;
     lines = narrower;
   }
