@@ -1,4 +1,5 @@
-// What is wrong in the `from`, `until`, `actions`, `selected` and `only` of a figure, with line and column within the value. Pure.
+// Validates the `from`, `until`, `actions`, `selected` and `only` options of a figure. Each mistake has its
+// line and column within the value. Pure.
 // Boundary: the figure is shown all the same; the Markdown plugins fail the build.
 import type { Config } from '../engine/config';
 import { hasSeat, withoutConnection } from '../engine/names';
@@ -22,7 +23,7 @@ export interface FigureWorld {
   readonly marks?: readonly Mark[];
 }
 
-/** `offset` counts from the beginning of the value. */
+/** A mistake in one value. `offset` counts characters from the value's beginning. */
 interface Found {
   readonly offset: number;
   readonly message: string;
@@ -79,7 +80,10 @@ function inActions(value: string, { config, actions }: FigureWorld): Found[] {
   });
 }
 
-/** A listed server may have any name, also one with capitals. */
+/**
+ * Returns the process name that a `selected` value means. The name of a listed server is taken as it is,
+ * since it may have capitals; any other is normalized as in a link.
+ */
 export function selectedIn(value: string, config: Config): string {
   const name = value.trim();
   const isListed = config.servers.some((server) => server.name === name);
@@ -100,7 +104,10 @@ function inOnly(value: string, world: FigureWorld): Found[] {
   );
 }
 
-/** Whether the run has this server or sentinel, or may get it. In the lab, people start their own. */
+/**
+ * Whether the run has this server or sentinel, or may get it by an action. In the lab any name may exist,
+ * since people start their own servers.
+ */
 function exists(name: string, { config, actions }: FigureWorld, offered: readonly Action[] = []): boolean {
   const { servers, lab } = config;
   if (lab || servers.some((server) => server.name === name)) return true;

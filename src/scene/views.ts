@@ -1,5 +1,6 @@
 // The table of views. CONTRIBUTING.md says how to add one.
-// Boundary: a page loads this file on demand, so it imports the ring by itself. Sequence shows a span of time, and is no row.
+// Sequence is not listed, since it shows a span of time.
+// Boundary: a page loads this file lazily, and imports the ring directly for its first picture.
 import type { StageViewName } from '../runs/share/query';
 import type { StageView } from './stage/view';
 import { flow } from './flow';

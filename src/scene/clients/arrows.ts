@@ -1,4 +1,5 @@
-// The arrows of a client, and the one answer that is written at an arrow instead of on the card. Pure.
+// Computes a client's rays (its arrows to servers), and the callout: the one reply that is written at a ray
+// instead of on the card. Pure.
 import { answeredHop, isOutward, raysAlong, seeksMaster, wordingsOf } from '../diagram/exchange';
 import type { Point } from '../diagram/geometry';
 import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
@@ -6,7 +7,10 @@ import type { Exchange, StageInput } from '../diagram/stage';
 import type { ClientContent } from './choose';
 import { masterIn } from './wordings';
 
-/** `lineTo` gives the line from the card to a server or sentinel, if that is on the stage. */
+/**
+ * Returns all rays of a client: its question to a sentinel, its request, and a Pub/Sub message that it gets.
+ * `lineTo` gives the line from the card to a server or sentinel, or undefined if that is not drawn.
+ */
 export function raysOf(
   { name, isSender, lookup, delivery }: ClientContent,
   exchange: Exchange | null,
@@ -27,11 +31,14 @@ export function raysOf(
 
 export interface Callout {
   readonly ray: RayShape;
-  /** In lines, the longest first. */
+  /** The alternative texts, each as lines, the longest first. */
   readonly wordings: readonly (readonly string[])[];
 }
 
-/** A redirect, an error, a reply for which the card has no room, or else the question to a sentinel. */
+/**
+ * Returns the text to write at one of a client's rays: a redirect, an error, a reply for which the card has
+ * no room, or else the question to a sentinel. Null if there is none of these.
+ */
 export function calloutOf(
   { isSender, command, lookup }: ClientContent,
   { lines }: ClientShape,

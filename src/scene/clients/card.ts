@@ -1,4 +1,5 @@
-// A client's card in every view: its name, its command, the reply and its slot table. Where room is short, it says less. Pure.
+// Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
+// room, shorter texts are used and parts are dropped. Pure.
 import { detailOf, seeksMaster } from '../diagram/exchange';
 import type { Point } from '../diagram/geometry';
 import { shownName } from '../diagram/marks';
@@ -13,13 +14,16 @@ export interface CardRequest extends Letters {
   readonly input: StageInput;
 }
 
-/** The largest card, px. */
+/** The maximum size of a card in px, and options for its layout. */
 export interface CardRoom {
   readonly width: number;
   readonly height: number;
-  /** Words share a line where they can. Otherwise they do only where they must. */
+  /**
+   * Whether texts share a line wherever they fit. By default they share one only if the card would be too
+   * high.
+   */
   readonly isInline?: boolean;
-  /** The key's slot is written elsewhere. */
+  /** Whether to leave out the key's slot, because the view shows it elsewhere. */
   readonly omitsSlot?: boolean;
 }
 
@@ -33,7 +37,7 @@ export interface ClientCard {
   readonly height: number;
 }
 
-/** In sizes of the monospaced letters. */
+/** The card's spacings, in em of the monospaced font. */
 const spacing = { line: 1.3, table: 1.7, gap: 0.75, side: 0.8, above: 0.35, cell: 0.6 } as const;
 const faces = { name: 'strong', command: 'mono', reply: 'mono', detail: 'plain' } as const;
 
@@ -48,7 +52,10 @@ const rowWidth = (row: readonly Item[], em: number): number =>
 const rowHeight = (row: readonly Item[], em: number): number =>
   em * (row.some(({ kind }) => kind === 'table') ? spacing.table : spacing.line);
 
-/** What became of the command, the longest wording first. */
+/**
+ * Returns the alternative texts for a command's outcome (a reply, a failure or a delivered message), the
+ * longest first.
+ */
 function outcomesOf({ command, delivery, namesServer }: ClientContent, input: StageInput): Words[][] {
   const { texts } = input;
   if (delivery) {
@@ -77,7 +84,10 @@ function outcomesOf({ command, delivery, namesServer }: ClientContent, input: St
     : replies;
 }
 
-/** All but the name and the table, the best first. The outcome matters more than the key, and the key more than its slot. */
+/**
+ * Yields the alternative contents between the card's name and its table, the best first. The outcome matters
+ * more than the key, and the key more than its slot.
+ */
 function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput): Generator<Words[]> {
   const { command } = content;
   const commands = (command ? commandWordings(command) : []).map((parts) =>
@@ -86,7 +96,7 @@ function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput
   const outcomes = outcomesOf(content, input);
   const detail = command && detailOf(command, input.texts);
   const slot = detail?.kind === 'slot' && !omitsSlot ? words('detail', 'quiet', detail.text) : [];
-  // A real program's key says more than its plain reply.
+  // For a real program, the key matters more than an ordinary reply.
   const isRoutine = detail?.kind === 'program';
   for (const ends of isRoutine ? [[...outcomes, []]] : [outcomes, [[]]]) {
     for (const each of commands)
@@ -144,7 +154,10 @@ export function fitCard(content: ClientContent, room: CardRoom, request: CardReq
   return cardOf(name.map((item) => [item]));
 }
 
-/** Each cell has room for its text. The rest is shared by the number of slots. */
+/**
+ * Positions the cells of a slot table around a centre. Each cell gets the width of its text, and the rest is
+ * shared in proportion to the slots.
+ */
 function cellsAt(
   table: readonly TableCell[],
   { x, y }: Point,

@@ -1,4 +1,5 @@
-// Which clients are drawn, and what each card should say. Pure. Boundary: no pixels; card.ts fits the words, and a view places them.
+// Chooses which clients are drawn, and what each one's card should say. Pure.
+// Boundary: no pixels; card.ts fits the text, and a view places the cards.
 import { inOrder, isClientName, isTrafficName } from '../../engine/names';
 import type { ShownClient } from '../../worker/messages/wording';
 import { clientIn, isMuted, isPublish } from '../diagram/exchange';
@@ -8,14 +9,14 @@ import { cutTo } from '../../story/key/text';
 import { tableCells } from './slotTable';
 
 export interface ClientContent {
-  /** The process that a click selects. */
+  /** The name of the process that a click on the card selects. */
   readonly name: string | null;
-  /** The best first. */
+  /** The alternative titles of the card, each as lines, the best first. */
   readonly labels: readonly (readonly string[])[];
-  /** Its request is the one that has arrows. Other clients show their last command. */
+  /** Whether this client sent the featured request, which has rays. Other clients show their last command. */
   readonly isSender: boolean;
   readonly command: Exchange | null;
-  /** Its reply names the server, since other clients may have asked another. */
+  /** Whether the reply names its server, because other clients may have asked a different one. */
   readonly namesServer: boolean;
   readonly lookup: Hop | null;
   readonly delivery: ShownClient['delivery'];
@@ -24,7 +25,10 @@ export interface ClientContent {
 
 export const MOST_CLIENTS = 3;
 
-/** One card for all clients that are not drawn apart. */
+/**
+ * Returns the content of a card with only a title, which represents all clients that have no card of their
+ * own.
+ */
 export const crowd = (name: string | null, ...labels: (readonly string[])[]): ClientContent => ({
   name,
   labels,
@@ -36,7 +40,10 @@ export const crowd = (name: string | null, ...labels: (readonly string[])[]): Cl
   table: [],
 });
 
-/** Subscribers that get the sender's message, the selected client, named ones, and those that have used the sender's key. */
+/**
+ * Returns the clients that deserve a card besides the sender, by priority: subscribers that get its message,
+ * the selected client, named clients, and those that have used its key.
+ */
 function othersThatMatter({ clientDetails = [], selection }: StageInput, told: Exchange | null): string[] {
   const recent = clientDetails.filter(({ name }) => !isTrafficName(name)).toReversed();
   const key = told && told.hops.length > 0 && isClientName(told.client) ? told.key : null;
@@ -60,7 +67,11 @@ function labelsOf(
   return [isAlone ? texts.clients.unnamed : texts.client(name), name];
 }
 
-/** When the client is selected. A client that stands alone also shows it in a redirect, and a named one while it is stale. */
+/**
+ * Returns the cells of a client's slot table if it should be shown, else none. It is shown while the client
+ * is selected. The only client on stage also shows it during a redirect or, if it is named, while the table
+ * is stale or just corrected.
+ */
 function tableOf(
   client: ShownClient,
   exchange: Exchange | null,
@@ -76,10 +87,10 @@ function tableOf(
   return isAskedFor || cells.some(({ state }) => state !== 'right') ? cells : [];
 }
 
-/** At most `most`, in the order of their names. */
+/** Returns the contents of the client cards to draw: at least one and at most `maxCount`, sorted by name. */
 export function chooseClients(input: StageInput, exchange: Exchange | null, most: number): ClientContent[] {
   const { clientDetails = [], processes, texts, subject } = input;
-  // A command that is long over gives way to the clients that have names.
+  // A command that finished long ago gives way to the named clients.
   const isOver = exchange?.hops.length === 0 && exchange.done && clientDetails.some(({ label }) => label);
   const told = exchange && !isOver && !isMuted(exchange, input) ? exchange : null;
   const others = othersThatMatter(input, told);

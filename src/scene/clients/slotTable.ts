@@ -1,4 +1,5 @@
-// A client's own slot table beside the truth: which parts are stale, and which have just been corrected. Pure.
+// Compares a client's cached slot table with the real owners, to show which ranges are stale and which have
+// just been corrected. Pure.
 import type { ShownClient } from '../../worker/messages/wording';
 import { shownName } from '../diagram/marks';
 import { shardOf } from '../../story/state/servers';
@@ -7,16 +8,22 @@ import type { Exchange, StageInput } from '../diagram/stage';
 
 type Table = NonNullable<ShownClient['table']>;
 
-/** More parts cannot be named. */
+/** A table with more cells is not shown, since their names would not fit. */
 const MOST_CELLS = 7;
 
-/** A request that is sent again after a correction still belongs to it. */
+/**
+ * A request that is sent up to this long after a correction of the table counts as the retry that belongs to
+ * it.
+ */
 const RETRY_US = 200_000;
 
 const at = <R extends { readonly last: number }>(ranges: readonly R[], slot: number): R | undefined =>
   ranges.find(({ last }) => slot <= last);
 
-/** While a redirect is shown step by step, the table is the one that the client had at that step. */
+/**
+ * Returns the table to show for a request, and the previous table if the request led to a correction. While a
+ * redirect is shown step by step, it is the table that the client had at that step.
+ */
 function tablesAt({ ranges, old }: Table, exchange: Exchange | null) {
   const hops = exchange?.hops ?? [];
   const isCorrected = old && hops.some(({ askedAt }) => askedAt < old.until + RETRY_US);

@@ -1,12 +1,12 @@
-// The ways to write a command on a client's card, the longest first. Pure.
+// Lists the ways to abbreviate a command on a client's card, the longest first. Pure.
 import { seeksMaster } from '../diagram/exchange';
 import type { Exchange, Hop, StageInput } from '../diagram/stage';
 import { shownName } from '../diagram/marks';
 
-/** A word, or an argument in quotes, which may have been cut short. */
+/** Matches one argument of a command: a word, or a quoted string that may have been truncated. */
 const argument = /"(?:\\.|[^"\\])*"?|[^ ]+/g;
 
-/** Each way to leave out the middle, the longest first. */
+/** Returns a key and its abbreviations with more and more of the middle cut out. */
 function withoutMiddle(key: string): string[] {
   const letters = Array.from(key);
   const ways = [key];
@@ -15,7 +15,7 @@ function withoutMiddle(key: string): string[] {
   return ways;
 }
 
-/** The same with only the hash tag and the end of the key. */
+/** Returns the abbreviations of a key that keep its hash tag and less and less of its end. */
 function fromTag(key: string, tag: string): string[] {
   const at = key.indexOf(tag);
   const head = at > 0 ? `…${tag}` : tag;
@@ -23,13 +23,19 @@ function fromTag(key: string, tag: string): string[] {
   return [head + rest.join(''), ...rest.slice(2).map((_, cut) => `${head}…${rest.slice(cut + 2).join('')}`)];
 }
 
-/** Real programs have long keys, which mostly differ in their hash tags and at their ends. */
+/**
+ * Returns the abbreviations of a key, the best first. The long keys of real programs mostly differ in their
+ * hash tags and at their ends, so those are kept.
+ */
 function shortKeys(key: string): string[] {
   const [ways, [tag = ''] = []] = [withoutMiddle(key), /\{[^}]+\}/.exec(key) ?? undefined];
   return [...ways.filter((way) => way.includes(tag)), ...(tag ? [...fromTag(key, tag), ...ways] : [])];
 }
 
-/** Each in one or two parts. The last is the command's name alone. */
+/**
+ * Returns the alternative texts of a command, the longest first. Each has one or two parts, between which a
+ * line may break. The last is the command's name alone.
+ */
 export function commandWordings({ text: whole, keys = [], program }: Exchange): string[][] {
   if (seeksMaster.test(whole)) return [[]]; // the detail says what it asks
   const text = whole.replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
@@ -40,6 +46,9 @@ export function commandWordings({ text: whole, keys = [], program }: Exchange): 
   return [...complete, [`${verb} ${key}`], ...parted, [verb]];
 }
 
-/** The server whose address a sentinel has answered. */
+/**
+ * Returns the display name of the master whose address a sentinel gave in this reply, or the address if no
+ * server has it.
+ */
 export const masterIn = ({ answer }: Hop, { nodes }: Pick<StageInput, 'nodes'>): string =>
   shownName(nodes.find(({ address }) => address === answer)?.name ?? answer);

@@ -1,8 +1,8 @@
-// A node as assistive technology and tests read it: role, name and data-* attributes. Boundary: pure.
+// The ARIA and data-* attributes of a node's element, which assistive technology, CSS and tests read. Pure.
 import { hueClass } from '../diagram/hues';
 import type { NodeShape } from '../diagram/shapes';
 
-/** null: the attribute is absent. */
+/** Returns the attributes of a node's SVG element. Null means that the attribute is removed. */
 export function attributesOf(shape: NodeShape): Readonly<Record<string, string | null>> {
   const { watch } = shape;
   return {

@@ -1,4 +1,5 @@
-// What all drawing functions share: sizes, a way to skip what did not change, and movement.
+// Helpers for all drawing functions: the shared options, redrawing only what has changed, and animating
+// attributes.
 // Boundary: d3 selections; no shapes of its own.
 import { select } from 'd3';
 import type { BaseType, Selection } from 'd3';
@@ -11,9 +12,12 @@ export type Layer = Selection<SVGGElement, unknown, null, undefined>;
 
 export interface Brush {
   readonly type: TypeScale;
-  /** Length of arrow heads, px: on a small ring, long ones would hide what they point at. */
+  /** The length of arrowheads, px. On a small ring, long ones would hide what they point at. */
   readonly head: number;
-  /** Changes are drawn at once, without movement: reduced motion, a new size, or another run. */
+  /**
+   * Whether changes are drawn at once, without animation: for reduced motion, after a resize, or for another
+   * run.
+   */
   readonly still: boolean;
 }
 
@@ -21,7 +25,10 @@ export const moveMs = 650;
 
 type Stamped = BaseType & { hsStamp?: string };
 
-/** Draws only the elements whose stamp has changed since they were last drawn. */
+/**
+ * Calls `draw` for each element whose stamp has changed since it was last drawn. The stamp is a string that
+ * sums up the element's datum.
+ */
 export function mend<E extends Element, D>(
   selection: Selection<E, D, SVGGElement, unknown>,
   stampOf: (datum: D) => string,
@@ -36,7 +43,10 @@ export function mend<E extends Element, D>(
   });
 }
 
-/** Moves numeric attributes to their new values, or puts them there at once. */
+/**
+ * Animates the numbers in each element's attributes to new values. They are set at once for a new element, or
+ * if `still` is set.
+ */
 export function settle<E extends Element, D>(
   selection: Selection<E, D, SVGGElement, unknown>,
   { still }: Brush,
@@ -56,7 +66,7 @@ export function settle<E extends Element, D>(
     const place = (share: number): void => {
       for (const { name, step } of steps) element.setAttribute(name, step(share));
     };
-    // An aim that changes in every frame would never get past a slow start.
+    // A target that changes in every animation frame would never get past a slow start, so it only eases out.
     const tempo = { duration: moveMs, ...(isTweening(element, 'settle') && { ease: arriving }) };
     stopTween(element, 'settle');
     if (still || (first && element.getAttribute(steps[0]?.name ?? '') === null)) place(1);
@@ -64,7 +74,7 @@ export function settle<E extends Element, D>(
   });
 }
 
-/** Sets a text only when it differs: browsers lay out text slowly. */
+/** Sets an element's text, but only if it differs, since browsers lay out text slowly. */
 export function write(element: Element | null, text: string): void {
   if (element && element.textContent !== text) element.textContent = text;
 }

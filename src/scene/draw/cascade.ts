@@ -1,11 +1,13 @@
-// Applies style sheets to the elements of a sheet, as a browser would. Other programs that draw SVG (librsvg, editors, slides) know
-// no custom properties, :is() or calc(), so a picture carries computed values.
-// Boundary: the CSS that the scene's own style sheets use; no at-rules, and nothing is hovered or focused.
+// A small CSS engine: parses style sheets and matches their selectors against virtual SVG elements, as a
+// browser would. Other programs that draw SVG (librsvg, editors, slides) know no custom properties, :is() or
+// calc(), so an exported picture carries computed values.
+// Boundary: only the CSS that the scene's own style sheets use; no at-rules, and nothing is hovered or
+// focused.
 import type { SheetElement } from './sheet';
 
 export type Style = Readonly<Record<string, string>>;
 
-/** An element in its place. */
+/** An element with its chain of ancestors, which selectors need. */
 export interface Placed {
   readonly element: SheetElement;
   readonly parent: Placed | null;
@@ -54,7 +56,10 @@ function compound(text: string): Selector {
   };
 }
 
-/** The elements in which the left side of a combinator is looked for. */
+/**
+ * Returns the elements that the left side of a combinator may match: the parent (`>`), earlier siblings
+ * (`~`), or all ancestors.
+ */
 function related({ element, parent }: Placed, combinator: string): Placed[] {
   if (!parent) return [];
   if (combinator === '>') return [parent];
@@ -74,7 +79,7 @@ function complex(words: readonly string[]): Selector {
   };
 }
 
-/** The weakest first. */
+/** Parses CSS into one rule for each selector, sorted by ascending specificity. */
 export const parseRules = (css: string): readonly Rule[] =>
   css
     .replaceAll(/\/\*.*?\*\/|@import[^;]*;|@media[^{]*\{(?:[^{}]*\{[^}]*\})*\s*\}/gs, '')
@@ -90,11 +95,11 @@ export const parseRules = (css: string): readonly Rule[] =>
     })
     .toSorted((a, b) => a.specificity - b.specificity);
 
-/** What the rules say of an element itself. */
+/** Returns the declarations that the rules give an element directly, without inherited ones. */
 export const declaredFor = (placed: Placed, rules: readonly Rule[]): Style =>
   rules.reduce<Style>((style, rule) => (rule.matches(placed) ? { ...style, ...rule.style } : style), {});
 
-/** A value without var() and calc(). light-dark() stays. */
+/** Substitutes var() and computes calc() in a CSS value. light-dark() is left as it is. */
 export function resolve(value: string, variables: Style): string {
   return value
     .replaceAll(/var\((--[\w-]+)\)/g, (_, name: string) => resolve(variables[name] ?? 'none', variables))

@@ -1,4 +1,5 @@
-// The mark of each condition of a server: a line drawing within a circle of radius 12. The shapes differ, so colour is not needed.
+// The icon for each condition of a server, as SVG path data within a circle of radius 12. The shapes differ,
+// so colour is not needed.
 import type { ServerCondition } from '../../story/state/run';
 
 export const conditionMarks: Readonly<Record<ServerCondition, string>> = {

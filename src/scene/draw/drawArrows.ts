@@ -1,4 +1,4 @@
-// Draws messages as arrows with their words. A new arrow grows from its sender.
+// Draws messages as labelled arrows in SVG. A new arrow grows from its sender.
 import { pathThrough } from '../diagram/geometry';
 import { arrowHead, lengthOf, pointAt, stretch } from '../diagram/paths';
 import type { Tone } from '../diagram/shapes';
@@ -21,7 +21,7 @@ const looks: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = 
 };
 
 const growing = { duration: 450, ease: arriving };
-/** The words appear when the arrow has grown to this share. */
+/** The label appears when the arrow has grown to this fraction of its length. */
 const WORDS_FROM = 0.6;
 
 function reach(group: Element, { path }: ArrowShape, share: number, size: number): void {

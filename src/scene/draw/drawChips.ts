@@ -1,5 +1,6 @@
-// Draws the chips of the followed key. A key that reaches a replica fades in there: on a way from the
-// master's chip it would cover labels. A new value does not, or the chip of a busy key would never be seen.
+// Draws the chips that show the followed key's value at each server. A chip fades in when the key reaches a
+// replica; flying there from the master's chip, it would cover labels. A changed value does not fade, or the
+// chip of a busy key would never be seen.
 import type { ChipShape, Scene } from '../diagram/shapes';
 import { wholeKeyText } from '../../story/key/text';
 import { mend, write } from './brush';

@@ -1,4 +1,5 @@
-// Draws the cards of clients as SVG, in every view. Boundary: draws shapes as they come.
+// Draws the cards of clients as SVG, in every view.
+// Boundary: clients/card.ts has decided their text and layout.
 import { grown } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { ClientLine, ClientShape } from '../diagram/shapes';

@@ -1,5 +1,5 @@
-// Draws the rays and pills of requests as SVG.
-// Boundary: draws shapes as they come; a new ray grows from its sender.
+// Draws a client's request as SVG: its rays (arrows), their step numbers, and the pills that hold replies. A
+// new ray grows from its sender.
 import { isOutward, stepBadge, toneOf } from '../diagram/exchange';
 import { between, distance, pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
@@ -10,7 +10,7 @@ import { mend, setAttribute, setLine, write } from './brush';
 import type { Brush, Layer } from './brush';
 import { arriving, fade, stopTween, tween } from './tween';
 
-/** Draws part of a ray, with the head at its end. */
+/** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */
 function reach(group: SVGGElement, ray: RayShape, share: number, size: number): void {
   const { from, to, step, kind, gap, rest = [] } = ray;
   const tip = between(from, to, share);
@@ -23,13 +23,13 @@ function reach(group: SVGGElement, ray: RayShape, share: number, size: number): 
     part * distance(from, to) < distance(from, shaft) ? between(from, to, part) : shaft;
   setLine(group.querySelector('line'), from, gap ? upTo(gap[0]) : shaft);
   if (gap) setLine(group.querySelector('.hs-beyond'), upTo(gap[1]), shaft);
-  // A redirect must be read also where it crosses the slots.
+  // A redirect gets an outline, so that it stays visible where it crosses the slots.
   setAttribute(group.querySelector('.hs-casing'), 'd', step && !gap ? pathThrough([from, shaft]) : null);
   const [before = from, end = tip] = goesOn ? rest.slice(-2) : [];
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, size));
 }
 
-/** Beside letters of this size, px, lines are thicker. */
+/** From this font size on, px, rays are drawn with thicker lines. */
 export const LARGE_FROM = 18;
 
 const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
@@ -53,7 +53,7 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
       group.append('path').attr('class', 'hs-head');
       return group;
     });
-  // Only the newest ray can still be under way.
+  // Only the newest ray can still be growing.
   const hasArrived = (ray: RayShape): boolean => ray !== rays.at(-1);
   mend(
     groups,

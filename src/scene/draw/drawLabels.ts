@@ -1,5 +1,4 @@
-// Draws the labels beside nodes and the replication arrows as SVG.
-// Boundary: draws shapes as they come.
+// Draws the labels beside nodes, and the replication arrows, as SVG.
 import { select } from 'd3';
 import { mend, setAll, setAttribute, write } from './brush';
 import type { Brush, Layer } from './brush';
@@ -139,7 +138,9 @@ function drawFiles(layer: Layer, links: readonly LinkShape[]): void {
     });
 }
 
-/** The sign in the gap of an arrow: a clock's hands for a replica that is behind, a bar for a broken link. */
+/**
+ * The icon in the gap of a replication arrow: a clock for a replica that is behind, a bar for a broken link.
+ */
 const signs: Partial<Record<LinkShape['state'], string>> = {
   behind: 'M-6.5,0A6.5,6.5 0 1 1 6.5,0A6.5,6.5 0 1 1 -6.5,0M0,-3.6V0H2.8',
   parted: 'M2.5,-7L-2.5,7',

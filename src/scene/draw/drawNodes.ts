@@ -1,5 +1,6 @@
-// Draws nodes as buttons: body, name, crown, the mark of a condition, a countdown or the ring of suspicion, and ballots, as SVG.
-// Boundary: draws shapes as they come. A body is drawn at a radius of 30 and scaled, so a promotion is one movement.
+// Draws nodes as SVG buttons: body, name, crown, the icon of a condition, a countdown or suspicion arcs, and
+// ballots.
+// A body is drawn at a radius of 30 and then scaled, so that a promotion is a single animation.
 import type { Selection } from 'd3';
 import { attributesOf } from './attributes';
 import { mend, setAttribute, settle, write } from './brush';
@@ -14,7 +15,10 @@ const nominal = 30;
 const centre = { x: 0, y: 0 };
 
 const circlePath = `M0,${-nominal}A${nominal},${nominal} 0 1 1 0,${nominal}A${nominal},${nominal} 0 1 1 0,${-nominal}Z`;
-/** A polygon with a corner at the top, or an edge if `turned`. */
+/**
+ * Returns the path of a regular polygon. `rotation` is in corners: 0 puts a corner at the top, and 0.5 an
+ * edge.
+ */
 const polygon = (corners: number, radius: number, turned: number): string =>
   `M${Array.from({ length: corners }, (_, corner) => {
     const { x, y } = polar(centre, ((corner + turned) / corners) * TURN, radius);
@@ -25,9 +29,9 @@ const hexagonPath = polygon(6, nominal * 1.1, 0);
 const crownPath = 'M-11,-36.5L-12,-46.5L-6,-42.5L0,-49L6,-42.5L12,-46.5L11,-36.5Z';
 const checkPath = 'M-4.4,0.2L-1.3,3.5L4.6,-3.2';
 
-// ── Who counts ─────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Arcs and ballots ───────────────────────────────────────────────────────────────────────────────────────
 
-/** With more than this, arcs and ballots become one arc that fills. */
+/** If more votes than this are needed, the separate arcs and ballots become one progress arc. */
 const mostMarks = 4;
 const arcRadius = 35.6;
 
@@ -48,7 +52,10 @@ const filling = (share: number): Arc[] => [
   { filled: true, d: arcPath(0, Math.max(share * TURN, 0.02)) },
 ];
 
-/** A countdown, or one arc for each vote that is needed; filled are those that have been given. */
+/**
+ * Returns the arcs around a node: a countdown's progress, or one arc for each suspicion that is needed,
+ * filled if it has been given. An election that needs too many votes for ballots gets a progress arc.
+ */
 function arcsOf({ timer, doubt, votes }: NodeShape): Arc[] {
   if (timer) return filling(timer.elapsed / timer.length);
   const { have, need } = doubt ?? (votes && votes.need > mostMarks ? votes : { have: 0, need: 0 });
@@ -97,7 +104,7 @@ const outlines: Partial<Record<NodeShape['look'], string>> = {
   leader: hexagonPath,
 };
 
-/** A bold digit in a wide font, em. A name that could touch the rim is condensed. */
+/** The width of a bold digit in a wide font, em. A name that could touch the rim is condensed. */
 const WIDEST_LETTER = 0.7;
 
 function fillBody(group: Group, shape: NodeShape, least?: number): void {
@@ -141,10 +148,10 @@ function fillBody(group: Group, shape: NodeShape, least?: number): void {
     .attr('data-filled', ({ filled }) => `${filled}`);
 }
 
-/** A mark is no smaller than on a node of this radius, px. */
+/** A condition's icon is never smaller than on a node of this radius, px. */
 const leastMarked = 19;
 
-/** On the lower rim, away from the label. */
+/** Draws the icon of a node's condition on its lower rim, on the side away from the label. */
 function markCondition(group: Group, { condition, r, label }: NodeShape): void {
   const scale = Math.min(2.4, Math.max(1, leastMarked / r));
   const away = 16 + 8 * scale;
@@ -163,7 +170,7 @@ function markCondition(group: Group, { condition, r, label }: NodeShape): void {
     .attr('d', (path) => path);
 }
 
-/** What the body itself shows, without its place and its words. */
+/** Returns a cache key for what the node's body shows, which ignores its position and its label's text. */
 const bodyOf = (shape: NodeShape) =>
   JSON.stringify({ ...shape, x: 0, y: 0, failing: 0, spoken: '', described: '', label: shape.label?.anchor });
 

@@ -1,4 +1,4 @@
-// Draws loose texts as SVG. Boundary: draws shapes as they come.
+// Draws free-standing texts, such as captions and titles, as SVG.
 import type { TextShape } from '../diagram/shapes';
 import { setAll, write } from './brush';
 import type { Layer } from './brush';

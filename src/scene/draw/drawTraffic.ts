@@ -1,4 +1,5 @@
-// Draws streams of requests as SVG. All dots of a stream are one path, and so are its crosses and the holes that mark reads.
+// Draws streams of requests as SVG. For speed, all dots of a stream are one path. So are its crosses for
+// failures, and the holes that mark reads.
 import { pathThrough, rounded, towards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
@@ -6,13 +7,13 @@ import type { StreamShape } from '../signs/traffic';
 import { setAll, setAttribute, write } from './brush';
 import type { Brush, Layer } from './brush';
 
-/** More streams share one element for each colour. */
+/** With more streams than this, all streams of one colour share an element. */
 const MOST_STREAMS = 12;
-/** The width of a dot, em. */
+/** The diameters of a request's dot, and of the hole in a read's dot, em. */
 const DOT = 0.44;
 const HOLE = 0.25;
 
-/** Each has a round cap, and no length. */
+/** Returns SVG path data that draws a dot at each point, as a line of zero length with a round cap. */
 export const dotsPath = (dots: readonly Point[]): string =>
   dots.map(({ x, y }) => `M${rounded(x)} ${rounded(y)}h0`).join('');
 
@@ -26,13 +27,13 @@ function crossesPath(crosses: readonly Point[], em: number): string {
     .join('');
 }
 
-/** Across the stream, and a little wider. */
+/** Returns the path of the bar at which a blocked stream ends: across the stream, and a little wider. */
 function barPath({ course: { at, stop } }: StreamShape, em: number): string {
   const middle = at(stop, 0);
   return pathThrough([-0.5, 0.5].map((lane) => towards(at(stop, lane), middle, -em * 0.3)));
 }
 
-/** A stream with a label also has a standing line. */
+/** Draws the labels of streams, and a fixed line along each stream that has a label. */
 function drawStreamLabels(layer: Layer, streams: readonly StreamShape[], em: number): void {
   const labelled = streams.flatMap(({ label, course, shard }) => (label ? { ...label, course, shard } : []));
   layer

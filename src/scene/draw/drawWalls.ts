@@ -1,15 +1,14 @@
-// Draws cuts as SVG: borders, cut links and the client's fence, with their signs and words.
-// Boundary: draws shapes as they come; decides nothing.
+// Draws network cuts as SVG: borders, cut links and the client's fence, with their icons and texts.
 import { mend } from './brush';
 import type { Brush, Layer } from './brush';
 import { rounded } from '../diagram/geometry';
 import type { Scene, WallShape, WallSign } from '../diagram/shapes';
 
-/** Scissors. A cross would stand for a failed request. */
+/** The path of the scissors icon that marks a cut. A cross would mean a failed request. */
 export const CUT_SIGN =
   'M-3.4,-2.2L8,4.6M-3.4,2.2L8,-4.6M-3,-3.6a2.6,2.6 0 1 0 -5.2,0a2.6,2.6 0 1 0 5.2,0M-3,3.6a2.6,2.6 0 1 0 -5.2,0a2.6,2.6 0 1 0 5.2,0';
 
-/** Within a circle of radius 10. */
+/** The path of each icon, within a circle of radius 10. */
 const glyphs: Readonly<Record<WallSign['kind'], string>> = {
   cut: CUT_SIGN,
   passes: 'M-5,0H5M1,-4L5,0L1,4',

@@ -24,12 +24,12 @@ const below = [
     'nodes',
   ] as const),
 ] as const;
-/** These layers are above the dots, so that words stay readable while messages pass. */
+/** The layers above the canvas of message dots, so that text stays readable while messages pass. */
 const above = ['tags', 'data', 'client', 'arrows', 'labels', 'chips', 'pills'] as const;
 
 export type Layers = Readonly<Record<(typeof below)[number] | (typeof above)[number], Layer>>;
 
-/** Layers with elements that can be selected. */
+/** The layers with elements that can be selected. All others are hidden from screen readers. */
 const spoken: ReadonlySet<string> = new Set(['nodes', 'segments', 'strips', 'links', 'client-button']);
 
 type Svg = Selection<SVGSVGElement, unknown, null, undefined>;
@@ -42,6 +42,9 @@ function addTo(svg: Svg, names: readonly string[]): (readonly [string, Layer])[]
   });
 }
 
-/** The layers of a picture, which may be in one SVG or in two. */
+/**
+ * Appends a group for each layer, and returns the groups by name. The layers below the dots go into
+ * `picture`, and those above into `words`; both may be the same SVG.
+ */
 export const addLayers = (picture: Svg, words: Svg): Layers =>
   Object.fromEntries([...addTo(picture, below), ...addTo(words, above)]) as Layers;

@@ -1,5 +1,6 @@
-// Messages as dots on the canvas above the picture. Each kind has a colour and a shape, so that colour is not the only sign.
-// Boundary: paints the messages that motion.ts holds, all of them with each frame.
+// Paints messages as dots on the canvas above the picture, and hit-tests them. Each kind has a colour and a
+// shape, so that colour is not the only sign.
+// Boundary: motion.ts moves the messages; all of them are repainted in each animation frame.
 import { groupOf, isRoutine } from '../diagram/flights';
 import type { MoverKind } from '../diagram/flights';
 import type { Point } from '../diagram/geometry';
@@ -16,7 +17,7 @@ type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check';
 interface Look {
   readonly color: 'heartbeat' | 'suspected' | 'failed' | 'asking' | 'agreed' | 'ink' | 'shard';
   readonly outline: Outline;
-  /** Radius in px on a ring with a radius of 220. */
+  /** The dot's radius in px, on a ring with a radius of 220. */
   readonly r: number;
 }
 
@@ -61,7 +62,7 @@ function trace(pen: Pen, outline: Outline, { x, y }: Point, r: number): void {
   else pen.arc(x, y, r, 0, 2 * Math.PI);
 }
 
-/** The sign inside a large dot. */
+/** Paints the check mark inside a vote's dot. */
 function sign(pen: Pen, { x, y }: Point, r: number, paper: string): void {
   pen.beginPath();
   pen.moveTo(x - r * 0.45, y + r * 0.05);
@@ -111,7 +112,7 @@ function paintOne(mover: Mover, alpha: number, brush: Brush): void {
   }
 }
 
-/** The ring around the selected message. */
+/** Paints the ring around the selected message. */
 function ring({ path, progress }: Mover, { pen, palette, scale }: Brush): void {
   const { x, y } = pointAt(path, progress);
   pen.beginPath();
@@ -124,7 +125,7 @@ function ring({ path, progress }: Mover, { pen, palette, scale }: Brush): void {
 const isSeen = (mover: Mover): boolean =>
   !mover.gone && !mover.isHidden && !isCarried(mover) && !(mover.after && !mover.after.gone);
 
-/** The nearest message that is still on its way; null when none is within reach. */
+/** Returns the visible message that is nearest to a point, or null if none is within `reach` px. */
 export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mover | null {
   let best: Mover | null = null;
   let least = reach;
@@ -140,14 +141,14 @@ export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mov
 const faded = ({ fading, kind }: Mover, routine: number): number =>
   (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routine : 1);
 
-/** In a crowd, each dot is small. */
+/** Returns the factor for the size of dots. They are smaller on a small stage, and among many nodes. */
 const scaleOf = (layout: Layout, { weight }: Palette, crowded: boolean): number =>
   Math.min(1.3, Math.max(0.6, layout.dotScale)) * weight * (crowded ? 0.6 : 1);
 
 export interface Stage {
   readonly layout: Layout;
   readonly crowded: boolean;
-  /** The selection, which may be a message. */
+  /** The current selection, which may name a message. */
   readonly picked: string | null;
 }
 

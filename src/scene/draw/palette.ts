@@ -1,4 +1,4 @@
-// The colours of colors.css for what is painted with a pen, and so cannot be styled by a class.
+// The colours of colors.css as values, for what is painted on a canvas and so cannot be styled by a class.
 
 export interface Palette {
   readonly paper: string;
@@ -11,7 +11,7 @@ export interface Palette {
   readonly agreed: string;
   readonly redirected: string;
   readonly shards: readonly string[];
-  /** How much heavier than usual strokes and dots are. */
+  /** The factor for the thickness of strokes and dots; 1 is normal. */
   readonly weight: number;
 }
 
@@ -30,7 +30,10 @@ const shards = Array.from({ length: 8 }, (_, shard) => `shard-${shard}`);
 
 export const colorNames: readonly string[] = [...named, ...shards];
 
-/** `colorOf` gets the name of a custom property without its `--hs-`. */
+/**
+ * Builds a palette by asking `colorOf` for each colour. It gets the name of a custom property without its
+ * `--hs-`.
+ */
 export const paletteOf = (colorOf: (name: string) => string, weight: number): Palette => ({
   ...(Object.fromEntries(named.map((name) => [name, colorOf(name)])) as Record<
     (typeof named)[number],

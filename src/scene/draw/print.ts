@@ -1,4 +1,5 @@
-// Writes a sheet as SVG with presentation attributes, which every program draws alike.
+// Serializes virtual SVG elements to SVG text. Styles become presentation attributes, which every program
+// draws alike.
 // Boundary: cascade.ts says which rules apply; this knows nothing of what is drawn.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { declaredFor, parseRules, resolve } from './cascade';
@@ -6,13 +7,19 @@ import type { Placed, Style } from './cascade';
 import colors from './colors.css?raw';
 import { SheetElement } from './sheet';
 
-/** `target` is light, and `auto` follows the reader's system. `#dark` or `#light` behind the picture's address overrides both. */
+/**
+ * The colour scheme of an SVG file. `auto` follows the reader's system, and `target` is light. With either,
+ * `#dark` or `#light` at the end of the file's URL overrides that.
+ */
 export type Scheme = 'light' | 'dark' | 'auto' | 'target';
 
 export interface Printer {
-  /** A group within `ancestors` (the outermost first), child by child; in one piece if it has a place or a style of its own. */
+  /**
+   * Serializes each child of a group, which is styled as if within `ancestors` (the outermost first). A group
+   * with a position or a style of its own is serialized whole, as one string.
+   */
   children(element: SheetElement, ancestors?: readonly SheetElement[]): string[];
-  /** A whole file around printed elements, on paper. */
+  /** Returns a complete SVG file around serialized elements, with a background. */
   file(parts: FileParts): string;
 }
 
@@ -24,27 +31,30 @@ interface FileParts {
   readonly language?: string;
   readonly body: string;
   readonly css?: string;
-  /** It has no paper, so the page behind it shows. */
+  /** Whether to leave out the background, so that the page behind the picture shows. */
   readonly isClear?: boolean;
 }
 
-/** Browsers draw nothing for them, or only when somebody presses a key. */
+/** Matches the classes of hit areas and of focus and selection rings, which a still picture omits. */
 const unseen = /\bhs-(?:hit|selected|focus|near|client-button)\b/;
 const geometry = /^(?:d|d?[xy]|[xy][12]|c[xy]|rx?|width|height|points|transform)$/;
 const inherited = /^(?:(?:fill|stroke)(?:-\w+)?|paint-order|font-(?:family|size|weight)|text-anchor)$/;
 const INITIAL: Style = { fill: '#000', stroke: 'none' };
-/** Instead of dominant-baseline, which librsvg ignores. */
+/** The attribute that centres text vertically. It replaces dominant-baseline, which librsvg ignores. */
 const CENTRAL = ' dy=".35em"';
 
-/** A hundredth of a pixel is enough. */
+/** Rounds the numbers in an attribute's value to two decimals, which is precise enough for pixels. */
 const short = (value: string): string =>
   value.replace(/-?\d+\.\d{3,}/g, (number) => String(Math.round(Number(number) * 100) / 100));
 
-/** XML has no way to write control characters, or half of a surrogate pair. */
+/** Escapes a text for XML. Control characters and lone surrogates, which XML cannot hold, are replaced. */
 const xmlText = (text: string): string =>
   escapeHtml(text.replaceAll(/[\t\n\r]/g, ' ').replaceAll(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '\ufffd'));
 
-/** A colour that follows the reader is light, and has a class that names its dark value. */
+/**
+ * Serializes styles as attributes. A colour that depends on the reader's scheme gets its light value, and a
+ * class that names its dark one.
+ */
 function attributesOf(style: Style, scheme: Scheme): string {
   const classes: string[] = [];
   const attributes = Object.entries(style).map(([name, value]) => {
@@ -67,12 +77,12 @@ function darkRules(body: string, scheme: Scheme): string {
 }
 
 interface Styled extends Placed {
-  /** Inherited properties, the custom ones among them. */
+  /** The values of inherited properties, including custom ones. */
   readonly computed: Style;
-  /** What has to be printed. */
+  /** The properties to write as attributes: those that differ from the parent's. */
   readonly own: Style;
   readonly declared: Style;
-  /** Equal for elements to which the same rules apply. */
+  /** A cache key that is equal for elements to which the same rules apply. */
   readonly key: string;
 }
 
@@ -112,7 +122,10 @@ function isSeen({ element, computed, declared, own }: Styled): boolean {
   return element.name === 'g' || computed['fill'] !== 'none' || computed['stroke'] !== 'none';
 }
 
-/** `css` may use the properties of colors.css. */
+/**
+ * Creates a serializer that styles elements with `css` in the given colour scheme. The CSS may use the custom
+ * properties of colors.css.
+ */
 export function createPrinter(css: string, scheme: Scheme): Printer {
   const style = createStyler(css);
   const svg = new SheetElement('svg');

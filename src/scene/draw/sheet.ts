@@ -1,5 +1,7 @@
-// Elements for the drawing functions where there is no page; print.ts writes them as SVG. Source: the part of the DOM that d3 and they use.
-// Boundary: what is drawn once, from nothing, so nothing is ever removed or put in another order.
+// A minimal virtual DOM of SVG elements (a sheet), so that the drawing functions run without a browser.
+// print.ts serializes it.
+// Source: the part of the DOM that d3 and those functions use.
+// Boundary: a picture is drawn once, from nothing, so elements are never removed or reordered.
 
 const FOLLOWING = 4;
 
@@ -44,7 +46,10 @@ export class SheetElement {
   querySelector(selector: string): SheetElement | null {
     return this.querySelectorAll(selector)[0] ?? null;
   }
-  /** A name, a class, both, or a child of such an element: `g.hs-node > g.hs-scaled`. */
+  /**
+   * Returns the matching descendants. A selector may be a tag name, a class, both, or a chain of children:
+   * `g.hs-node > g.hs-scaled`.
+   */
   querySelectorAll(selector: string): SheetElement[] {
     const [first = '', ...children] = selector.split(' > ');
     const found = this.#within().filter((element) => element.#is(first));

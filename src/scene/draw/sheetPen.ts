@@ -1,8 +1,10 @@
-// A pen that draws on a sheet: the shapes that paintDots.ts and paintBands.ts paint on a canvas become elements that print sharply.
-// Source: the part of CanvasRenderingContext2D that they use. Boundary: arcs, lines and rectangles; measures nothing.
+// A stand-in for a canvas context that creates virtual SVG paths. What paintDots.ts and paintBands.ts paint
+// on a canvas thus stays sharp in an exported picture.
+// Source: the part of CanvasRenderingContext2D that they use. Boundary: arcs, lines and rectangles; measures
+// nothing.
 import { SheetElement } from './sheet';
 
-/** Numbers to a tenth of a pixel. */
+/** Formats a number to a tenth of a pixel. */
 const short = (value: number): string => String(Math.round(value * 10) / 10);
 
 export function penOn(group: SheetElement): CanvasRenderingContext2D {

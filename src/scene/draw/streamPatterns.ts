@@ -1,4 +1,5 @@
-// Streams for a moving picture: rows of dots that repeat, as dense as the real requests. Single dots would need a frame for each move.
+// Draws streams of requests for an animated SVG: dashed lines of dots that CSS moves, as dense as the real
+// requests. Single dots would need a keyframe for each move.
 import { pathThrough } from '../diagram/geometry';
 import { lengthOf, measured } from '../diagram/paths';
 import type { StreamShape } from '../signs/traffic';
@@ -6,7 +7,7 @@ import { setAll } from './brush';
 import type { Brush, Layer } from './brush';
 import { drawTraffic } from './drawTraffic';
 
-/** A pattern repeats after so many px. Each gap divides it. */
+/** A pattern repeats after this many px. Each of the gaps below divides it. */
 const PERIOD = 240;
 const gaps = [8, 10, 12, 15, 20, 24, 30, 40, 60, 80, 120, 240];
 const STEPS = 12;
@@ -24,7 +25,7 @@ function patternOf({ course, dots, isStopped }: StreamShape): { d: string; gap: 
   return { d: rows.map(pathThrough).join(''), gap: gaps.find((gap) => gap * 1.12 >= wanted) ?? PERIOD };
 }
 
-/** Into an empty layer. */
+/** Draws each stream as rows of dots that move by the CSS in `PATTERN_CSS`. The layer must be empty. */
 export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[], brush: Brush): void {
   for (const stream of streams) {
     const group = layer.append('g');
@@ -38,7 +39,7 @@ export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[]
         'stroke-dashoffset': 0,
       });
     const reads = stream.dots.filter(({ isRead }) => isRead).length;
-    // In a mixed stream, some of the dots are hollow.
+    // In a stream of both reads and writes, only some of the dots are hollow.
     const readGap = reads === stream.dots.length ? gap : gaps.find((each) => each > gap && each % gap === 0);
     setAll(
       group.select<SVGPathElement>('.hs-reads').node(),

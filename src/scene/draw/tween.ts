@@ -1,5 +1,6 @@
-// Moves attributes from one value to another: one tween for each element and name; a new one replaces the old.
-// Boundary: d3-transition would bring colours and style parsing that are not needed here, d3-timer more than a frame's callback.
+// A small tweening library. An element has at most one tween of each name; a new one replaces the old.
+// d3-transition would add colour and style parsing that is not needed here, and d3-timer more than
+// requestAnimationFrame.
 
 export interface Tempo {
   readonly delay?: number;
@@ -7,14 +8,14 @@ export interface Tempo {
   readonly ease?: (share: number) => number;
 }
 
-/** Starts fast and arrives slowly; or is slow at both ends. */
+/** The cubic ease-out curve: fast at first, and slow at the end. The default below is slow at both ends. */
 export const arriving = (share: number): number => 1 - (1 - share) ** 3;
 const gently = (share: number): number => (share < 0.5 ? 4 * share ** 3 : 1 - 4 * (1 - share) ** 3);
 
-/** The functions that stop running tweens, by name. */
+/** The functions that stop each element's running tweens, by the tween's name. */
 const running = new WeakMap<Element, Map<string, () => void>>();
 
-/** Calls `step` once per frame, after `delay`; returns a function that stops it. */
+/** Calls `step` in each animation frame after `delay` ms. Returns a function that stops it. */
 function eachFrame(delay: number, step: (elapsed: number) => void): () => void {
   const begins = performance.now() + delay;
   let request = requestAnimationFrame(frame);
@@ -33,7 +34,10 @@ export function stopTween(element: Element, name: string): void {
   running.get(element)?.delete(name);
 }
 
-/** Calls `draw` once per frame with the eased share of the way, 0…1; calls `done` after the last one. */
+/**
+ * Starts a named tween on an element. It calls `draw` in each animation frame with the eased progress, 0…1,
+ * and `done` after the last one.
+ */
 export function tween(
   element: Element,
   name: string,
@@ -61,7 +65,10 @@ export function fade(element: Element, name: string, tempo: Tempo, opacity: numb
 
 const numbers = /-?\d+(?:\.\d+)?(?:e[-+]?\d+)?/g;
 
-/** Between two texts: each number moves, the rest is as in the second. Texts of different form change at the end. */
+/**
+ * Returns a function that interpolates each number between two strings, and takes the rest from `to`. If they
+ * have different counts of numbers, it switches to `to` at the end.
+ */
 export function between(from: string, to: string): (share: number) => string {
   const starts = from.match(numbers)?.map(Number) ?? [];
   const ends = to.match(numbers)?.map(Number) ?? [];

@@ -1,10 +1,14 @@
-// The bar of slots on its way to becoming the ring. Its ends curl down until they meet, while it turns slot 0 to the top. Pure.
+// Computes the shapes for the animation that bends the slot bar into the ring. The bar's ends curl down until
+// they meet, while slot 0 turns to the top. Pure.
 import { TURN, polar } from '../diagram/geometry';
 import type { Box, Geometry, Point } from '../diagram/geometry';
 
 const POINTS = 48;
 
-/** The outline of a piece, which is given by its angles on the ring. `share` is 0 for the bar, and 1 for the ring. */
+/**
+ * Returns the outline of a slot segment, given by its angles on the ring, part way through the bend. `share`
+ * is 0 for the straight bar, and 1 for the ring.
+ */
 export function bentPiece(
   { from, to }: { readonly from: number; readonly to: number },
   bar: Box,
@@ -15,7 +19,8 @@ export function bentPiece(
   const sweep = TURN * Math.max(share, 1e-6);
   const radius = between(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2, share ** 2) / sweep;
   const half = between(bar.bottom - bar.top, ring.ring - ring.ringInner) / 2;
-  // It turns late, when it is round enough to stay on the stage, and around its centre of gravity.
+  // The shape rotates around its centre of gravity, and only late, when it is round enough to stay on the
+  // stage.
   const turn = (TURN / 2) * share ** 4;
   const lever = (radius * Math.sin(sweep / 2)) / (sweep / 2);
   const x = between((bar.left + bar.right) / 2, ring.x) - Math.sin(turn) * lever;

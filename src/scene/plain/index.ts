@@ -1,4 +1,4 @@
-// Flow for the tour. A world that does not fit into it gets the usual Flow.
+// The simplified Flow view for the tour. A world that does not fit into it gets the usual Flow.
 import { keptIfSame } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
 import type { StageView } from '../stage/view';

@@ -1,4 +1,5 @@
-// The place of everything in the tour's Flow: the app on top, rows below it, sentinels to their right. A new row moves none of the others. Pure.
+// The layout of the tour's simplified Flow: the app on top, a row for each server below it, and sentinels to
+// their right. A new row moves none of the others. Pure.
 import type { Box } from '../diagram/geometry';
 import { scalesFor } from '../diagram/layout';
 import type { Seat } from '../diagram/layout';
@@ -15,19 +16,24 @@ export interface PlainLayout extends FlowLayout {
   readonly app: Box;
 }
 
-/** All lengths are px. The page scales the picture as a whole. */
+/** The fixed size of the picture, which the page scales as a whole. All lengths here are px. */
 export const PLAIN_SIZE = { width: 344, height: 290 };
 const APP = { top: 6, width: 82, height: 34 };
 const ROWS = { first: 120, pitch: 100 };
 const WATCH = { top: 48, width: 84, gutter: 12 };
 const RADIUS = { master: 25, replica: 21, sentinel: 15 };
-/** From the left edge to the middle of the nodes, and to the tiles. */
+/** The distances from the left edge to the centres of the nodes, and to the strips of tiles. */
 const INSET = { node: 48, strip: 86 };
-/** Their tiles are always asked for, so that the next world has them in its first frame. */
+/**
+ * The servers whose tiles are always asked for, so that the tour's next world has them in its first frame.
+ */
 const FIRST_SERVERS = ['n1', 'n2'];
 const TILE = { height: 30, gap: 4 };
 
-/** It has room for two servers and three sentinels, and cannot show a partition among them. */
+/**
+ * Whether a world fits the simplified layout. That has room for two servers and three sentinels, and cannot
+ * show a cut in a world with sentinels.
+ */
 export function fitsPlain({ nodes, cuts }: StageInput): boolean {
   const servers = nodes.filter(isServer).length;
   const sentinels = nodes.filter(isSentinel).length;

@@ -1,4 +1,5 @@
-// The tour's Flow as data: the usual rows, with one app above them and its arrow to the master. Pure.
+// Builds the scene of the tour's simplified Flow: the usual rows, with one app above them and its arrow to
+// the master. Pure.
 import { fitCard, placeCard } from '../clients/card';
 import { crowd } from '../clients/choose';
 import { isMuted, wordingsOf } from '../diagram/exchange';
@@ -22,7 +23,10 @@ export interface PlainScene extends FlowScene {
 
 type Request = FlowRequest & { readonly layout: PlainLayout };
 
-/** Straight down to the first row, and past its left to the second. Only an arrow that is answered has a head. */
+/**
+ * Returns the path of the app's arrow to a server: straight down to the first row, or past that row's left to
+ * the second. It has a head only if the server answers.
+ */
 function pathTo({ x, y, r }: Seat, { app, islands }: PlainLayout, isServed: boolean): string {
   const from = rounded(app.bottom + 5);
   if (y === islands[0]?.rows[0]?.y)
@@ -31,7 +35,7 @@ function pathTo({ x, y, r }: Seat, { app, islands }: PlainLayout, isServed: bool
   return around + (isServed ? 'm-6,-5l6,5l-6,5' : '');
 }
 
-/** To each server that gets writes; if none does, to the one that should. */
+/** Returns the app's arrows: one to each server that gets writes or, if none does, to the one that should. */
 function arrowsOf({ input, layout }: Request): Arrow[] {
   const servers = input.nodes.filter(isServer);
   const written = servers.filter(({ relations: { writers } }) => writers === 'all' || writers === 'some');
@@ -44,7 +48,7 @@ function arrowsOf({ input, layout }: Request): Arrow[] {
   });
 }
 
-/** The app's last command and its answer, beside the app. */
+/** Returns the pill beside the app that shows its last command and the reply, or none if they do not fit. */
 function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Request): PillShape[] {
   const hop = exchange?.hops.at(-1);
   if (!exchange || !hop || exchange.key === null || isMuted(exchange, input)) return [];

@@ -1,12 +1,13 @@
-// The notes of the story from which the sequence diagram looks for causes. Pure.
+// Chooses the anchors of a sequence diagram: the notes of the story whose causes the worker traces back to
+// messages. Pure.
 import type { SummaryType } from '../../i18n/chapters';
 import type { NoteType } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 
-/** A longer story loses its beginning. */
+/** The diagram shows only this many of the story's last chapters. */
 export const MOST_CHAPTERS = 60;
 
-/** Each of these notes is shown. */
+/** The types of notes that are always anchors. */
 const every: ReadonlySet<NoteType> = new Set([
   'killed',
   'unplugged',
@@ -41,7 +42,7 @@ const every: ReadonlySet<NoteType> = new Set([
   '-failover-abort-master-timeout',
 ]);
 
-/** Of each of these types, the chapter's first note stands for the others. */
+/** For each type of chapter, the types of notes of which only the first is an anchor. */
 const first: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
   failed: ['fail'],
   down: ['+odown'],
@@ -65,10 +66,10 @@ const first: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
   refused: ['clientError'],
 };
 
-/** The first of these stands for a whole move. A slot with a key shows the most. */
+/** The notes that can represent a whole move of slots, the best first. A slot with a key shows the most. */
 const ofOneSlot: readonly NoteType[] = ['keyMigrated', 'slotsAssigned', 'slotOpened'];
 
-/** These chapters are drawn with their own title, at their first note. */
+/** The types of chapters that are drawn as one row with the chapter's title, at their first note. */
 export const titled: ReadonlySet<SummaryType> = new Set(['cut', 'healed', 'did', 'repointed', 'lost']);
 
 export function anchorsOf({ summary: { type }, notes }: Chapter): readonly number[] {

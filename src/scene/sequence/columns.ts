@@ -1,5 +1,6 @@
-// The places of a sequence diagram's lanes from left to right. Where the width is short, their heads get narrow, then take turns in
-// two rows. Boundary: numbers only.
+// Computes the x positions of a sequence diagram's lanes. With little width their heads get narrow, and then
+// alternate between two rows.
+// Boundary: numbers only.
 import type { Measure } from '../diagram/type';
 import type { Lane } from './lanes';
 
@@ -44,7 +45,10 @@ function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gu
   return { fit, xs, heads, width: Math.max(width, Math.ceil(left + needed + right)) };
 }
 
-/** `gutter` is the width of the times on the left. If nothing fits, the result is wider than the room. */
+/**
+ * Returns the x position and head width of each lane, in the roomiest style that fits. `gutter` is the width
+ * of the time column on the left. If no style fits, the result is wider than `room`.
+ */
 export const columnsOf = (lanes: readonly Lane[], room: Room, gutter: number): Columns =>
   (['roomy', 'tight'] as const)
     .map((fit) => columnsWith(fit, lanes, room, gutter))

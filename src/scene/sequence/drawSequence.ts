@@ -1,4 +1,5 @@
-// Draws a sequence diagram with d3, on the page or into SVG text. Boundary: no pointer or keys; each call draws everything anew.
+// Draws a sequence diagram with d3, on the page or into SVG text.
+// Boundary: handles no pointer or keys; each call draws everything anew.
 import type { Selection } from 'd3';
 import { hueClass } from '../diagram/hues';
 import type { Layer } from '../draw/brush';
@@ -8,7 +9,7 @@ import type { LaneShape, RowShape, SequenceLayout } from './layout';
 
 type Group<D> = Selection<SVGGElement, D, SVGGElement, unknown>;
 
-/** The shard of each server, which gives it the colour that it has on the ring. */
+/** Maps each server's name to its shard, which gives its lane the colour that it has on the ring. */
 export type Shards = ReadonlyMap<string, number>;
 
 export const shardsOf = (nodes: readonly NodeView[]): [string, number][] =>
@@ -53,17 +54,17 @@ function tipOf({ row, x, y, endX, endY }: RowShape): string {
 const ofType = (rows: Group<RowShape>, ...types: readonly string[]): Group<RowShape> =>
   rows.filter(({ row }) => types.includes(row.type));
 
-/** The height that a label has beyond its first line. */
+/** Returns the height that a row's label needs beyond its first line, px. */
 export const extraOf = ({ lines }: RowShape, fontSize: number): number =>
   Math.max(0, lines.length - 1) * LINE * fontSize;
 
-/** The middle of a label's first line. */
+/** Returns the y of the middle of a label's first line. */
 function middleOf(shape: RowShape, fontSize: number): number {
   const extra = extraOf(shape, fontSize);
   return shape.y - (shape.row.type === 'arrow' ? 0.62 * fontSize + extra : extra / 2);
 }
 
-/** Labels hide the lanes behind them, but no arrow. */
+/** Draws a background behind each label. It hides the lanes' lines, but no arrow. */
 function drawGrounds(layer: Layer, { rows, fontSize }: SequenceLayout): void {
   layer
     .append('g')

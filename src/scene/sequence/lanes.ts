@@ -1,4 +1,5 @@
-// The lanes of a sequence diagram. Clients stand left, servers in the order in which they first matter, and many voters are one group.
+// Chooses the lanes of a sequence diagram. Clients come first, then servers in the order in which they first
+// matter. Many nodes that only vote share one group lane.
 // Boundary: pure; positions are in layout.ts.
 import type { Catalogue } from '../../i18n';
 import type { Change, Trace, TracedProcess } from '../../worker/trace/types';
@@ -11,12 +12,12 @@ export interface Lane {
   readonly label: string;
   readonly kind: 'client' | 'server' | 'sentinel' | 'group';
   readonly members: readonly string[];
-  /** Of one server or sentinel. */
+  /** The changes of role or state over time. Empty for a client or a group. */
   readonly changes: readonly Change[];
 }
 
 const GROUP = '*';
-/** All connections that go straight to one server. */
+/** The id of the lane that is shared by all connections that go straight to one server. */
 const CONSOLES = 'redis-cli';
 const MOST_VOTERS = 4;
 const MOST_SERVERS = 8;
@@ -25,7 +26,7 @@ const isClient = ({ kind }: TracedProcess): boolean => !['node', 'server', 'sent
 const lanesIn = (row: Row): readonly string[] =>
   row.type === 'arrow' ? [row.from, row.to] : row.type === 'event' ? [row.lane] : [];
 
-/** The rows among these servers and the clients. */
+/** Returns the rows that involve only clients and the servers named in `only`. */
 export function rowsAmong(rows: readonly Row[], only: readonly string[], { processes }: Trace): Row[] {
   const shown = new Set([...only, ...processes.filter(isClient).map(({ name }) => name)]);
   return rows
@@ -33,7 +34,9 @@ export function rowsAmong(rows: readonly Row[], only: readonly string[], { proce
     .map((row) => ({ ...row, about: row.about?.filter((name) => shown.has(name)) }));
 }
 
-/** What any of many masters or sentinels does. */
+/**
+ * The types of notes that any of many masters or sentinels makes. They do not earn a process its own lane.
+ */
 const routine: ReadonlySet<Note['type']> = new Set([
   'pfail',
   '+sdown',
@@ -43,7 +46,10 @@ const routine: ReadonlySet<Note['type']> = new Set([
   'forgotten',
 ]);
 
-/** How often each server does or gets something of its own. Only voters have 0. */
+/**
+ * Counts for each server the rows in which it does or gets something of its own. A server that only votes has
+ * 0.
+ */
 function weigh(rows: readonly Row[], clients: ReadonlySet<string>): Map<string, number> {
   const weights = new Map<string, number>();
   for (const row of rows) {
@@ -137,7 +143,10 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
   ];
 }
 
-/** The same from or to many members of the group is one row, until something else happens at a lane of its own. */
+/**
+ * Maps the rows' process names to lane ids, and drops the arrows within one lane. Equal rows of several
+ * members of the group merge into one with a count, until something else happens in another lane.
+ */
 export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
   const laneOf = new Map(lanes.flatMap(({ id, members }) => members.map((name) => [name, id])));
   const merged = [] as Row[];

@@ -1,5 +1,6 @@
-// The places of a sequence diagram's lanes and rows. Rows shrink to fit the height, and below their least size the diagram grows.
-// Boundary: pure. Down each lane, things stand in the order in which they happened there.
+// Computes the positions of a sequence diagram's lanes and rows. Rows shrink to fit the height; below their
+// minimum height, the diagram grows instead.
+// Boundary: pure. Down each lane, things appear in the order in which they happened there.
 import type { ProcessState } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import type { Change } from '../../worker/trace/types';
@@ -14,7 +15,7 @@ import type { Sequence } from './sequence';
 
 export interface SequenceRoom {
   readonly width: number;
-  /** Infinity: as high as it likes. */
+  /** The available height, px. Infinity means no limit. */
   readonly height: number;
   readonly fontSize: number;
   readonly measure: Measure;
@@ -25,7 +26,7 @@ export interface LaneShape {
   readonly x: number;
   readonly label: string;
   readonly head: { readonly top: number; readonly width: number; readonly height: number };
-  /** What it was at the top of the diagram. */
+  /** The process's state at the top of the diagram. */
   readonly state: ProcessState;
   readonly parts: readonly { readonly from: number; readonly to: number; readonly state: ProcessState }[];
 }
@@ -34,12 +35,12 @@ export interface RowShape {
   readonly row: Row;
   readonly x: number;
   readonly y: number;
-  /** The tip of an arrow, or the right end of a band. */
+  /** The x of an arrow's tip, or of a band's right end. */
   readonly endX: number;
   readonly endY: number;
-  /** The lines of the label. None if the arrow above has the same. */
+  /** The lines of the label. Empty if the arrow above has the same label. */
   readonly lines: readonly string[];
-  /** The middle of the label. */
+  /** The x of the label's centre. */
   readonly labelX: number;
   readonly labelWidth: number;
   readonly time: string;
@@ -50,27 +51,27 @@ export interface SequenceLayout {
   readonly width: number;
   readonly height: number;
   readonly fontSize: number;
-  /** The heads of the lanes are above the rows, whose `y` begins below them. */
+  /** The height of the lanes' heads. The `y` of rows counts from below them. */
   readonly headHeight: number;
   readonly rowHeight: number;
   readonly lanes: readonly LaneShape[];
   readonly rows: readonly RowShape[];
 }
 
-/** From one line of a label to the next, in sizes of the letters. */
+/** The line height of a label, em. */
 export const LINE = 1.2;
-/** Only a long key or value needs more. */
+/** A label is cut after this many lines. Only a long key or value needs more. */
 const MOST_LINES = 4;
 const SLOPE = 3;
 const GAP = 5;
 const LEAST_GAP = 1;
-/** A message that has not arrived ends at this share of its way. */
+/** The arrow of a message that has not arrived ends at this fraction of its way. */
 const SHORT = 0.62;
 
 const goesRight = ({ from, to }: Arrow, lanes: readonly Lane[]): boolean =>
   lanes.find(({ id }) => id === from || id === to)?.id === from;
 
-/** Another message of the same broadcast, to the same side. */
+/** Whether a row is another message of the same broadcast as the row above, going to the same side. */
 const repeats = (row: Row, above: Row | undefined, lanes: readonly Lane[]): boolean =>
   row.type === 'arrow' &&
   above?.type === 'arrow' &&
@@ -85,7 +86,10 @@ function unitsOf(row: Row, above: Row | undefined, lanes: readonly Lane[]): numb
   return repeats(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
 }
 
-/** On a narrow stage the clients share the first one's lane, before servers are pushed out of sight. */
+/**
+ * Returns the lanes to draw. On a narrow stage all clients share the first one's lane, so that servers are
+ * not pushed out of sight.
+ */
 function lanesIn(room: SequenceRoom, { lanes }: Sequence, gutter: number, words: Catalogue): readonly Lane[] {
   const clients = lanes.filter(({ kind }) => kind === 'client');
   const [first, second] = clients;
@@ -97,7 +101,10 @@ function lanesIn(room: SequenceRoom, { lanes }: Sequence, gutter: number, words:
 const laneOf = (row: Row): string | null =>
   row.type === 'arrow' ? row.from : row.type === 'event' ? row.lane : null;
 
-/** An arrow ends below everything that its receiver did, and every wait that passed, before it arrived, and above what it did next. */
+/**
+ * Returns the y at which each delivered arrow ends: below everything that its receiver did, and every wait
+ * that passed, before it arrived, and above what the receiver did next.
+ */
 function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number): Map<Row, number> {
   const ends = new Map<Row, number>();
   const lowest = new Map<string, number>();
@@ -115,7 +122,7 @@ function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number):
     ends.set(arrow, end);
     lowest.set(arrow.to, end);
   }
-  // Many tips in a row move closer together where they would pass the receiver's next row.
+  // Tips that follow each other move closer together where they would pass the receiver's next row.
   const highest = new Map<string, number>();
   for (const arrow of inOrder.toReversed()) {
     const next = rows.findIndex((row) => row.order > arrival(arrow) && laneOf(row) === arrow.to);
@@ -133,7 +140,7 @@ function partsOf(
   ys: readonly number[],
   bottom: number,
 ): LaneShape['parts'] {
-  // A role changes at its event, although the same turn may send more.
+  // A role changes at the row of its event, even if the process sends more messages in the same step.
   const rowOf = ({ at, order }: Change): number => {
     const own = rows.findLastIndex(
       (row) => row.type === 'event' && row.lane === id && row.at === at && row.order < order,
@@ -177,12 +184,15 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
     return { x, endX: width - 6, lines, labelWidth, labelX: (gutter + width - 6) / 2 };
   const way = xOf(row.to) - x;
   const endX = row.fate === 'arrived' ? x + way - Math.sign(way) * 4 : x + way * SHORT;
-  // Near its sender, so that a label does not seem to belong to a lane that the arrow passes.
+  // The label stays near the sender, so that it does not seem to belong to a lane that the arrow passes.
   const middle = x + Math.sign(way) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MOST_PITCH / 2));
   return { x, endX, lines, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
 }
 
-/** The level of each row. More lines of a label stand above an arrow, and on both sides of any other row. */
+/**
+ * Returns the y of each row, the row height and the total height. A label's extra lines go above an arrow,
+ * and on both sides of any other row.
+ */
 function levelsOf(
   { rows, lanes }: Sequence,
   lineCounts: readonly number[],

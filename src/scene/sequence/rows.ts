@@ -1,4 +1,5 @@
-// The rows of a sequence diagram, in the order in which things happened: messages, events and the titles of some chapters. Pure.
+// Turns a trace into the rows of a sequence diagram, in the order in which things happened: messages, events
+// and the titles of some chapters. Pure.
 import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
@@ -17,18 +18,21 @@ interface Placed {
   readonly at: number;
   readonly order: number;
   readonly text: string;
-  /** Processes that the text is about. They get a lane, even if they send nothing. */
+  /** The processes that the text is about. They get a lane, even if they send nothing. */
   readonly about?: readonly string[];
 }
 
 export interface Arrow extends Placed {
   readonly type: 'arrow';
-  /** Lanes. */
+  /** The ids of the sender's and the receiver's lanes. */
   readonly from: string;
   readonly to: string;
   readonly tone: Tone;
   readonly fate: 'arrived' | 'underWay' | 'lost';
-  /** Several if a lane is a group. The arrow has the times of the first. */
+  /**
+   * The messages that the arrow represents: several if a lane is a group. The arrow has the times of the
+   * first.
+   */
   readonly messages: readonly [TracedMessage, ...TracedMessage[]];
 }
 
@@ -36,11 +40,11 @@ export interface Event extends Placed {
   readonly type: 'event';
   readonly lane: string;
   readonly tone: Tone;
-  /** Empty for a condition, which makes no note. */
+  /** The notes that the event represents. Empty for one that makes no note, such as a condition. */
   readonly notes: readonly Note[];
 }
 
-/** Across all lanes: an action on the network or the world, or a folded wait. */
+/** A row across all lanes: an action on the network or the world, or a wait that is collapsed to one row. */
 export interface Band extends Placed {
   readonly type: 'action' | 'wait';
 }
@@ -138,7 +142,10 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
   return event && tone ? [says[event](node), tone] : null;
 }
 
-/** The small sides of a cut, or the node that is declared failed. */
+/**
+ * Returns the processes that need a lane for this note: the small sides of a cut, or the node that is
+ * declared failed.
+ */
 function aboutOf(note: Note): readonly string[] {
   if (note.type === 'cut')
     return [note.from, note.to]
@@ -173,14 +180,20 @@ function rowOf(
     : [];
 }
 
-/** Of a move by redis-cli, only one slot is drawn. */
+/**
+ * Returns the band that introduces a slot moved by redis-cli, if this message begins that move. Only one slot
+ * is drawn, as an example of all.
+ */
 function exampleOf({ at, order, from, says }: TracedMessage, { sequence }: Catalogue): Band[] {
   const [, slot] =
     /^CLUSTER SETSLOT (\d+) importing/i.exec(from === OPERATOR && 'text' in says ? says.text : '') ?? [];
   return slot ? [{ type: 'action', at, order: order - 0.1, text: sequence.eachSlot(slot) }] : [];
 }
 
-/** What master and replica do before and after the RDB of a full resync travels. */
+/**
+ * Returns the events around the RDB message of a full resync: the master writes the file before, and the
+ * replica loads it after.
+ */
 function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Catalogue): Event[] {
   const { at, order, from, to, says } = message;
   if (says.type !== 'snapshot') return [];
@@ -196,7 +209,10 @@ function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Cat
   ];
 }
 
-/** A chapter without notes stands after everything of its instant. */
+/**
+ * Returns the event for a chapter that has no notes: a condition, or lost keys. It is ordered after
+ * everything else of its instant.
+ */
 function unnoted(chapter: Chapter, { notes, messages }: Trace, words: Catalogue): Event[] {
   const { at, summary } = chapter;
   if (summary.type !== 'condition' && summary.type !== 'keysLost') return [];

@@ -1,5 +1,6 @@
-// A run up to an instant as a sequence diagram: lanes, rows and folded waits, and the same in sentences. Pure.
-// Boundary: the worker finds the messages (worker/trace); layout.ts gives them their places.
+// Builds the sequence diagram of a run up to an instant: its lanes, rows and collapsed waits, and a sentence
+// for each row. Pure.
+// Boundary: the worker finds the messages (worker/trace); layout.ts positions them.
 import type { Catalogue } from '../../i18n';
 import { secondsAndTenths, stamp } from '../../i18n/format';
 import type { Trace, TraceWanted } from '../../worker/trace/types';
@@ -15,29 +16,38 @@ export interface Sequence {
   readonly rows: readonly Row[];
 }
 
-/** The part of the diagram that its author wants. */
+/** The options with which an author limits a diagram to a part of the run. */
 export interface Excerpt {
-  /** Earlier rows are left out, µs. */
+  /** The instant before which rows are left out, µs. */
   readonly from?: number | null;
-  /** The servers and sentinels to show. Clients stay. */
+  /** The servers and sentinels to show. Clients are always shown. */
   readonly only?: readonly string[] | null;
 }
 
 const MOST_ROWS = 200;
-/** Shorter gaps are not folded, µs. A wait with a known reason is folded from a quarter of this. */
+/** A gap of at least this length gets a row for the wait. With a known reason, a quarter of it is enough. */
 const LONG_GAP = 2_000_000;
-/** A message that takes longer, or that a cut has held back, is drawn down to its arrival, µs. */
+/**
+ * A message counts as late if it takes this long, or if a cut has held it back. Its arrow slopes down to its
+ * arrival.
+ */
 const LATE = 1_000_000;
-/** A replica sets the time of its election within two of its crons, µs. */
+/** A replica schedules its election within this time, which is two of its cron ticks. */
 const SCHEDULED_WITHIN = 200_000;
 
-/** What to ask the worker for. */
+/**
+ * Returns what to ask the worker to trace for these chapters: the anchor notes, and the instant from which to
+ * start.
+ */
 export function wantedFor(chapters: readonly Chapter[]): Pick<TraceWanted, 'notes' | 'since'> {
   const shown = chapters.slice(-MOST_CHAPTERS);
   return { notes: shown.flatMap(anchorsOf), since: shown.length < chapters.length ? (shown[0]?.at ?? 0) : 0 };
 }
 
-/** The times beside the rows are rounded down to tenths, and a band between two of them must add up. */
+/**
+ * Formats the length of a wait. The times beside the rows are rounded down to tenths of a second, so a long
+ * wait is the difference of the rounded times, and adds up.
+ */
 function lengthOf(from: number, to: number, words: Catalogue): string {
   const shown = to - (to % 100_000) - (from - (from % 100_000));
   return words.length(to - from < 1_000_000 ? to - from : shown);
@@ -104,22 +114,24 @@ export function sequenceOf(
   return { lanes, rows: [...top, ...rows] };
 }
 
-/** How long a late message took, µs; else 0. */
+/** Returns how long an arrow's message took if it was late, µs, and otherwise 0. */
 export function delayOf({ messages: [{ at, arrived, dueAt }] }: Arrow): number {
   return arrived && (arrived.at !== dueAt || arrived.at - at >= LATE) ? arrived.at - at : 0;
 }
 
-/** With the delay of a late message. */
+/** Returns an arrow's label, with the delay appended if the message was late. */
 export const labelOf = (arrow: Arrow, words: Catalogue): string =>
   delayOf(arrow) > 0
     ? `${arrow.text} (${words.sequence.spoken.late(words.length(delayOf(arrow)))})`
     : arrow.text;
 
-/** After the first minute, with minutes as in the story: 1:42.4. */
+/**
+ * Formats a row's time in seconds and tenths. After the first minute it has minutes, as in the story: 1:42.4.
+ */
 export const timeOf = (at: number, words: Catalogue): string =>
   at < 60_000_000 ? words.sequence.time(secondsAndTenths(at)) : stamp(at).slice(0, -2);
 
-/** One row of the text form. */
+/** Returns a row as a sentence, for the diagram's text form and for screen readers. */
 export function sentenceOf(row: Row, { lanes }: Sequence, words: Catalogue): string {
   const { spoken } = words.sequence;
   const name = (lane: string): string => lanes.find(({ id }) => id === lane)?.label ?? lane;

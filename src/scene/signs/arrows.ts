@@ -1,4 +1,5 @@
-// A message as an arrow from its sender to its receiver, with its words on it. The same in every view. Pure.
+// Positions the labelled arrows of messages between nodes, in every view. Each arrow tries several curves and
+// texts, and takes the combination that covers the least. Pure.
 import { curvesBetween } from '../diagram/curves';
 import { boxesOf, pillBox } from '../diagram/gaps';
 import { grown, overlaps, touchesCircle } from '../diagram/geometry';
@@ -21,9 +22,9 @@ interface Words {
 
 export interface ArrowShape extends Message {
   readonly path: Path;
-  /** Null if it runs through the same words of another arrow, or has no room for any. */
+  /** The arrow's label. Null if it has no room for one, or runs through the same label of another arrow. */
   readonly words: Words | null;
-  /** It has no room, and the suspect's label says the same. */
+  /** Whether the arrow is not drawn, because it has no room and the suspect's label says the same. */
   readonly isLeftOut: boolean;
 }
 
@@ -31,18 +32,23 @@ interface Room extends Letters {
   readonly scene: Scene;
   readonly texts: StageTexts;
   readonly circles: readonly Circle[];
-  /** Lines avoid labels. Words avoid all boxes. */
+  /** The obstacles. An arrow's line avoids `labels`, and its text avoids all `boxes`. */
   readonly labels: readonly Box[];
   readonly boxes: readonly Box[];
-  /** Words lie there only if nothing else is free: on a dead server's card, they would seem to be its own. */
+  /**
+   * The boxes that a text covers only if nothing else is free. On a dead server's card, it would seem to
+   * belong to that server.
+   */
   readonly avoided: readonly Box[];
   readonly isBrief?: boolean;
   readonly placed: readonly (ArrowShape & { readonly dots: readonly Circle[] })[];
 }
 
-/** Places on a line, from its middle outwards. */
+/**
+ * The positions on a path that are tried for a label, as fractions of its length, from the middle outwards.
+ */
 const shares = Array.from({ length: 21 }, (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04));
-/** In px of a detour. */
+/** The penalties for an arrow's flaws, in the same unit as its length: px. */
 const costs = {
   noWords: 3000,
   throughWords: 1500,
@@ -54,9 +60,9 @@ const costs = {
 };
 const MOST_FOR_REPORT = 550;
 const DOT_PX = 6;
-/** Above a label, words may sit this share of half their height above their line. */
+/** To clear a node's label, an arrow's text may be lifted above its line by this share of half its height. */
 const MOST_LIFT = 0.7;
-/** So much of a line should stay in sight beside its words, em. */
+/** How much of an arrow's line should stay visible beside its text, em. */
 const LEAST_SHOWN = 3;
 const MOST_RETRIED = 4;
 
@@ -82,7 +88,10 @@ function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: Room): 
   );
 }
 
-/** The longest wording that has room on the line, and leaves both of its ends in sight. */
+/**
+ * Returns the longest text that fits on the path and leaves both of its ends visible, with its box. Null if
+ * none fits.
+ */
 function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0): Words | null {
   const { type, measure, scene } = room;
   const ends = [
@@ -141,7 +150,10 @@ function tryPath(message: Message, path: Path, isLane: boolean, room: Room) {
   };
 }
 
-/** Words right beside a third node would seem to be that node's. */
+/**
+ * Returns a box around each node that the message does not involve. A text there would seem to belong to that
+ * node.
+ */
 const aroundOthers = ({ from, to }: Message, { scene, type }: Room): Box[] =>
   scene.nodes
     .filter(({ name }) => name !== from && name !== to)
@@ -173,7 +185,10 @@ function placeInTurn(messages: readonly Message[], room: Room) {
   return { placed, cost };
 }
 
-/** The first arrow may take the only good place of another, so a few are also tried in reverse, and with shorter words. */
+/**
+ * Positions all arrows. The first may take the only good position of another, so a small number of them is
+ * also tried in reverse order, and with shorter texts.
+ */
 function placeAll(messages: readonly Message[], room: Room): Room['placed'] {
   if (messages.length < 2 || messages.length > MOST_RETRIED) return placeInTurn(messages, room).placed;
   const tries = [false, true].flatMap((isBrief) =>
@@ -186,9 +201,9 @@ export const arrowKey = ({ kind, from, to, about, isBlocked }: Message): string 
   [kind, from, to, about, isBlocked].join();
 
 interface Request extends Letters, Pick<Room, 'scene' | 'texts'> {
-  /** The view's own texts and shapes. */
+  /** The boxes of the view's own texts and shapes. */
   readonly occupied: readonly Box[];
-  /** These arrows keep their places while their words have room. */
+  /** The arrows of the previous picture. They keep their positions while their texts have room. */
   readonly before: readonly ArrowShape[];
 }
 

@@ -1,4 +1,5 @@
-// A cut in every view: a dashed line with scissors, or with an arrow in the direction that still passes. Pure.
+// The shape of a cut link in every view: a dashed line with scissors, or with an arrow in the direction that
+// still works. Pure.
 // Boundary: a view says where the line runs.
 import { cutTest } from '../../story/state/cuts';
 import { pathThrough } from '../diagram/geometry';
@@ -9,12 +10,18 @@ import type { Cut } from '../diagram/stage';
 
 export type Ends = readonly [from: string, to: string];
 
-/** More lines would hide the picture. The labels name every cut. */
+/**
+ * The maximum number of cut links that get a line, since more would hide the picture. The labels name every
+ * cut.
+ */
 export const MOST_CUT_LINKS = 6;
 
 export const plainWall = { fine: false, crossings: [], signs: [], words: null } as const;
 
-/** The links that need a line of their own, each in the direction that still passes. A replication link shows its cut itself. */
+/**
+ * Returns those of `pairs` that need a line of their own. A pair with a replication arrow does not, since
+ * that shows its cut itself. A one-way cut is ordered in the direction that still works.
+ */
 export function cutLinksOf(
   pairs: readonly Ends[],
   links: readonly LinkShape[],
@@ -28,7 +35,10 @@ export function cutLinksOf(
     .map(([a, b]) => (isCut(a, b) && !isCut(b, a) ? [b, a] : [a, b]));
 }
 
-/** Its sign stands at this share of the path. A link that is not cut is the exception in a border. */
+/**
+ * Returns the shape of a link along `path`, with its icon at the fraction `share` of the path. A link that is
+ * not cut is drawn as open: it is the exception in a border.
+ */
 export function cutLinkShape(names: Ends, path: Path, share: number, cuts: readonly Cut[]): WallShape {
   const isCut = cutTest(cuts);
   const [from, to] = names;

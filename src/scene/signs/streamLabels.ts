@@ -1,4 +1,4 @@
-// Names the streams "reads" and "writes" while replicas get reads. Pure.
+// Labels the streams of requests with "reads" and "writes", while replicas serve reads. Pure.
 import { boxesOf, pillBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
@@ -16,12 +16,15 @@ interface Labelling extends Letters {
 }
 
 const MOST_STREAMS = 6;
-/** The places along a stream that are tried. */
+/** The positions along a stream that are tried for its label, as fractions of its length. */
 const shares = [0.6, 0.5, 0.7, 0.8, 0.4, 0.9, 0.3];
 
 const withoutLabel = ({ label: _, ...stream }: StreamShape): StreamShape => stream;
 
-/** A stream that stands still gets its label anew, since other texts move. */
+/**
+ * Returns the streams with "reads" or "writes" labels where those help and fit. Old labels are always placed
+ * anew, even on a stream that stands still, since other texts move.
+ */
 export function withLabels(given: StreamShape[], request: Labelling): StreamShape[] {
   const streams = given.map((stream) => (stream.label ? withoutLabel(stream) : stream));
   const { input, scene, type, measure } = request;

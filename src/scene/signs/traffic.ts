@@ -1,5 +1,7 @@
-// The workload as streams: a dot for each sampled request, and crosses for failures, at the server that is their cause. Pure.
-// Boundary: a view says where a stream runs. A real request arrives far sooner than its dot, which only begins when it does.
+// Computes the streams that show the workload: a dot for each sampled request, and crosses for failures at
+// the server that causes them. Pure.
+// Boundary: a view says where a stream runs. A dot starts with its request, but travels far longer than the
+// real one.
 import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
 import { cutTest } from '../../story/state/cuts';
@@ -8,18 +10,24 @@ import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
 
-/** Where the requests for one server run. */
+/** The route along which the requests for one server are drawn. */
 export interface StreamCourse {
-  /** A request's place after this share of its way. `lane` is -0.5…0.5, across the stream. */
+  /**
+   * Returns a request's position after the fraction `share` of its way. `lane` is -0.5…0.5, across the
+   * stream.
+   */
   readonly at: (share: number, lane: number, slot?: number) => Point;
-  /** The share at which a request ends that does not get through. */
+  /** The fraction of the way at which a request stops if it does not get through. */
   readonly stop: number;
-  /** The same for the small area in which its failures stand. */
+  /**
+   * Returns a position in the small area where the crosses for failures are drawn. The arguments are as for
+   * `at`.
+   */
   readonly failures: (share: number, lane: number) => Point;
   readonly mostCrosses?: number;
-  /** Its dots pass over their own colour, so they need a rim. */
+  /** Whether the dots pass over slots of their own colour, and so need an outline. */
   readonly crossesSlots?: boolean;
-  /** All streams together show at most so many requests a second. */
+  /** The maximum number of requests a second that all streams together show. */
   readonly mostRate: number;
 }
 
@@ -28,20 +36,20 @@ export interface StreamShape {
   readonly shard: number;
   readonly course: StreamCourse;
   readonly dots: readonly (Point & { readonly isRead?: boolean })[];
-  /** What it carries, where reads and writes go to different servers. */
+  /** The text "reads" or "writes", shown where the two go to different servers. */
   readonly label?: Point & { readonly text: string };
   readonly crosses: readonly Point[];
-  /** No request gets through, so the stream ends at a bar. */
+  /** Whether no request gets through, so that the stream ends at a bar. */
   readonly isStopped: boolean;
 }
 
-/** How long a dot is under way, µs. */
+/** How long a request's dot travels, in µs of virtual time. */
 export const FLIGHT_US = 1_000_000;
 
-/** -0.5…0.5, fixed for each request. */
+/** Returns a request's offset across its stream, -0.5…0.5. It looks random, but is fixed for each request. */
 const laneOf = ({ dueAt }: TracedRequest): number => ((dueAt * 37) % 101) / 100 - 0.5;
 
-/** The places of the crosses, in the order in which they fill: along the stream, and across it. */
+/** The positions of the crosses, in the order in which they are used: along the stream, and across it. */
 const crossPlaces = [
   [0.3, 0],
   [0.75, 0.3],
@@ -52,7 +60,10 @@ const crossPlaces = [
   [0.75, -0.9],
 ] as const;
 
-/** Their number shows how much of the stream fails. The node has the exact rate. */
+/**
+ * Returns the positions of a stream's crosses. Their number shows roughly how much of it fails; the node has
+ * the exact rate.
+ */
 function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now: number): Point[] {
   const failed = requests.filter(({ failedAt }) => failedAt >= 0).length;
   const sent = requests.filter(({ dueAt }) => now - dueAt < FLIGHT_US).length;
@@ -97,7 +108,10 @@ export function streamShapes(
 
 const isAbout = (a: number, b: number): boolean => a <= 2 * b + 4 && b <= 2 * a + 4;
 
-/** With reduced motion, a stream keeps its dots until it says something else. */
+/**
+ * Freezes streams for reduced motion: returns each stream's previous shape, unless it has stopped, resumed,
+ * or changed much in its numbers of dots or crosses.
+ */
 export const standingStill = (before: readonly StreamShape[], now: readonly StreamShape[]): StreamShape[] =>
   now.map(
     (stream) =>

@@ -1,4 +1,5 @@
-// Draws what all views share over a view's own picture.
+// Draws what all views share on top of a view's own picture: the streams of requests, and the arrows of
+// messages.
 import type { Staging } from './staging';
 import { setAttribute } from '../draw/brush';
 import type { Brush } from '../draw/brush';

@@ -1,4 +1,5 @@
-// A redirect as the server has sent it, in place of its short wording: after a click on it, or while its client is selected. Pure.
+// Shows a redirect as the server sent it, in place of the short text in its pill. That happens after a click
+// on the pill, or while its client is selected. Pure.
 import { answeredHop } from '../diagram/exchange';
 import type { Layout } from '../diagram/layout';
 import type { PillShape, Scene } from '../diagram/shapes';

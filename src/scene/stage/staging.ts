@@ -1,5 +1,7 @@
-// What the stage keeps from one input to the next: places, the request in the middle, moving messages and the last scene.
-// While the run is paused, all of it follows from the input alone. Boundary: no DOM; wall time is handed in.
+// The state that the stage keeps from one input to the next: the layout, the featured request, moving
+// messages and the last scene. Each update recomputes only what is out of date. While the run is paused, all
+// of it follows from the input alone.
+// Boundary: no DOM; the caller passes in wall time.
 import { isTrafficName } from '../../engine/names';
 import { arrowShapes } from '../signs/arrows';
 import type { ArrowShape } from '../signs/arrows';
@@ -35,9 +37,9 @@ export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L
   /** The input from which the scene was made. */
   drawn: StageInput | null;
   showcase: Showcase;
-  /** The rays of the request are left out. */
+  /** Whether the rays of the featured request are hidden. */
   quiet: boolean;
-  /** Wall ms of the last scene, and of the last input. */
+  /** When the last scene was made, and when the last input came, in wall ms. */
   drawnAt: number;
   updatedAt: number;
 }
@@ -62,10 +64,12 @@ export const createStaging = <L extends Layout, S extends Scene<L>>(
   updatedAt: 0,
 });
 
-/** Offsets change with every write, but their text at most this often, wall ms. */
+/** The throttle for redrawing when only metrics have changed, as offsets do with every write, wall ms. */
 const metricsEveryMs = 240;
 
-/** A countdown is drawn more often, unless the scene is a crowd and takes long. */
+/**
+ * The shorter throttle while a countdown runs. It is not used with many nodes, whose scene is slow to make.
+ */
 const countdownEveryMs = 60;
 
 const everyMs = ({ nodes }: StageInput): number =>
@@ -74,10 +78,15 @@ const everyMs = ({ nodes }: StageInput): number =>
 export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
   a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
 
-/** The piles that also have a counter on the page. They must not lag behind it. */
+/**
+ * Returns a comparison key for the piles of writes that also have a counter on the page. Those are not
+ * throttled, so that the two agree.
+ */
 const countedIn = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
 
-/** Whether a person could see a difference. */
+/**
+ * Whether the scene must be made again, because the new input differs visibly from the one that was drawn.
+ */
 function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): boolean {
   if (!drawn || !now.playing) return true;
   return (
@@ -109,7 +118,7 @@ function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): bo
 
 function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   const { shown } = showcase;
-  // Among votes, the OK to CLUSTER FAILOVER would pass for one.
+  // Among votes, the OK to CLUSTER FAILOVER would be mistaken for one.
   if (
     shown?.key === null &&
     input.nodes.some(({ sent }) => sent?.some(({ kind }) => kind === 'vote')) &&
@@ -117,7 +126,7 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   )
     return true;
   if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
-  // A sample stays for seconds of wall time, in which its server may stop.
+  // A sampled request stays on screen for seconds, during which its server may stop.
   const answered = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
   if (input.nodes.some(({ name, process }) => name === answered && process !== 'up')) return true;
   return isVoting(input) || isAtRest(showcase) || (quiet && isOldNews(showcase));
@@ -125,7 +134,10 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
 
 interface Staged<S> {
   readonly scene: S;
-  /** The client's part changes far more often than the rest. */
+  /**
+   * What must be redrawn: everything, only the client's request (which changes far more often than the rest),
+   * only the view's moving shapes, or nothing.
+   */
   readonly changed: 'all' | 'client' | 'moving' | 'nothing';
 }
 
@@ -167,7 +179,10 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
   return staged;
 }
 
-/** `isSequel`: the picture goes on from the last one, so what stands there may stay. */
+/**
+ * Updates the streams of requests and the arrows of messages. With `continuesLast`, the picture follows on
+ * from the previous one, so they may keep their positions.
+ */
 function placeSigns<L extends Layout, S extends Scene<L>>(
   staging: Staging<L, S>,
   { scene, changed }: Staged<S>,

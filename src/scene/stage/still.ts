@@ -1,4 +1,4 @@
-// One paused instant as SVG, drawn without a browser by the same functions as on the page.
+// Renders one paused instant to SVG without a browser, with the same drawing functions as the page.
 // Boundary: the stage alone; export/figure puts the headline and the time around it.
 import { select } from 'd3';
 import { isCrowd } from '../diagram/flights';
@@ -33,16 +33,16 @@ export interface StillSize {
 }
 
 export interface Drawing<S = Scene> {
-  /** The printed elements of each layer, from back to front. Every drawing has the same layers. */
+  /** The serialized elements of each layer, from back to front. Every drawing has the same layers. */
   readonly layers: readonly (readonly string[])[];
-  /** The same, with streams that move by themselves. */
+  /** Returns the same layers for an animated SVG, with streams that move by CSS. */
   readonly patterned: () => Drawing['layers'];
   readonly scene: S;
   readonly streams: Staging['streams'];
   readonly arrows: Staging['arrows'];
 }
 
-/** With the page's own style sheets, in the page's order. */
+/** Creates an SVG serializer with the stage's style sheets, in the order in which the page loads them. */
 export const stagePrinter = (scheme: Scheme): Printer =>
   createPrinter(nodes + data + flow + shards + signs + stage, scheme);
 

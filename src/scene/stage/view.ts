@@ -1,4 +1,5 @@
-// What a view of the stage provides, generic in its layout and its scene. Boundary: types only; scene/views.ts is the table.
+// The interface that each view of the stage implements, generic in its layout and its scene.
+// Boundary: types only; scene/views.ts lists the views.
 import type { StageViewName } from '../../runs/share/query';
 import type { Brush } from '../draw/brush';
 import type { Layers } from '../draw/layers';
@@ -20,13 +21,13 @@ export interface Arranging extends Letters {
 export interface SceneRequest<L extends Layout> extends Letters {
   readonly input: StageInput;
   readonly layout: L;
-  /** The client's request that is shown. */
+  /** The featured client request, as far as it is revealed. */
   readonly exchange: Exchange | null;
-  /** Its rays are left out. */
+  /** Whether the request's rays are hidden. */
   readonly quiet: boolean;
 }
 
-/** A canvas behind the picture, for shapes that are too many for SVG. */
+/** What a view paints on a canvas behind the picture, for shapes that are too many for SVG. */
 export interface Backdrop<S extends Scene = Scene> {
   isUsed(scene: S): boolean;
   isSame(a: S, b: S): boolean;
@@ -36,30 +37,47 @@ export interface Backdrop<S extends Scene = Scene> {
 
 export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly name: StageViewName;
-  /** What it asks of the worker besides the usual frame. */
+  /** Returns the data that the view needs from the worker besides the usual frame. */
   wants?(layout: L): DataWanted;
-  /** The function returns the same object for as long as nothing moves. */
+  /**
+   * Creates the view's layout function. That function returns the same object for as long as nothing moves.
+   */
   createLayout(): (request: Arranging) => L;
   scene(request: SceneRequest<L>): S;
   draw(layers: Layers, scene: S, brush: Brush): void;
-  /** A quicker way when only the request has changed, which it does far more often than the rest. */
+  /**
+   * A fast path for when only the featured request has changed, which happens far more often than other
+   * changes.
+   */
   readonly request?: {
     scene(request: SceneRequest<L>, before: S): S;
     draw(layers: Layers, scene: S, brush: Brush): void;
   };
-  /** Null if the server gets no stream. */
+  /** Returns the route of the requests to a server, or null if the server gets no stream. */
   streamTo(server: string, scene: S, letters: Letters): StreamCourse | null;
-  /** Its texts and shapes besides nodes, labels, chips and replies, which the words of arrows leave in sight. */
+  /**
+   * Returns the boxes of the view's texts and shapes besides nodes, labels, chips and replies. The labels of
+   * arrows avoid them.
+   */
   occupied(scene: S, letters: Letters): readonly Box[];
-  /** Its keys, disks and zones. The chips of the followed key are the same in every view. */
+  /**
+   * Returns the hit targets of the view's keys, disks and zones. The followed key's chips are not listed,
+   * since they are the same in every view.
+   */
   targets?(scene: S, letters: Letters): readonly HitTarget[];
-  /** Its own part that moves with the time of the run. `scene` returns null while there is none. */
+  /**
+   * A fast path for the view's own shapes that move with virtual time. `scene` returns null while there are
+   * none.
+   */
   readonly moving?: {
     scene(request: SceneRequest<L>, before: S): S | null;
     draw(layers: Layers, scene: S, brush: Brush): void;
   };
   readonly backdrop?: Backdrop<S>;
-  /** The height of the stage in a bare figure, px, at every width. web/player/bare.ts has the same figures. */
+  /**
+   * Returns the stage's height in a bare figure, px, which is the same at every width. web/player/bare.ts has
+   * the same numbers.
+   */
   bareHeight(
     world: Pick<StageInput, 'nodes' | 'data'> & { readonly isParted: boolean; readonly isEmpty: boolean },
   ): number;

@@ -1,5 +1,5 @@
-// Clusters at rest and what may be said of them, as the stage is handed them. For tests and for moments.ts.
-// Slots as `redis-cli --cluster create` rounds them; the figures are invented.
+// Test fixtures: builds healthy clusters, sentinels, messages and whole stage inputs by hand. The numbers are
+// invented.
 import { idle } from '../../engine/survey/load/load';
 import { create } from '../../engine';
 import { flightStride, kindsByNumber } from '../diagram/flights';
@@ -24,7 +24,7 @@ interface Sizes {
   readonly replicas: number;
 }
 
-/** Slots as `redis-cli --cluster create` rounds them. */
+/** Returns each master's slot range, rounded as by `redis-cli --cluster create`. */
 function sharesOf(masters: number): [number, number][] {
   const each = SLOTS / masters;
   return Array.from({ length: masters }, (_, index) => [
@@ -108,7 +108,10 @@ export function clusterOf(sizes: Sizes): ServerView[] {
   });
 }
 
-/** n1 and its replicas; `masters` re-points some of them. */
+/**
+ * Returns the master n1 and its replicas, without a cluster. `masters` gives some replicas another master, by
+ * name.
+ */
 export function servers(count: number, masters: Readonly<Record<string, string>> = {}): ServerView[] {
   return clusterOf({ masters: 1, replicas: count - 1 }).map((node) => ({
     ...node,
@@ -118,7 +121,7 @@ export function servers(count: number, masters: Readonly<Record<string, string>>
   }));
 }
 
-/** Sentinels that watch n1, the first of them at this index. */
+/** Returns sentinels that watch n1. The first has the process index `from`. */
 export function watchers(count: number, from: number): SentinelView[] {
   return Array.from({ length: count }, (_, index) => ({
     role: 'sentinel',
@@ -149,7 +152,7 @@ export function watchers(count: number, from: number): SentinelView[] {
   }));
 }
 
-/** The ring as the nodes' slots say. */
+/** Returns the ring's segments, built from the nodes' slots. */
 export function ringOf(nodes: readonly NodeView[]): Segment[] {
   return nodes
     .filter(isServer)
@@ -169,7 +172,7 @@ export interface Sent {
   readonly from: string;
   readonly to: string;
   readonly kind: FlightKind;
-  /** µs before now; arrival 250 µs later unless it never comes. */
+  /** How long before now it was sent, µs. It arrives 250 µs later, unless it is lost. */
   readonly ago?: number;
   readonly lost?: boolean;
   readonly suspicion?: boolean;

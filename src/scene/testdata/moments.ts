@@ -1,5 +1,5 @@
-// Moments of one cluster as the stage is handed them: a redirect, a suspicion, an election, a promotion, a partition.
-// For tests. The numbers come from the design sketches of the stage.
+// Test fixtures: stage inputs for moments of one cluster, such as a redirect, a suspicion, an election, a
+// promotion and a partition. The numbers are those of the drawings from which the stage was designed.
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import { clusterOf, formerMaster, moment, now, ringOf, servers, watchers } from './cluster';
 import type { Sent } from './cluster';
@@ -236,7 +236,7 @@ const zones = moment({
   sent: heartbeats,
 });
 
-/** 26 of 51 masters have to vote. */
+/** An election in a large cluster: 26 of 51 masters have to vote. */
 const crowd = moment({
   nodes: change(clusterOf({ masters: 51, replicas: 1 }), {
     n3: { ...killed, state: 'failed', failed: true },

@@ -1,4 +1,4 @@
-// The stage at the end of a transcript, from a real run.
+// Test helpers that run a transcript in the engine, and return the stage's input or scene at its end.
 import { create, requestsIn } from '../../engine';
 import type { Simulation } from '../../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
@@ -25,7 +25,7 @@ function runAfter(lines: readonly string[]): Simulation {
 
 export const inputAfter = (...lines: readonly string[]): StageInput => inputOf(runAfter(lines));
 
-/** With the workload's requests. */
+/** Runs the transcript lines, and returns the stage's input including the workload's requests. */
 export function trafficAfter(...lines: readonly string[]): StageInput {
   const simulation = runAfter(lines);
   const { now, processes, state } = simulation;
@@ -49,7 +49,7 @@ export function sceneOn(input: StageInput, size: { width: number; height: number
 export const sceneAfter = (...lines: readonly string[]): RingScene =>
   sceneOn(inputAfter(...lines), { width: 985, height: 538 });
 
-/** What a node's label says about endangered or lost writes. */
+/** Returns what a node's label says about endangered or lost writes. */
 export const pileAt = ({ nodes }: Scene, name: string): string =>
   (nodes.find((node) => node.name === name)?.label?.lines ?? [])
     .flatMap(({ pile, text }) => (pile ? text : []))

@@ -1,4 +1,4 @@
-// A scene as text, a line a shape, so that a test reads like the picture.
+// Prints a scene as text, one line for each shape, so that a test reads like the picture.
 import type { RingScene } from '../ring/shapes';
 
 const degrees = (angle: number) => `${Math.round((angle * 180) / Math.PI)}°`;

@@ -1,4 +1,4 @@
-// Words for tests of the picture: plain English, so that no change of a catalogue changes a test.
+// Fixed English texts for tests of the picture, so that editing a catalogue changes no test.
 import { clients } from '../../i18n/en/clients';
 import { data } from '../../i18n/en/data';
 import { flow } from '../../i18n/en/flow';

@@ -1,4 +1,5 @@
-// When a tour goes from Shards to the ring, the bar of slots bends into it. Boundary: scene/plain/bend.ts has the shapes.
+// Animates the slot bar bending into the ring, when a tour goes from Shards to the ring.
+// Boundary: scene/plain/bend.ts has the shapes.
 import { select } from 'd3';
 import { hueClass } from '../../scene/diagram/hues';
 import type { Layout } from '../../scene/diagram/layout';
@@ -10,7 +11,10 @@ import { bentPiece } from '../../scene/plain/bend';
 
 const TEMPO = { duration: 1400 };
 
-/** The function is told each new layout of the stage in `place`. */
+/**
+ * Returns a listener to call with each new layout of the stage in `container`. It plays the animation when a
+ * layout with a ring follows one with a bar.
+ */
 export function createBend(): (place: HTMLElement | null, layout: Layout, input: StageInput) => void {
   let latest: Layout | undefined;
   return (place, layout, input) => {
@@ -26,7 +30,7 @@ export function createBend(): (place: HTMLElement | null, layout: Layout, input:
       .data(segmentShapes(input, false))
       .join('path')
       .attr('class', ({ shard }) => hueClass(shard));
-    // The ring may still change its size, when the next world arrives.
+    // The ring may still change its size, when the tour's next world arrives.
     const draw = (share: number): void =>
       void pieces.attr(
         'd',

@@ -1,4 +1,5 @@
-// The two canvases of a stage: bands behind the picture, and dots above it. Boundary: sizes and clears them; scene/draw paints.
+// Manages the two canvases of a stage: the backdrop behind the picture, and the message dots above it.
+// Boundary: sizes and clears them; scene/draw paints.
 import type { Motion } from '../../scene/diagram/motion';
 import type { Scene } from '../../scene/diagram/shapes';
 import { paintDots } from '../../scene/draw/paintDots';

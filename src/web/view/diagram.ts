@@ -1,5 +1,6 @@
-// The stage on a page: takes a StageInput, draws what differs from the last one, moves messages, and rests when nothing changes.
-// Boundary: owns its container's content; it reads what happens in the cluster and never guesses.
+// The live diagram on a page. It takes each StageInput, redraws what has changed, animates messages, and
+// handles clicks and keys. It is idle when nothing changes.
+// Boundary: owns its container's content; it draws what happens in the run, and never guesses.
 import type { Point } from '../../scene/diagram/geometry';
 import type { HitTarget } from '../../scene/diagram/targets';
 import { targetOfSelection } from '../../story/state/targets';
@@ -35,16 +36,21 @@ import type { DataWanted } from '../../story/state/run';
 
 interface DiagramOptions {
   readonly view: StageView;
-  /** A node was selected by mouse, touch, Enter or Space; null: the empty stage was. */
+  /**
+   * Called when something is selected by mouse, touch, Enter or Space. The name is null for the empty stage.
+   */
   readonly onSelect: (name: string | null) => void;
-  /** With it, things other than nodes have menus. `open` comes in place of `onSelect`. */
+  /** The context menus of things other than nodes. For those, `open` is called instead of `onSelect`. */
   readonly menus?: {
     open(target: Target, at: Point, selection: string | null): void;
     titleOf(this: void, target: HitTarget): string;
   };
-  /** A message was selected, while it moves or where it is drawn after its arrival. */
+  /** Called when a message is clicked, as a moving dot or as an arrow. */
   readonly onMessage?: (message: PickedMessage) => void;
-  /** Nodes and labels have moved, so boxes beside them have to follow (see spot.ts). */
+  /**
+   * Called when nodes or labels have moved, so that popovers and buttons beside them can follow (see
+   * spot.ts).
+   */
   readonly onLayout?: (layout: Layout & Pick<Places, 'shown'>, input: StageInput) => void;
   readonly onWanted: (wanted: DataWanted | null) => void;
 }
@@ -63,12 +69,12 @@ interface Running extends Staging {
   pickedTile: PickedTile | null;
   showsRawReply: boolean;
   palette: Palette | null;
-  /** Wall ms of the last frame of motion; 0 while at rest. */
+  /** The time of the last animation frame, wall ms. It is 0 while nothing moves. */
   movedAt: number;
   request: number;
 }
 
-/** Draws the part of the picture that is out of date. */
+/** Redraws the part of the picture that is out of date. */
 function draw(running: Running, now: StageInput): void {
   const { size, surface, drawn, view, scene: before } = running;
   if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
@@ -112,7 +118,10 @@ function drawPicture(running: Running, picture: Scene, brush: Brush): void {
 
 const paletteOf = (running: Running): Palette => (running.palette ??= readPalette(running.surface.root));
 
-/** Draws one frame of motion. It asks for the next one only while something moves. */
+/**
+ * Advances and paints the message dots for one animation frame. It requests the next one only while something
+ * moves.
+ */
 function move(running: Running, wall: number): void {
   const { input, motion, dots, scene } = running;
   running.request = 0;
@@ -157,7 +166,7 @@ function resize(running: Running): void {
   if (input) update(running, input);
 }
 
-/** How near to a message a click has to be, px. A finger is less exact, and messages move. */
+/** Returns how near to a message a click has to be, px. A finger is less exact, and messages move. */
 const reach = () => (matchMedia('(pointer: coarse)').matches ? 24 : 14);
 
 function messageAt({ motion, surface, options }: Running, event: MouseEvent): PickedMessage | null {
@@ -166,7 +175,10 @@ function messageAt({ motion, surface, options }: Running, event: MouseEvent): Pi
   return moverAt(motion, { x, y }, reach());
 }
 
-/** Names the writes of a tile. Returns whether the target belongs to a strip. */
+/**
+ * Selects or deselects a tile of Flow, whose writes are then listed. Returns whether the target belongs to a
+ * strip of tiles.
+ */
 function pickTile(running: Running, target: Element): boolean {
   const { pickedTile, input } = running;
   running.pickedTile = tileAt(target, pickedTile);
@@ -175,7 +187,8 @@ function pickTile(running: Running, target: Element): boolean {
 }
 
 /**
- * Selects what was clicked: a node first, then a message, then any other element with a name. In bands, the nearest cell counts.
+ * Handles a click on the stage. Tiles, pills and things with a menu come first; then a node, a message, and
+ * any other element with a name. On the backdrop canvas, the nearest node is selected.
  */
 function onStageClick(running: Running, event: MouseEvent): void {
   const { scene, surface, options } = running;
@@ -188,7 +201,7 @@ function onStageClick(running: Running, event: MouseEvent): void {
   const [x, y] = pointer(event, surface.picture);
   if (opensMenu(running, target, { x, y })) return;
   if (isNode(target)) return options.onSelect(nameOf(target));
-  // A message would pause a live page, and a busy arrow is never free of them.
+  // On a live page a link wins: selecting a message would pause the page, and a busy link always has one.
   const isLinkFirst = running.input?.isLive === true && target.closest('.hs-link') !== null;
   const message = !isLinkFirst && messageAt(running, event);
   if (message) return options.onMessage?.(message);
@@ -202,7 +215,7 @@ function opensMenu({ options: { menus } }: Running, element: Element, at: Point)
   if (!menus) return false;
   const own = targetAt(element);
   const name = own || isNode(element) ? null : nameOf(element);
-  // A terminal's card stands where the clients do, and leads to their menu.
+  // A terminal's card is drawn where the clients are, and opens their menu.
   const isCard = element.matches('.hs-client-button');
   const target = own ?? targetOfSelection(name ?? '') ?? (isCard ? { kind: 'client', name: 'w1' } : null);
   if (target) menus.open(target, at, name);
@@ -217,7 +230,10 @@ function onStageKey(running: Running, target: Element): void {
     running.options.onSelect(pressed(running, target));
 }
 
-/** Elements other than nodes can be selected only where the page has details to show. */
+/**
+ * Returns the name that a press on this element selects, or null. Elements other than nodes can be selected
+ * only where the page has details to show.
+ */
 const pressed = ({ options }: Running, target: Element): string | null =>
   isNode(target) || options.onMessage ? nameOf(target) : null;
 
@@ -238,7 +254,10 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
   };
 }
 
-/** Does in advance what takes a browser long the first time, while the first picture is on its way. */
+/**
+ * Reads the palette and measures the fonts in advance, which is slow the first time, while the first picture
+ * is on its way.
+ */
 function prepare(running: Running): void {
   paletteOf(running);
   for (const face of faces) running.measure('0', face, 1);

@@ -1,5 +1,7 @@
-// Drags on the stage, by mouse, pen or one finger. A press that hardly moves stays a click, and Escape cancels a drag.
-// Boundary: pointers and keys only; whoever listens says what can be grabbed. Points are px from the stage's corner.
+// Recognizes drag gestures on the stage, by mouse, pen or one finger. A press that hardly moves stays a
+// click, and Escape cancels a drag.
+// Boundary: pointers and keys only; the listener says what can be grabbed. Points are px from the stage's top
+// left corner.
 import { distance } from '../../scene/diagram/geometry';
 import type { Point } from '../../scene/diagram/geometry';
 
@@ -10,13 +12,17 @@ export interface Grab {
 }
 
 export interface DragListener {
-  /** Null if nothing can be dragged from there. */
+  /**
+   * Called on a press. Returns the handlers for a drag from there, or null if nothing there can be dragged.
+   */
   grab(at: Point, isFinger: boolean, target: Element): Grab | null;
-  /** Null when the mouse leaves. */
+  /**
+   * Called when the pointer moves without a drag. The point is null when it leaves the stage, or a drag ends.
+   */
   hover(at: Point | null): void;
 }
 
-/** A hand moves a little when it clicks, px. */
+/** The distance from which a press becomes a drag, px. A hand moves a little when it clicks. */
 const leastDrag = { mouse: 5, finger: 10 };
 
 function pointOn(stage: HTMLElement, { clientX, clientY }: PointerEvent): Point {
@@ -41,7 +47,7 @@ function follow(stage: HTMLElement, press: Press, event: PointerEvent): void {
   if (press.phase === 'dragged') press.grab.move(at);
 }
 
-/** Returns the function that stops listening. */
+/** Listens for drags and hovering on the stage. Returns the function that stops listening. */
 export function listenToDrags(stage: HTMLElement, listener: DragListener): () => void {
   const stopping = new AbortController();
   const options = { signal: stopping.signal, capture: true, passive: false };

@@ -1,12 +1,13 @@
-// A metric over time as a filled line, and the present instant as a mark. A click asks for its instant.
-// Boundary: draws numbers into an element that the caller has.
+// Draws a metric over time as an area chart, with a line at the present instant. A click reports the instant
+// under it.
+// Boundary: draws numbers into the caller's element.
 import { area, max, pointer, scaleLinear } from 'd3';
 import { MARGIN, withTimeAxis } from './timeAxis';
 
 export interface Point {
-  /** µs. */
+  /** The instant, µs. */
   readonly at: number;
-  /** Null leaves a gap. */
+  /** The metric's value. Null leaves a gap in the chart. */
   readonly value: number | null;
 }
 

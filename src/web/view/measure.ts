@@ -1,5 +1,4 @@
-// Widths of texts as this page's fonts give them, each asked for once.
-// Boundary: a canvas that is never shown.
+// Measures the widths of texts in this page's fonts with a hidden canvas, and caches them.
 import { roughly } from '../../scene/diagram/type';
 import type { Face, Measure } from '../../scene/diagram/type';
 

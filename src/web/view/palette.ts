@@ -1,11 +1,12 @@
-// The colours of colors.css as a canvas needs them: computed for the present theme.
+// Reads the colours of colors.css for the current theme, as the computed values that a canvas needs.
 // Boundary: reads computed styles; leaves no style behind.
 import { colorNames, paletteOf } from '../../scene/draw/palette';
 import type { Palette } from '../../scene/draw/palette';
 
 /**
- * A custom property keeps `light-dark(…)` as it is written; the browser computes it only where it is used as a colour. All
- * probes are added before the first is read, so that styles are computed once.
+ * Returns the stage's colours as they apply within `host`. A custom property keeps `light-dark(…)` as it is
+ * written, so each is read through a probe element that uses it as a colour. All probes are added before the
+ * first is read, so that styles are computed once.
  */
 export function readPalette(host: HTMLElement): Palette {
   const probes = document.createElement('span');

@@ -1,4 +1,5 @@
-// Which processes a line across the stage cuts off. Boundary: reads their places from the picture, and returns names.
+// Finds the processes that a line drawn across the stage cuts off.
+// Boundary: reads their positions from the picture; changes nothing.
 import type { Circle, Point } from '../../scene/diagram/geometry';
 import { seatsOn } from './seats';
 
@@ -7,7 +8,10 @@ export interface Placed extends Circle {
   readonly isClient?: true;
 }
 
-/** Clients that have no card of their own stand at the first one. */
+/**
+ * Returns the positions of all nodes on the stage, and of the named clients. A client without a card of its
+ * own is at the first card.
+ */
 export function placesOn(stage: HTMLElement, clients: readonly string[]): Placed[] {
   const root = stage.querySelector('.hs-stage');
   const corner = stage.getBoundingClientRect();
@@ -23,7 +27,10 @@ export function placesOn(stage: HTMLElement, clients: readonly string[]): Placed
   return [...(root ? seatsOn(root) : []), ...cards];
 }
 
-/** The side of the line that has fewer nodes, or else fewer clients. */
+/**
+ * Returns the processes that a line cuts off: those on the side with fewer nodes or, in a tie, with fewer
+ * clients.
+ */
 export function behind([from, to]: readonly [Point, Point], all: readonly Placed[]): Placed[] {
   const isLeft = ({ x, y }: Point): boolean =>
     (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x) < 0;

@@ -1,5 +1,6 @@
-// What a click or a key on the stage means. The whole stage is one tab stop. Left and Right lead to the next node, piece of the
-// ring, replication arrow or strip of tiles, Up and Down from one of these kinds to the next.
+// Keyboard navigation on the stage, with a roving tabindex, and the names of clicked elements. The whole
+// stage is one tab stop. Left and Right go to the next node, slot segment, replication arrow or strip of
+// tiles; Up and Down go from one of these kinds to the next.
 // Boundary: finds elements that the drawing functions made; selects nothing itself.
 import { select } from 'd3';
 
@@ -13,7 +14,7 @@ const kinds = [
 ] as const;
 const pressable = kinds.join();
 
-/** The name behind an element: of a node, a piece of the ring, the client or a link. */
+/** Returns the name of the node, slot segment, client or link to which an element belongs, or null. */
 export function nameOf(target: Element): string | null {
   const element = target.closest(`${pressable}, .hs-label, .hs-card`);
   return element ? (select<Element, { readonly name: string }>(element).datum().name ?? null) : null;
@@ -39,13 +40,20 @@ function goalOf(
   return across === 0 ? group.at((group.indexOf(from) + along) % group.length) : group[0];
 }
 
-/** Makes one element the tab stop: the last one that had the focus, or the first node. */
+/**
+ * Makes sure that the picture has a tab stop. The element that last had the focus stays it; if that is gone,
+ * the first node takes over.
+ */
 export function keepOneStop(picture: Element): void {
   const stops = picture.querySelectorAll('[tabindex="0"]');
   if (stops.length === 0) picture.querySelector('.hs-node')?.setAttribute('tabindex', '0');
 }
 
-/** It listens on the stage: an SVG with a listener for focus is a tab stop itself, with nothing to press. */
+/**
+ * Handles the arrow keys and Enter on the stage's elements, and moves the tab stop with the focus. It listens
+ * on the stage's container, since an SVG with a focus listener becomes a tab stop itself, with nothing to
+ * press.
+ */
 export function listenToKeys(stage: HTMLElement, press: (target: Element) => void): void {
   stage.addEventListener('focusin', ({ target }) => {
     if (!(target instanceof Element) || !target.matches(pressable)) return;

@@ -1,4 +1,5 @@
-// Where the nodes of a stage are, also those that are only painted on its canvas. Boundary: finds a stage by its element.
+// A registry that gives the positions of a stage's nodes by its root element. It includes nodes that are only
+// painted on the canvas, and so have no element.
 import type { Seat } from '../../scene/diagram/layout';
 
 const known = new WeakMap<Element, () => readonly Seat[]>();

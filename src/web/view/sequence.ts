@@ -1,4 +1,5 @@
-// The sequence diagram on a page: it fills its container, scrolls when it must, and its arrows are buttons.
+// The interactive sequence diagram on a page. It fills its container and scrolls when it must, and its arrows
+// are buttons.
 // Boundary: owns its container's content. Screen readers get the rows as a list of sentences.
 import { select } from 'd3';
 import type { Selection } from 'd3';
@@ -18,7 +19,7 @@ export interface SequenceInput {
   readonly sequence: Sequence;
   readonly shards: Shards;
   readonly words: Catalogue;
-  /** The arrow that was pressed. What came after it is faint. */
+  /** The `order` of the arrow that was pressed, or null. The rows after it are drawn faint. */
   readonly picked: number | null;
   readonly theme: StageTheme;
 }
@@ -34,7 +35,10 @@ type OnSelect = (process: string, head: Element) => void;
 
 const BUTTON = '[role="button"]';
 
-/** One stop for Tab; the keys up and down go from arrow to arrow. */
+/**
+ * Handles a key on an arrow's button. All arrows are one tab stop: Up, Down, Home and End move the focus, and
+ * Enter or Space presses.
+ */
 function onKey(event: KeyboardEvent, press: () => void): void {
   const own = event.currentTarget as SVGElement;
   const all = [...(own.ownerSVGElement?.querySelectorAll<SVGElement>(BUTTON) ?? [])];
@@ -121,7 +125,7 @@ function markRows(rows: Rows, picked: number | null): Rows {
     .attr('data-later', ({ row }) => picked !== null && row.order > picked);
 }
 
-/** The heads stay in sight, so they show the roles at the top of what is seen. */
+/** Updates the sticky lane heads, so that they show each process's state at the top of the visible rows. */
 function showRoles(heads: Selection<SVGSVGElement, unknown, null, undefined>, scrollTop: number): void {
   heads
     .attr('data-scrolled', scrollTop > 0)
@@ -163,7 +167,7 @@ export function createSequenceDiagram(
       .filter(({ row }) => row.order === focus)
       .node()
       ?.focus({ preventScroll: true });
-    // It follows the newest row, unless the reader has gone elsewhere.
+    // Scroll along with the newest row, unless the reader has scrolled up, or picked or focused an arrow.
     const follows =
       picked === null && focus === null && scrollTop + Math.max(height, lastHeight) >= scrollHeight - 30;
     lastHeight = height;

@@ -1,13 +1,13 @@
-// Many runs as stacked dots over an axis of time. Each dot opens its run.
-// Boundary: draws numbers into an element that the caller has; knows no runs.
+// Draws a dot plot of many runs: stacked dots over an axis of time. A click on a dot opens its run.
+// Boundary: draws numbers into the caller's element; knows no runs.
 import { extent, groups, max, scaleLinear } from 'd3';
 import { MARGIN, withTimeAxis } from './timeAxis';
 
 interface Spread {
-  /** `seconds` is null for a run that never recovered. */
+  /** One dot for each run. `seconds` is null for a run that never recovered. */
   readonly dots: readonly { readonly seed: number; readonly seconds: number | null }[];
   readonly width: number;
-  /** The label of those runs, right of the axis. */
+  /** The label of the runs that never recovered, which are stacked to the right of the axis. */
   readonly never: string;
   readonly onPick: (seed: number) => void;
 }

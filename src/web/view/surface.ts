@@ -1,4 +1,5 @@
-// The elements of a stage, from back to front: bands, the picture, dots, words.
+// Creates the DOM elements of a stage, from back to front: the backdrop canvas (`bands`), the SVG of the
+// picture, the canvas of message dots, and the SVG of texts (`words`).
 // Boundary: builds and sizes them; draws nothing.
 import { select } from 'd3';
 import { addLayers } from '../../scene/draw/layers';
@@ -29,7 +30,10 @@ export function createSurface(container: HTMLElement): Surface {
   return { root, bands, picture: lower, dots, words: upper, layers };
 }
 
-/** Sharp on dense screens and in a scaled stage, up to a factor that slow machines can handle. */
+/**
+ * Sizes a canvas for `width` × `height` CSS px, so that it is sharp on dense screens and in a scaled stage.
+ * The device pixel ratio is capped at 2, for slow machines.
+ */
 export function fitCanvas(canvas: HTMLCanvasElement, width: number, height: number): void {
   const zoom = canvas.getBoundingClientRect().width / canvas.offsetWidth || 1;
   const pixels = Math.min(2, window.devicePixelRatio || 1) * (zoom > 1.05 ? zoom : 1);

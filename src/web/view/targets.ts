@@ -1,4 +1,4 @@
-// Invisible buttons over the keys, disks and zones of a picture, and one for its background.
+// Hit targets: invisible buttons over the keys, disks and zones of a picture, and one for its background.
 import { select } from 'd3';
 import { toBytes } from '../../runs/transcript/bytes';
 import type { Scene } from '../../scene/diagram/shapes';
@@ -8,7 +8,10 @@ import { grown } from '../../scene/diagram/geometry';
 import { rectOf, setAll } from '../../scene/draw/brush';
 import type { Target } from '../../story/state/targets';
 
-/** `own` are those that the view lists. */
+/**
+ * Draws an invisible button for each of the view's hit targets, for each chip of the followed key, and for
+ * the background. `titleOf` gives their accessible names.
+ */
 export function drawTargets(
   picture: SVGSVGElement,
   own: readonly HitTarget[],
@@ -36,7 +39,10 @@ export function drawTargets(
     });
 }
 
-/** On the ring, a key may also be a word in its master's label. */
+/**
+ * Returns the menu target that an element represents, or null. That is a hit target's button or, on the ring,
+ * a key's name in its master's label.
+ */
 export function targetAt(element: Element): Target | null {
   if (element.matches('.hs-target')) return select<Element, HitTarget>(element).datum();
   const key = element.closest('[data-key]')?.getAttribute('data-key');

@@ -1,9 +1,14 @@
-// Which tile of Flow a click or a key means. Boundary: finds elements that the drawing functions made.
+// Finds the tile of Flow that a click or a key press selects.
+// Boundary: finds elements that the drawing functions made.
 import { select } from 'd3';
 import type { PickedTile } from '../../scene/diagram/stage';
 import type { StripShape, TileShape } from '../../scene/flow/shapes';
 
-/** A click picks its tile, or lets it go. Enter on a strip picks its newest bundle, and then each older one. */
+/**
+ * Returns the tile that is selected after a press on `target`, or null. A click selects its tile, or
+ * deselects it if it was selected `before`. Enter on a strip selects its newest bundle of writes, and then
+ * each older one.
+ */
 export function tileAt(target: Element, before: PickedTile | null): PickedTile | null {
   const row = target.closest('.hs-strip');
   const element = target.closest('.hs-tile');

@@ -1,13 +1,16 @@
-// The frame of a small chart: its size, and an axis of seconds below the plot.
+// The common base of small charts: sets their size, and draws an axis of seconds below the plot.
 import { axisBottom, select } from 'd3';
 import type { ScaleLinear } from 'd3';
 
-/** Space at each end of the axis, for half a label. */
+/** The space at each end of the axis, for half a tick label, px. */
 export const MARGIN = 22;
 const AXIS = 24;
 const PER_TICK = 90;
 
-/** `height` is that of the plot. Returns the selection to draw it in. */
+/**
+ * Sizes an SVG for a plot of `height` px with a time axis below it, and draws that axis. Returns the
+ * selection in which to draw the plot.
+ */
 export function withTimeAxis(
   element: SVGSVGElement,
   x: ScaleLinear<number, number>,
