@@ -114,8 +114,8 @@ function exists(name: string, { config, actions }: FigureWorld, offered: readonl
   const [, kind, digits] = /^([ns])([1-9]\d*)$/.exec(name) ?? [];
   if (kind === undefined) return false;
   const counts = [...actions, ...offered].reduce(countsAfter, countsAtStart(config));
-  const isEndless = offered.some((action) => action.type === 'add' && !action.sentinels);
+  const canAddServers = offered.some((action) => action.type === 'add' && !action.sentinels);
   if (kind === 's') return Number(digits) <= counts.sentinels;
   if (servers.length > 0) return counts.servers > countsAtStart(config).servers;
-  return isEndless || Number(digits) <= counts.servers;
+  return canAddServers || Number(digits) <= counts.servers;
 }

@@ -16,16 +16,16 @@ export function raysOf(
   exchange: Exchange | null,
   lineTo: (server: string) => readonly [Point, Point] | undefined,
 ): RayShape[] {
-  const single = (kind: RayKind, server: string): RayShape[] => {
+  const singleRay = (kind: RayKind, server: string): RayShape[] => {
     const line = lineTo(server);
     if (!line) return [];
     const [from, to] = isOutward(kind) ? line : [line[1], line[0]];
     return [{ key: `${name} ${kind} ${server} ${exchange?.number}`, kind, server, from, to, past: false }];
   };
   return [
-    ...(lookup ? single('lookup', lookup.to) : []),
+    ...(lookup ? singleRay('lookup', lookup.to) : []),
     ...(isSender && exchange ? raysAlong(exchange, lineTo) : []),
-    ...(delivery ? single('delivery', delivery.from) : []),
+    ...(delivery ? singleRay('delivery', delivery.from) : []),
   ];
 }
 
@@ -50,8 +50,8 @@ export function calloutOf(
   const ray = rays.findLast(({ server }) => server === hop?.to);
   if (hop && ray && (hop.how !== 'ok' || lines.every(({ kind }) => kind !== 'reply')))
     return { ray, wordings: wordingsOf(hop, input) };
-  const question = rays.find(({ kind }) => kind === 'lookup');
-  if (!lookup || !question) return null;
+  const lookupRay = rays.find(({ kind }) => kind === 'lookup');
+  if (!lookup || !lookupRay) return null;
   const parts = [input.texts.seeks, `→ ${masterIn(lookup, input)}`];
-  return { ray: question, wordings: [[parts.join(' ')], parts] };
+  return { ray: lookupRay, wordings: [[parts.join(' ')], parts] };
 }

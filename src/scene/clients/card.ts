@@ -59,8 +59,8 @@ const rowHeight = (row: readonly Item[], em: number): number =>
 function outcomesOf({ command, delivery, namesServer }: ClientContent, input: StageInput): Words[][] {
   const { texts } = input;
   if (delivery) {
-    const quoted = [20, 8].map((most) =>
-      valueText({ type: 'string', elements: [[delivery.message]], count: 1 }, most),
+    const quoted = [20, 8].map((maxLength) =>
+      valueText({ type: 'string', elements: [[delivery.message]], count: 1 }, maxLength),
     );
     return [...quoted.map((text) => texts.clients.gets(text)), ...quoted].map((text) =>
       words('reply', 'agreed', text),
@@ -68,8 +68,8 @@ function outcomesOf({ command, delivery, namesServer }: ClientContent, input: St
   }
   if (!command) return [];
   const { kind, text, tone } = detailOf(command, texts);
-  const isTold = kind !== 'slot' && kind !== 'program' && text !== '';
-  const details = isTold
+  const hasDetail = kind !== 'slot' && kind !== 'program' && text !== '';
+  const details = hasDetail
     ? [[text], text.split(/ (?=\S+$)/)].map((lines) => words('detail', tone, ...lines))
     : [];
   const hop = command.hops.at(-1);
@@ -79,7 +79,7 @@ function outcomesOf({ command, delivery, namesServer }: ClientContent, input: St
   const replies = [...(namesServer ? [texts.clients.from(short, shownName(hop.to))] : []), answer, short].map(
     (each) => words('reply', each.startsWith('(nil)') ? 'ink' : 'agreed', `→ ${each}`),
   );
-  return isTold
+  return hasDetail
     ? [...details.flatMap((detail) => replies.map((reply) => [...detail, ...reply])), ...details]
     : replies;
 }
@@ -97,14 +97,14 @@ function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput
   const detail = command && detailOf(command, input.texts);
   const slot = detail?.kind === 'slot' && !omitsSlot ? words('detail', 'quiet', detail.text) : [];
   // For a real program, the key matters more than an ordinary reply.
-  const isRoutine = detail?.kind === 'program';
-  for (const ends of isRoutine ? [[...outcomes, []]] : [outcomes, [[]]]) {
+  const isRealProgram = detail?.kind === 'program';
+  for (const endings of isRealProgram ? [[...outcomes, []]] : [outcomes, [[]]]) {
     for (const each of commands)
-      for (const end of ends) {
-        if (slot.length > 0) yield [...each, ...slot, ...end];
-        yield [...each, ...end];
+      for (const ending of endings) {
+        if (slot.length > 0) yield [...each, ...slot, ...ending];
+        yield [...each, ...ending];
       }
-    if (content.delivery) yield* ends;
+    if (content.delivery) yield* endings;
   }
 }
 
@@ -121,12 +121,12 @@ function wrapped(items: readonly Item[], width: number, em: number): Item[][] {
 export function fitCard(content: ClientContent, room: CardRoom, request: CardRequest): ClientCard {
   const { input, type, measure } = request;
   const em = type.mono;
-  const inner = room.width - 4;
+  const innerWidth = room.width - 4;
   const itemsOf = (all: readonly Words[]): Item[] =>
     all.map((each) => ({ ...each, width: measure(each.text, faces[each.kind], em) }));
   const heightOf = (rows: ClientCard['rows']): number => sum(rows.map((row) => rowHeight(row, em)));
   const fits = (rows: ClientCard['rows']): boolean =>
-    heightOf(rows) <= room.height - 2 && rows.every((row) => rowWidth(row, em) <= inner);
+    heightOf(rows) <= room.height - 2 && rows.every((row) => rowWidth(row, em) <= innerWidth);
   const cardOf = (rows: ClientCard['rows']): ClientCard => ({
     content,
     rows,
@@ -139,13 +139,13 @@ export function fitCard(content: ClientContent, room: CardRoom, request: CardReq
   const names = content.labels.map((lines) => itemsOf(words('name', 'ink', ...lines)));
   const name = names.find((items) => fits(items.map((item) => [item]))) ?? [];
   const table: Item = { kind: 'table', width: sum(content.table.map((cell) => cellWidth(cell, request))) };
-  const titled = [...itemsOf(words('detail', 'quiet', input.texts.clients.table)), table];
-  for (const tails of content.table.length > 0 ? [[titled, [table]], [[]]] : [[[]]]) {
+  const titledTable = [...itemsOf(words('detail', 'quiet', input.texts.clients.table)), table];
+  for (const tails of content.table.length > 0 ? [[titledTable, [table]], [[]]] : [[[]]]) {
     const omitsSlot = room.omitsSlot === true || content.namesServer || tails.length > 1;
     for (const body of [...bodiesOf(content, omitsSlot, input), ...(content.command ? [] : [[]])])
       for (const tail of tails) {
         const head = [...name, ...itemsOf(body)];
-        const wrap = (items: readonly Item[]) => wrapped(items, inner - em / 2, em);
+        const wrap = (items: readonly Item[]) => wrapped(items, innerWidth - em / 2, em);
         const stacked = room.isInline ? [] : [[...head, ...tail].map((item) => [item])];
         const rows = [...stacked, [...wrap(head), ...wrap(tail)], wrap([...head, ...tail])].find(fits);
         if (rows) return cardOf(rows);
@@ -191,15 +191,17 @@ export function placeCard(
     const spare =
       row.at(-1)?.kind === 'table' ? Math.max(0, width - 2 * spacing.side * em - rowWidth(row, em)) : 0;
     let left = middle.x - (rowWidth(row, em) + spare) / 2;
-    for (const { width: own, ...item } of row) {
+    for (const { width: itemWidth, ...item } of row) {
       if (item.kind === 'table')
-        table.push(...cellsAt(content.table, { x: left + (own + spare) / 2, y }, own + spare, request));
-      else lines.push({ ...item, x: left + own / 2, y });
-      left += own + spacing.gap * em;
+        table.push(
+          ...cellsAt(content.table, { x: left + (itemWidth + spare) / 2, y }, itemWidth + spare, request),
+        );
+      else lines.push({ ...item, x: left + itemWidth / 2, y });
+      left += itemWidth + spacing.gap * em;
     }
     top += rowHeight(row, em);
   }
-  const said = [
+  const spokenTexts = [
     ...lines.map(({ text }) => text),
     ...table.map(({ first, last, text }) => `${first}–${last} ${text}`),
   ];
@@ -207,7 +209,7 @@ export function placeCard(
     name,
     names: name === null ? [] : [name],
     spoken: texts.client(name ?? ''),
-    described: playing ? (said[0] ?? '') : said.join(', '),
+    described: playing ? (spokenTexts[0] ?? '') : spokenTexts.join(', '),
     selected: name !== null && selection === name,
     box: {
       left: middle.x - width / 2,

@@ -44,11 +44,14 @@ export const crowd = (name: string | null, ...labels: (readonly string[])[]): Cl
  * Returns the clients that deserve a card besides the sender, by priority: subscribers that get its message,
  * the selected client, named clients, and those that have used its key.
  */
-function othersThatMatter({ clientDetails = [], selection }: StageInput, told: Exchange | null): string[] {
+function othersThatMatter(
+  { clientDetails = [], selection }: StageInput,
+  featured: Exchange | null,
+): string[] {
   const recent = clientDetails.filter(({ name }) => !isTrafficName(name)).toReversed();
-  const key = told && told.hops.length > 0 && isClientName(told.client) ? told.key : null;
+  const key = featured && featured.hops.length > 0 && isClientName(featured.client) ? featured.key : null;
   return [
-    ...recent.filter(({ delivery }) => delivery && isPublish(told)),
+    ...recent.filter(({ delivery }) => delivery && isPublish(featured)),
     ...recent.filter(({ name }) => name === selection),
     ...recent.filter(({ label }) => label),
     ...recent.filter(({ name, last }) => key !== null && isClientName(name) && last?.key === key),
@@ -57,14 +60,14 @@ function othersThatMatter({ clientDetails = [], selection }: StageInput, told: E
 
 function labelsOf(
   name: string,
-  given: string | undefined,
-  isAlone: boolean,
+  givenName: string | undefined,
+  isOnlyClient: boolean,
   { texts }: StageInput,
 ): string[] {
-  if (given) return [20, 12, 7, 4].map((letters) => cutTo(given, letters));
+  if (givenName) return [20, 12, 7, 4].map((maxLength) => cutTo(givenName, maxLength));
   if (isTrafficName(name)) return [texts.idle, name];
   if (!isClientName(name)) return ['redis-cli', 'cli'];
-  return [isAlone ? texts.clients.unnamed : texts.client(name), name];
+  return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];
 }
 
 /**
@@ -75,48 +78,58 @@ function labelsOf(
 function tableOf(
   client: ShownClient,
   exchange: Exchange | null,
-  isAlone: boolean,
+  isOnlyClient: boolean,
   input: StageInput,
 ): TableCell[] {
   if (!client.table || input.hidesConditions) return [];
-  const isAskedFor =
+  const isWanted =
     input.selection === client.name ||
-    (isAlone && exchange?.hops.some(({ how }) => how === 'moved' || how === 'ask'));
-  if (!isAskedFor && !(isAlone && client.label)) return [];
+    (isOnlyClient && exchange?.hops.some(({ how }) => how === 'moved' || how === 'ask'));
+  if (!isWanted && !(isOnlyClient && client.label)) return [];
   const cells = tableCells(client.table, exchange, input);
-  return isAskedFor || cells.some(({ state }) => state !== 'right') ? cells : [];
+  return isWanted || cells.some(({ state }) => state !== 'right') ? cells : [];
 }
 
 /** Returns the contents of the client cards to draw: at least one and at most `maxCount`, sorted by name. */
-export function chooseClients(input: StageInput, exchange: Exchange | null, most: number): ClientContent[] {
+export function chooseClients(
+  input: StageInput,
+  exchange: Exchange | null,
+  maxCount: number,
+): ClientContent[] {
   const { clientDetails = [], processes, texts, subject } = input;
   // A command that finished long ago gives way to the named clients.
   const isOver = exchange?.hops.length === 0 && exchange.done && clientDetails.some(({ label }) => label);
-  const told = exchange && !isOver && !isMuted(exchange, input) ? exchange : null;
-  const others = othersThatMatter(input, told);
-  const traffic = others.length > 0 || !told ? processes.filter(isTrafficName).slice(-1) : [];
-  const wanted = told ? [told.client, ...others, ...traffic] : [...traffic, ...others];
-  const names = [...new Set(wanted)].slice(0, most).toSorted(inOrder);
+  const featured = exchange && !isOver && !isMuted(exchange, input) ? exchange : null;
+  const others = othersThatMatter(input, featured);
+  const workloadClients = others.length > 0 || !featured ? processes.filter(isTrafficName).slice(-1) : [];
+  const wanted = featured
+    ? [featured.client, ...others, ...workloadClients]
+    : [...workloadClients, ...others];
+  const names = [...new Set(wanted)].slice(0, maxCount).toSorted(inOrder);
   if (names.length === 0) return [{ ...crowd(clientIn(processes, exchange), [texts.idle]), isSender: true }];
-  const runs = (server?: string) =>
+  const isRunning = (server?: string) =>
     input.nodes.some(({ name, process }) => name === server && process === 'up');
-  const isAlone = names.length === 1;
+  const isOnlyClient = names.length === 1;
   return names.map((name) => {
     const client = clientDetails.find((each) => each.name === name);
-    const own = told?.client === name ? told : null;
-    const current = own && own.hops.length > 0 ? own : null;
-    const remembers =
-      !isAlone && subject?.message !== 'vote' && (!own || own.number === client?.last?.number);
-    const command = current ?? (remembers ? client?.last : null) ?? own;
+    const ownRequest = featured?.client === name ? featured : null;
+    const activeRequest = ownRequest && ownRequest.hops.length > 0 ? ownRequest : null;
+    const showsLastCommand =
+      !isOnlyClient &&
+      subject?.message !== 'vote' &&
+      (!ownRequest || ownRequest.number === client?.last?.number);
+    const command = activeRequest ?? (showsLastCommand ? client?.last : null) ?? ownRequest;
     return {
       name: name || null,
-      labels: labelsOf(name, own?.program || client?.label, isAlone, input).map((label) => [label]),
+      labels: labelsOf(name, ownRequest?.program || client?.label, isOnlyClient, input).map((label) => [
+        label,
+      ]),
       isSender: exchange?.client === name,
       command,
-      namesServer: !isAlone,
-      lookup: (current?.number === client?.last?.number && client?.lookup?.hops.at(-1)) || null,
-      delivery: (isPublish(told) && runs(client?.delivery?.from) && client?.delivery) || null,
-      table: client ? tableOf(client, current, isAlone, input) : [],
+      namesServer: !isOnlyClient,
+      lookup: (activeRequest?.number === client?.last?.number && client?.lookup?.hops.at(-1)) || null,
+      delivery: (isPublish(featured) && isRunning(client?.delivery?.from) && client?.delivery) || null,
+      table: client ? tableOf(client, activeRequest, isOnlyClient, input) : [],
     };
   });
 }

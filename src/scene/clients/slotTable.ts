@@ -46,15 +46,21 @@ export function tableCells(
   for (const last of ends) {
     const server = at(ranges, last)?.server ?? null;
     const owner = at(ring, last)?.owner ?? server;
-    const was = before.length > 0 ? (at(before, last)?.server ?? null) : server;
+    const formerServer = before.length > 0 ? (at(before, last)?.server ?? null) : server;
     const state =
-      server === null ? 'unknown' : server !== owner ? 'stale' : was === server ? 'right' : 'corrected';
+      server === null
+        ? 'unknown'
+        : server !== owner
+          ? 'stale'
+          : formerServer === server
+            ? 'right'
+            : 'corrected';
     const name = shownName(server ?? '?');
     const text =
       state === 'stale'
         ? texts.clients.stale(name)
         : state === 'corrected'
-          ? `${shownName(was ?? '?')}→${name}`
+          ? `${shownName(formerServer ?? '?')}→${name}`
           : name;
     const node = nodes.find((each) => each.name === server);
     const previous = cells.at(-1);

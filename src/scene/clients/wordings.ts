@@ -9,10 +9,12 @@ const argument = /"(?:\\.|[^"\\])*"?|[^ ]+/g;
 /** Returns a key and its abbreviations with more and more of the middle cut out. */
 function withoutMiddle(key: string): string[] {
   const letters = Array.from(key);
-  const ways = [key];
+  const abbreviations = [key];
   for (let kept = letters.length - 2; kept > 5; kept--)
-    ways.push(`${letters.slice(0, kept >> 1).join('')}…${letters.slice((kept >> 1) - kept).join('')}`);
-  return ways;
+    abbreviations.push(
+      `${letters.slice(0, kept >> 1).join('')}…${letters.slice((kept >> 1) - kept).join('')}`,
+    );
+  return abbreviations;
 }
 
 /** Returns the abbreviations of a key that keep its hash tag and less and less of its end. */
@@ -28,22 +30,26 @@ function fromTag(key: string, tag: string): string[] {
  * hash tags and at their ends, so those are kept.
  */
 function shortKeys(key: string): string[] {
-  const [ways, [tag = ''] = []] = [withoutMiddle(key), /\{[^}]+\}/.exec(key) ?? undefined];
-  return [...ways.filter((way) => way.includes(tag)), ...(tag ? [...fromTag(key, tag), ...ways] : [])];
+  const abbreviations = withoutMiddle(key);
+  const tag = /\{[^}]+\}/.exec(key)?.[0] ?? '';
+  return [
+    ...abbreviations.filter((abbreviation) => abbreviation.includes(tag)),
+    ...(tag ? [...fromTag(key, tag), ...abbreviations] : []),
+  ];
 }
 
 /**
  * Returns the alternative texts of a command, the longest first. Each has one or two parts, between which a
  * line may break. The last is the command's name alone.
  */
-export function commandWordings({ text: whole, keys = [], program }: Exchange): string[][] {
-  if (seeksMaster.test(whole)) return [[]]; // the detail says what it asks
-  const text = whole.replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
+export function commandWordings({ text: fullText, keys = [], program }: Exchange): string[][] {
+  if (seeksMaster.test(fullText)) return [[]]; // the detail says what it asks
+  const text = fullText.replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
   const [verb = '', key] = text.match(argument) ?? [];
   const complete = text.endsWith('…') ? [] : [[text]];
   if (key === undefined || keys.length > 1) return [...complete, [verb]];
-  const parted = (program === undefined ? [key] : shortKeys(key)).map((each) => [verb, each]);
-  return [...complete, [`${verb} ${key}`], ...parted, [verb]];
+  const inTwoParts = (program === undefined ? [key] : shortKeys(key)).map((each) => [verb, each]);
+  return [...complete, [`${verb} ${key}`], ...inTwoParts, [verb]];
 }
 
 /**

@@ -54,23 +54,23 @@ export function settle<E extends Element, D>(
 ): void {
   selection.each(function move(datum) {
     const element = this as E & { hsAim?: string };
-    const wanted = attributes(datum);
-    const aim = JSON.stringify(wanted);
-    if (element.hsAim === aim) return;
-    const first = element.hsAim === undefined;
-    element.hsAim = aim;
-    const steps = Object.entries(wanted).map(([name, value]) => {
+    const values = attributes(datum);
+    const target = JSON.stringify(values);
+    if (element.hsAim === target) return;
+    const isNew = element.hsAim === undefined;
+    element.hsAim = target;
+    const steps = Object.entries(values).map(([name, value]) => {
       const before = element.getAttribute(name);
       return { name, step: between(before ?? String(value), String(value)) };
     });
-    const place = (share: number): void => {
+    const applyAt = (share: number): void => {
       for (const { name, step } of steps) element.setAttribute(name, step(share));
     };
     // A target that changes in every animation frame would never get past a slow start, so it only eases out.
-    const tempo = { duration: moveMs, ...(isTweening(element, 'settle') && { ease: arriving }) };
+    const timing = { duration: moveMs, ...(isTweening(element, 'settle') && { ease: arriving }) };
     stopTween(element, 'settle');
-    if (still || (first && element.getAttribute(steps[0]?.name ?? '') === null)) place(1);
-    else tween(element, 'settle', tempo, place);
+    if (still || (isNew && element.getAttribute(steps[0]?.name ?? '') === null)) applyAt(1);
+    else tween(element, 'settle', timing, applyAt);
   });
 }
 
@@ -97,10 +97,10 @@ export function setAll(element: Element | null, attributes: Readonly<Record<stri
     setAttribute(element, name, `${typeof value === 'number' ? rounded(value) : value}`);
 }
 
-export const rectOf = ({ left, top, right, bottom }: Box, corner: number) => ({
+export const rectOf = ({ left, top, right, bottom }: Box, cornerRadius: number) => ({
   x: left,
   y: top,
   width: right - left,
   height: bottom - top,
-  rx: Math.min(corner, (bottom - top) / 2),
+  rx: Math.min(cornerRadius, (bottom - top) / 2),
 });

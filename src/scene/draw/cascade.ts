@@ -14,7 +14,7 @@ export interface Placed {
 }
 
 interface Selector {
-  readonly matches: (placed: Placed) => boolean;
+  readonly matches: (target: Placed) => boolean;
   readonly specificity: number;
 }
 
@@ -31,10 +31,10 @@ const split = (text: string, separator: string): string[] =>
 function simple(text: string): Selector {
   const [, pseudo, list = ''] = /^:(is|not)\((.*)\)$/.exec(text) ?? [];
   if (pseudo) {
-    const each = split(list, ',').map(compound);
+    const alternatives = split(list, ',').map(compound);
     return {
-      matches: (placed) => each.some(({ matches }) => matches(placed)) === (pseudo === 'is'),
-      specificity: Math.max(...each.map(({ specificity }) => specificity)),
+      matches: (target) => alternatives.some(({ matches }) => matches(target)) === (pseudo === 'is'),
+      specificity: Math.max(...alternatives.map(({ specificity }) => specificity)),
     };
   }
   const [, name, value] = /^\[([\w-]+)(?:='(.*)')?\]$/.exec(text) ?? [];
@@ -51,7 +51,7 @@ function simple(text: string): Selector {
 function compound(text: string): Selector {
   const parts = (text.match(/:[\w-]+\(.*?\)|\[.*?\]|[.:]?[\w*-]+/g) ?? []).map(simple);
   return {
-    matches: (placed) => parts.every(({ matches }) => matches(placed)),
+    matches: (target) => parts.every(({ matches }) => matches(target)),
     specificity: parts.reduce((sum, { specificity }) => sum + specificity, 0),
   };
 }
@@ -74,7 +74,7 @@ function complex(words: readonly string[]): Selector {
   const combinator = /^[>~]$/.exec(words.at(-2) ?? '')?.[0] ?? '';
   const left = complex(words.slice(0, combinator ? -2 : -1));
   return {
-    matches: (placed) => last.matches(placed) && related(placed, combinator).some(left.matches),
+    matches: (target) => last.matches(target) && related(target, combinator).some(left.matches),
     specificity: left.specificity + last.specificity,
   };
 }
@@ -96,8 +96,8 @@ export const parseRules = (css: string): readonly Rule[] =>
     .toSorted((a, b) => a.specificity - b.specificity);
 
 /** Returns the declarations that the rules give an element directly, without inherited ones. */
-export const declaredFor = (placed: Placed, rules: readonly Rule[]): Style =>
-  rules.reduce<Style>((style, rule) => (rule.matches(placed) ? { ...style, ...rule.style } : style), {});
+export const declaredFor = (target: Placed, rules: readonly Rule[]): Style =>
+  rules.reduce<Style>((style, rule) => (rule.matches(target) ? { ...style, ...rule.style } : style), {});
 
 /** Substitutes var() and computes calc() in a CSS value. light-dark() is left as it is. */
 export function resolve(value: string, variables: Style): string {

@@ -24,15 +24,15 @@ const growing = { duration: 450, ease: arriving };
 /** The label appears when the arrow has grown to this fraction of its length. */
 const WORDS_FROM = 0.6;
 
-function reach(group: Element, { path }: ArrowShape, share: number, size: number): void {
-  const neck = Math.max(0, share - (size * 0.8) / lengthOf(path));
-  const line = pathThrough(stretch(path, 0, neck));
+function reach(group: Element, { path }: ArrowShape, share: number, headSize: number): void {
+  const shaftEnd = Math.max(0, share - (headSize * 0.8) / lengthOf(path));
+  const line = pathThrough(stretch(path, 0, shaftEnd));
   setAttribute(group.querySelector('.hs-casing'), 'd', line);
   setAttribute(group.querySelector('.hs-shaft'), 'd', line);
   setAttribute(
     group.querySelector('.hs-head'),
     'd',
-    arrowHead(pointAt(path, share), pointAt(path, neck), size),
+    arrowHead(pointAt(path, share), pointAt(path, shaftEnd), headSize),
   );
   for (const part of ['rect', 'text'])
     setAttribute(group.querySelector(part), 'opacity', share < WORDS_FROM ? '0' : null);

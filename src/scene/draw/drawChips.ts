@@ -45,12 +45,12 @@ export function drawChips(layer: Layer, { chips }: Scene, brush: Brush): void {
         .attr('data-on', key === undefined ? null : node);
       const box = { x: left, y: top, width: right - left, height: bottom - top, rx: size * 0.4 };
       for (const [name, value] of Object.entries(box)) group.select('rect').attr(name, value.toFixed(1));
-      const words = group
+      const label = group
         .select<SVGTextElement>('text')
         .attr('font-size', size)
         .attr('x', ((left + right) / 2).toFixed(1))
         .attr('y', ((top + bottom) / 2).toFixed(1));
-      write(words.node(), text);
+      write(label.node(), text);
     },
   );
   groups.each(function fade(chip) {

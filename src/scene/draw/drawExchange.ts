@@ -11,22 +11,30 @@ import type { Brush, Layer } from './brush';
 import { arriving, fade, stopTween, tween } from './tween';
 
 /** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */
-function reach(group: SVGGElement, ray: RayShape, share: number, size: number): void {
+function reach(group: SVGGElement, ray: RayShape, share: number, headSize: number): void {
   const { from, to, step, kind, gap, rest = [] } = ray;
   const tip = between(from, to, share);
-  const goesOn = rest.length > 1 && isOutward(kind) && share === 1;
-  const way = goesOn ? [to, ...rest] : rest.length > 0 && !isOutward(kind) ? [from, ...rest] : null;
-  setAttribute(group.querySelector('.hs-rest'), 'd', way && pathThrough(way));
+  const endsAfterDetour = rest.length > 1 && isOutward(kind) && share === 1;
+  const detour = endsAfterDetour
+    ? [to, ...rest]
+    : rest.length > 0 && !isOutward(kind)
+      ? [from, ...rest]
+      : null;
+  setAttribute(group.querySelector('.hs-rest'), 'd', detour && pathThrough(detour));
   const length = Math.hypot(tip.x - from.x, tip.y - from.y);
-  const shaft = goesOn ? tip : length > size ? between(from, tip, (length - size * 0.8) / length) : from;
-  const upTo = (part: number): Point =>
-    part * distance(from, to) < distance(from, shaft) ? between(from, to, part) : shaft;
-  setLine(group.querySelector('line'), from, gap ? upTo(gap[0]) : shaft);
-  if (gap) setLine(group.querySelector('.hs-beyond'), upTo(gap[1]), shaft);
+  const shaftEnd = endsAfterDetour
+    ? tip
+    : length > headSize
+      ? between(from, tip, (length - headSize * 0.8) / length)
+      : from;
+  const clampedPointAt = (part: number): Point =>
+    part * distance(from, to) < distance(from, shaftEnd) ? between(from, to, part) : shaftEnd;
+  setLine(group.querySelector('line'), from, gap ? clampedPointAt(gap[0]) : shaftEnd);
+  if (gap) setLine(group.querySelector('.hs-beyond'), clampedPointAt(gap[1]), shaftEnd);
   // A redirect gets an outline, so that it stays visible where it crosses the slots.
-  setAttribute(group.querySelector('.hs-casing'), 'd', step && !gap ? pathThrough([from, shaft]) : null);
-  const [before = from, end = tip] = goesOn ? rest.slice(-2) : [];
-  if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, size));
+  setAttribute(group.querySelector('.hs-casing'), 'd', step && !gap ? pathThrough([from, shaftEnd]) : null);
+  const [before = from, end = tip] = endsAfterDetour ? rest.slice(-2) : [];
+  if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, headSize));
 }
 
 /** From this font size on, px, rays are drawn with thicker lines. */
@@ -61,7 +69,7 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
     (group, ray) => {
       const element = group.node();
       if (!element) return;
-      const drawn = isDrawn(element);
+      const wasDrawn = isDrawn(element);
       element.dataset['drawn'] = 'yes';
       group
         .attr('class', `hs-ray hs-ray-${ray.kind} hs-tone-${toneOf[ray.kind]}`)
@@ -69,10 +77,10 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
         .attr('data-large', brush.type.mono >= LARGE_FROM || null)
         .attr('data-server', ray.server);
       stopTween(element, 'reach');
-      if (brush.still || drawn || hasArrived(ray)) return reach(element, ray, 1, brush.head);
+      if (brush.still || wasDrawn || hasArrived(ray)) return reach(element, ray, 1, brush.head);
       reach(element, ray, 0, brush.head);
-      const tempo = { duration: rayMs, ease: arriving };
-      tween(element, 'reach', tempo, (share) => reach(element, ray, share, brush.head));
+      const timing = { duration: rayMs, ease: arriving };
+      tween(element, 'reach', timing, (share) => reach(element, ray, share, brush.head));
     },
   );
   drawSteps(layer, rays, brush);
@@ -114,12 +122,12 @@ export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: 
     (group, pill) => {
       const element = group.node();
       if (!element) return;
-      const drawn = isDrawn(element);
+      const wasDrawn = isDrawn(element);
       element.dataset['drawn'] = 'yes';
       writePill(element, pill, brush);
       stopTween(element, 'appear');
-      group.attr('opacity', brush.still || drawn ? 1 : 0);
-      if (!brush.still && !drawn) fade(element, 'appear', { delay: rayMs * 0.5, duration: 200 }, 1);
+      group.attr('opacity', brush.still || wasDrawn ? 1 : 0);
+      if (!brush.still && !wasDrawn) fade(element, 'appear', { delay: rayMs * 0.5, duration: 200 }, 1);
     },
   );
 }

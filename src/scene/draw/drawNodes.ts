@@ -19,9 +19,9 @@ const circlePath = `M0,${-nominal}A${nominal},${nominal} 0 1 1 0,${nominal}A${no
  * Returns the path of a regular polygon. `rotation` is in corners: 0 puts a corner at the top, and 0.5 an
  * edge.
  */
-const polygon = (corners: number, radius: number, turned: number): string =>
+const polygon = (corners: number, radius: number, rotation: number): string =>
   `M${Array.from({ length: corners }, (_, corner) => {
-    const { x, y } = polar(centre, ((corner + turned) / corners) * TURN, radius);
+    const { x, y } = polar(centre, ((corner + rotation) / corners) * TURN, radius);
     return `${x.toFixed(2)},${y.toFixed(2)}`;
   }).join('L')}Z`;
 const octagonPath = polygon(8, nominal * 1.06, 0.5);
@@ -107,7 +107,7 @@ const outlines: Partial<Record<NodeShape['look'], string>> = {
 /** The width of a bold digit in a wide font, em. A name that could touch the rim is condensed. */
 const WIDEST_LETTER = 0.7;
 
-function fillBody(group: Group, shape: NodeShape, least?: number): void {
+function fillBody(group: Group, shape: NodeShape, minFontSize?: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
   group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
@@ -116,7 +116,7 @@ function fillBody(group: Group, shape: NodeShape, least?: number): void {
     .attr('data-worn', `${crowned}`)
     .attr('transform', shape.crownTurn ? `rotate(${shape.crownTurn})` : null);
   write(group.select<SVGTextElement>('.hs-caption').node(), caption);
-  const size = captionSize(caption, r, least);
+  const size = captionSize(caption, r, minFontSize);
   const isTight = caption.length * size * WIDEST_LETTER > 1.9 * r;
   group
     .select('.hs-caption')
@@ -154,7 +154,7 @@ const leastMarked = 19;
 /** Draws the icon of a node's condition on its lower rim, on the side away from the label. */
 function markCondition(group: Group, { condition, r, label }: NodeShape): void {
   const scale = Math.min(2.4, Math.max(1, leastMarked / r));
-  const away = 16 + 8 * scale;
+  const offset = 16 + 8 * scale;
   group
     .select('.hs-scaled')
     .selectAll<SVGGElement, string>('g.hs-condition')
@@ -165,7 +165,7 @@ function markCondition(group: Group, { condition, r, label }: NodeShape): void {
       mark.append('path');
       return mark;
     })
-    .attr('transform', `translate(${label?.anchor === 'start' ? -away : away},${away}) scale(${scale})`)
+    .attr('transform', `translate(${label?.anchor === 'start' ? -offset : offset},${offset}) scale(${scale})`)
     .select('path')
     .attr('d', (path) => path);
 }
@@ -176,13 +176,13 @@ const bodyOf = (shape: NodeShape) =>
 
 type Drawn = SVGGElement & { hsBody?: string };
 
-function fill(group: Group, shape: NodeShape, least?: number): void {
+function fill(group: Group, shape: NodeShape, minFontSize?: number): void {
   const element: Drawn | null = group.node();
   for (const [name, value] of Object.entries(attributesOf(shape))) setAttribute(element, name, value);
   const body = bodyOf(shape);
   if (!element || element.hsBody === body) return;
   element.hsBody = body;
-  fillBody(group, shape, least);
+  fillBody(group, shape, minFontSize);
   markCondition(group, shape);
 }
 

@@ -59,10 +59,10 @@ export function drawTraffic(
   streams: readonly StreamShape[],
   { type: { facts: em } }: Brush,
 ): void {
-  const isCrowd = streams.length > MOST_STREAMS;
+  const mergesByColour = streams.length > MOST_STREAMS;
   const groups = new Map<string, StreamShape[]>();
   for (const stream of streams) {
-    const key = isCrowd ? hueClass(stream.shard) : stream.server;
+    const key = mergesByColour ? hueClass(stream.shard) : stream.server;
     groups.set(key, [...(groups.get(key) ?? []), stream]);
   }
   layer
@@ -74,22 +74,24 @@ export function drawTraffic(
         group.append('path').attr('class', `hs-${part}`);
       return group;
     })
-    .each(function place([key, own]) {
+    .each(function place([key, groupStreams]) {
       const [casing = null, requests = null, reads = null, stop = null, failures = null] = this.children;
-      const d = dotsPath(own.flatMap(({ dots }) => dots));
-      const stopped = isCrowd ? [] : own.filter(({ isStopped, dots }) => isStopped && dots.length > 0);
-      setAttribute(this, 'class', `hs-stream ${hueClass(own[0]?.shard ?? 0)}`);
-      setAttribute(this, 'data-stream', isCrowd ? null : key);
-      setAll(casing, { d: own[0]?.course.crossesSlots ? d : '', 'stroke-width': em * DOT + 2.5 });
+      const d = dotsPath(groupStreams.flatMap(({ dots }) => dots));
+      const stopped = mergesByColour
+        ? []
+        : groupStreams.filter(({ isStopped, dots }) => isStopped && dots.length > 0);
+      setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
+      setAttribute(this, 'data-stream', mergesByColour ? null : key);
+      setAll(casing, { d: groupStreams[0]?.course.crossesSlots ? d : '', 'stroke-width': em * DOT + 2.5 });
       setAll(requests, { d, 'stroke-width': em * DOT });
       setAll(reads, {
-        d: dotsPath(own.flatMap(({ dots }) => dots.filter(({ isRead }) => isRead))),
+        d: dotsPath(groupStreams.flatMap(({ dots }) => dots.filter(({ isRead }) => isRead))),
         'stroke-width': em * HOLE,
       });
       setAll(stop, { d: stopped.map((stream) => barPath(stream, em)).join(''), 'stroke-width': em * 0.26 });
       setAll(failures, {
         d: crossesPath(
-          own.flatMap(({ crosses }) => crosses),
+          groupStreams.flatMap(({ crosses }) => crosses),
           em,
         ),
         'stroke-width': em * 0.16,

@@ -88,12 +88,12 @@ function paintTail({ path, progress }: Mover, color: string, { pen, layout, scal
 
 function paintOne(mover: Mover, alpha: number, brush: Brush): void {
   const { pen, palette } = brush;
-  const { outline, r: full } = looks[mover.kind];
+  const { outline, r: fullRadius } = looks[mover.kind];
   const at = pointAt(mover.path, mover.progress);
-  const isTurnedOff = mover.lead !== null;
-  const r = full * brush.scale * (isTurnedOff ? 0.6 : 1);
+  const hasSplitOff = mover.lead !== null;
+  const r = fullRadius * brush.scale * (hasSplitOff ? 0.6 : 1);
   const color = colorOf(mover, palette);
-  if (groupOf(mover.kind) === 'weight' && !isTurnedOff && brush.layout.track) {
+  if (groupOf(mover.kind) === 'weight' && !hasSplitOff && brush.layout.track) {
     pen.globalAlpha = 0.5 * alpha;
     paintTail(mover, color, brush);
   }
@@ -127,19 +127,22 @@ const isSeen = (mover: Mover): boolean =>
 
 /** Returns the visible message that is nearest to a point, or null if none is within `reach` px. */
 export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mover | null {
-  let best: Mover | null = null;
-  let least = reach;
+  let nearest: Mover | null = null;
+  let bestDistance = reach;
   for (const mover of movers) {
     if (!isSeen(mover)) continue;
     const places = mover.isArrow ? mover.path.points : [pointAt(mover.path, mover.progress)];
-    const away = Math.min(...places.map((at) => Math.hypot(at.x - x, at.y - y)));
-    if (away <= least) [best, least] = [mover, away];
+    const distance = Math.min(...places.map((at) => Math.hypot(at.x - x, at.y - y)));
+    if (distance <= bestDistance) {
+      nearest = mover;
+      bestDistance = distance;
+    }
   }
-  return best;
+  return nearest;
 }
 
-const faded = ({ fading, kind }: Mover, routine: number): number =>
-  (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routine : 1);
+const faded = ({ fading, kind }: Mover, routineOpacity: number): number =>
+  (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routineOpacity : 1);
 
 /** Returns the factor for the size of dots. They are smaller on a small stage, and among many nodes. */
 const scaleOf = (layout: Layout, { weight }: Palette, crowded: boolean): number =>
@@ -154,13 +157,13 @@ export interface Stage {
 
 export function paintDots(
   pen: Pen,
-  { movers, routine }: Motion,
+  { movers, routine: routineOpacity }: Motion,
   palette: Palette,
   { layout, crowded, picked }: Stage,
 ): void {
   const brush = { pen, palette, layout, scale: scaleOf(layout, palette, crowded) };
   for (const mover of movers) {
-    const alpha = faded(mover, routine);
+    const alpha = faded(mover, routineOpacity);
     if (alpha <= 0 || !isSeen(mover)) continue;
     if (!mover.isArrow) paintOne(mover, alpha, brush);
     pen.globalAlpha = 1;

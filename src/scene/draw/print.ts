@@ -94,19 +94,22 @@ const keyOf = ({ name, attributes }: SheetElement): string =>
 
 function createStyler(css: string): (element: SheetElement, parent: Styled | null) => Styled {
   const rules = parseRules(colors + css);
-  const known = new Map<string, Style>();
+  const cache = new Map<string, Style>();
   return (element, parent) => {
     const first = parent?.element.firstChild?.getAttribute('class'); // for the ~ combinator
     const key = `${parent?.key} ${first} ${keyOf(element)}`;
-    const declared = known.get(key) ?? declaredFor({ element, parent }, rules);
-    known.set(key, declared);
-    const above = parent?.computed ?? INITIAL;
-    const given = Object.entries({ ...Object.fromEntries(element.attributes), ...declared });
-    const computed = { ...above, ...Object.fromEntries(given.filter(([name]) => name.startsWith('--'))) };
+    const declared = cache.get(key) ?? declaredFor({ element, parent }, rules);
+    cache.set(key, declared);
+    const parentStyle = parent?.computed ?? INITIAL;
+    const specified = Object.entries({ ...Object.fromEntries(element.attributes), ...declared });
+    const computed = {
+      ...parentStyle,
+      ...Object.fromEntries(specified.filter(([name]) => name.startsWith('--'))),
+    };
     const own: Record<string, string> = {};
-    for (const [name, value] of given.filter(([each]) => inherited.test(each) || each === 'opacity')) {
+    for (const [name, value] of specified.filter(([each]) => inherited.test(each) || each === 'opacity')) {
       const resolved = resolve(value, computed).replace('transparent', 'none');
-      if (resolved !== (name === 'opacity' ? '1' : above[name])) own[name] = resolved;
+      if (resolved !== (name === 'opacity' ? '1' : parentStyle[name])) own[name] = resolved;
       if (name !== 'opacity') computed[name] = resolved;
     }
     return { element, parent, computed, own, declared, key };
@@ -153,11 +156,11 @@ export function createPrinter(css: string, scheme: Scheme): Printer {
         : [print(element, parent)];
       return printed.filter((text) => text !== '');
     },
-    file({ width, height, title, description, language, body, css: more = '', isClear }) {
+    file({ width, height, title, description, language, body, css: extraCss = '', isClear }) {
       const size = `width="${width}" height="${height}"`;
       const paper = attributesOf({ fill: resolve('var(--hs-paper)', root.computed) }, scheme);
       const drawn = isClear ? body : `<rect ${size}${paper}/>${body}`;
-      const rules = darkRules(drawn, scheme) + more;
+      const rules = darkRules(drawn, scheme) + extraCss;
       return [
         `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" role="img"`,
         scheme === 'target' || scheme === 'auto' ? ' id="dark"' : '',

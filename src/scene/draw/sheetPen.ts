@@ -55,9 +55,9 @@ interface Arc {
 
 function arcPath({ x, y, r, from, to }: Arc): string {
   const at = (angle: number): string => `${short(x + r * Math.cos(angle))} ${short(y + r * Math.sin(angle))}`;
-  const bow = (angle: number, wide: boolean): string =>
-    `A${short(r)} ${short(r)} 0 ${wide ? 1 : 0} 1 ${at(angle)}`;
+  const arcTo = (angle: number, isLargeArc: boolean): string =>
+    `A${short(r)} ${short(r)} 0 ${isLargeArc ? 1 : 0} 1 ${at(angle)}`;
   const turn = to - from;
-  if (turn >= 2 * Math.PI - 1e-6) return `M${at(0)}${bow(Math.PI, false)}${bow(2 * Math.PI, false)}Z`;
-  return `M${at(from)}${bow(to, turn > Math.PI)}`;
+  if (turn >= 2 * Math.PI - 1e-6) return `M${at(0)}${arcTo(Math.PI, false)}${arcTo(2 * Math.PI, false)}Z`;
+  return `M${at(from)}${arcTo(to, turn > Math.PI)}`;
 }

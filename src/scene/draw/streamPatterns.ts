@@ -21,8 +21,8 @@ function patternOf({ course, dots, isStopped }: StreamShape): { d: string; gap: 
   const rows = (dots.length > 6 ? [0, -0.36, 0.36] : [0]).map((lane, row) =>
     Array.from({ length: STEPS + 1 }, (_, step) => course.at((end * (step || row * 0.4)) / STEPS, lane)),
   );
-  const wanted = rows.reduce((sum, row) => sum + lengthOf(measured(row)), 0) / dots.length;
-  return { d: rows.map(pathThrough).join(''), gap: gaps.find((gap) => gap * 1.12 >= wanted) ?? PERIOD };
+  const idealGap = rows.reduce((sum, row) => sum + lengthOf(measured(row)), 0) / dots.length;
+  return { d: rows.map(pathThrough).join(''), gap: gaps.find((gap) => gap * 1.12 >= idealGap) ?? PERIOD };
 }
 
 /** Draws each stream as rows of dots that move by the CSS in `PATTERN_CSS`. The layer must be empty. */

@@ -18,9 +18,9 @@ const running = new WeakMap<Element, Map<string, () => void>>();
 /** Calls `step` in each animation frame after `delay` ms. Returns a function that stops it. */
 function eachFrame(delay: number, step: (elapsed: number) => void): () => void {
   const begins = performance.now() + delay;
-  let request = requestAnimationFrame(frame);
-  function frame(now: number): void {
-    request = requestAnimationFrame(frame);
+  let request = requestAnimationFrame(tick);
+  function tick(now: number): void {
+    request = requestAnimationFrame(tick);
     if (now >= begins) step(now - begins);
   }
   return () => cancelAnimationFrame(request);
@@ -53,14 +53,20 @@ export function tween(
     stopTween(element, name);
     done?.();
   });
-  const all = running.get(element) ?? new Map<string, () => void>();
-  running.set(element, all.set(name, stop));
+  const stopByName = running.get(element) ?? new Map<string, () => void>();
+  running.set(element, stopByName.set(name, stop));
 }
 
 /** Fades an element from its present opacity to `opacity`. */
-export function fade(element: Element, name: string, tempo: Tempo, opacity: number, done?: () => void): void {
+export function fade(
+  element: Element,
+  name: string,
+  timing: Tempo,
+  opacity: number,
+  done?: () => void,
+): void {
   const step = between(element.getAttribute('opacity') ?? '1', String(opacity));
-  tween(element, name, tempo, (share) => element.setAttribute('opacity', step(share)), done);
+  tween(element, name, timing, (share) => element.setAttribute('opacity', step(share)), done);
 }
 
 const numbers = /-?\d+(?:\.\d+)?(?:e[-+]?\d+)?/g;
@@ -77,7 +83,8 @@ export function between(from: string, to: string): (share: number) => string {
     if (share >= 1) return to;
     let index = 0;
     return to.replace(numbers, () => {
-      const [start = 0, end = 0] = [starts[index], ends[index]];
+      const start = starts[index] ?? 0;
+      const end = ends[index] ?? 0;
       index += 1;
       return String(start + (end - start) * share);
     });

@@ -15,20 +15,20 @@ export function bentPiece(
   ring: Pick<Geometry, 'x' | 'y' | 'ring' | 'ringInner'>,
   share: number,
 ): Point[] {
-  const between = (a: number, b: number, way = share): number => a + (b - a) * way;
+  const lerp = (a: number, b: number, amount = share): number => a + (b - a) * amount;
   const sweep = TURN * Math.max(share, 1e-6);
-  const radius = between(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2, share ** 2) / sweep;
-  const half = between(bar.bottom - bar.top, ring.ring - ring.ringInner) / 2;
+  const radius = lerp(bar.right - bar.left, (TURN * (ring.ring + ring.ringInner)) / 2, share ** 2) / sweep;
+  const halfThickness = lerp(bar.bottom - bar.top, ring.ring - ring.ringInner) / 2;
   // The shape rotates around its centre of gravity, and only late, when it is round enough to stay on the
   // stage.
   const turn = (TURN / 2) * share ** 4;
-  const lever = (radius * Math.sin(sweep / 2)) / (sweep / 2);
-  const x = between((bar.left + bar.right) / 2, ring.x) - Math.sin(turn) * lever;
-  const y = between((bar.top + bar.bottom) / 2, ring.y) + Math.cos(turn) * lever;
+  const centroidOffset = (radius * Math.sin(sweep / 2)) / (sweep / 2);
+  const x = lerp((bar.left + bar.right) / 2, ring.x) - Math.sin(turn) * centroidOffset;
+  const y = lerp((bar.top + bar.bottom) / 2, ring.y) + Math.cos(turn) * centroidOffset;
   const edge = (offset: number): Point[] =>
     Array.from({ length: POINTS + 1 }, (_, i) => {
       const along = (from + ((to - from) * i) / POINTS) / TURN;
       return polar({ x, y }, turn + (along - 0.5) * sweep, radius + offset);
     });
-  return [...edge(half), ...edge(-half).toReversed()];
+  return [...edge(halfThickness), ...edge(-halfThickness).toReversed()];
 }

@@ -18,10 +18,10 @@ export const plainFlow: StageView<FlowLayout, PlainScene> = {
   moving: undefined,
   bareHeight: () => PLAIN_SIZE.height,
   createLayout() {
-    const usual = flow.createLayout();
+    const usualLayout = flow.createLayout();
     let last: PlainLayout | null = null;
     return (request) =>
-      fitsPlain(request.input) ? (last = keptIfSame(last, plainLayout(request))) : usual(request);
+      fitsPlain(request.input) ? (last = keptIfSame(last, plainLayout(request))) : usualLayout(request);
   },
   scene: ({ layout, ...request }) =>
     isPlain(layout)

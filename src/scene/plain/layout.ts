@@ -80,18 +80,21 @@ export function plainLayout(request: Arranging): PlainLayout {
   const servers = input.nodes.filter(isServer);
   const sentinels = input.nodes.filter(isSentinel);
   const sizes = sizesIn(box, sentinels.length > 0);
-  const { node: x, strip: from, right, watch } = sizes;
+  const { node: x, strip: stripLeft, right, watch } = sizes;
   const names = servers.map(({ name }) => name);
-  const levelOf = (at: number): number => top + ROWS.first + at * ROWS.pitch;
-  const watchers = placeSentinels(
+  const rowY = (index: number): number => top + ROWS.first + index * ROWS.pitch;
+  const placedSentinels = placeSentinels(
     sentinels,
     { ...box, ...watch, top: top + WATCH.top, radii: [RADIUS.sentinel, RADIUS.sentinel] },
     request,
   );
-  const seats = [...servers.map((node, at) => seatOf(node, x, levelOf(at), names)), ...watchers.seats];
-  const rows = names.map((name, at): PlacedRow => {
-    const y = levelOf(at);
-    const strip = { left: from, right, top: y - TILE.height / 2, bottom: y + TILE.height / 2 };
+  const seats = [
+    ...servers.map((node, index) => seatOf(node, x, rowY(index), names)),
+    ...placedSentinels.seats,
+  ];
+  const rows = names.map((name, index): PlacedRow => {
+    const y = rowY(index);
+    const strip = { left: stripLeft, right, top: y - TILE.height / 2, bottom: y + TILE.height / 2 };
     const label = { ...strip, top: strip.top - type.line - 4, bottom: strip.top - 4 };
     return { kind: 'server', names: [name], y, label, strip };
   });
@@ -102,7 +105,7 @@ export function plainLayout(request: Arranging): PlainLayout {
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },
     ...scalesFor(RADIUS.master),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
-    labels: new Map([...rowLabels(rows), ...watchers.labels]),
+    labels: new Map([...rowLabels(rows), ...placedSentinels.labels]),
     zones: [],
     more: [],
     detail: 'labels',
@@ -116,7 +119,7 @@ export function plainLayout(request: Arranging): PlainLayout {
     sizes,
     islands: [{ box, border: null, rows, sentinels: sentinels.map(({ name }) => name) }],
     clients: [],
-    stripLength: right - from + TILE.gap,
+    stripLength: right - stripLeft + TILE.gap,
     hasChipColumn: false,
   };
 }

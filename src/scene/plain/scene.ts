@@ -38,10 +38,10 @@ function pathTo({ x, y, r }: Seat, { app, islands }: PlainLayout, isServed: bool
 /** Returns the app's arrows: one to each server that gets writes or, if none does, to the one that should. */
 function arrowsOf({ input, layout }: Request): Arrow[] {
   const servers = input.nodes.filter(isServer);
-  const written = servers.filter(({ relations: { writers } }) => writers === 'all' || writers === 'some');
+  const writtenTo = servers.filter(({ relations: { writers } }) => writers === 'all' || writers === 'some');
   const [segment] = input.ring;
-  const wanted = servers.filter(({ name }) => name === (segment?.blocker?.node ?? segment?.owner));
-  return (written.length > 0 ? written : wanted).flatMap(({ name, process }) => {
+  const intended = servers.filter(({ name }) => name === (segment?.blocker?.node ?? segment?.owner));
+  return (writtenTo.length > 0 ? writtenTo : intended).flatMap(({ name, process }) => {
     const seat = layout.seats.get(name);
     const isServed = process === 'up' && !segment?.blocker;
     return seat ? { path: pathTo(seat, layout, isServed), tone: isServed ? 'agreed' : 'failed' } : [];
@@ -68,9 +68,9 @@ function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Req
   return [{ key: 'answer', tone, lines: [text], x, y, width, height: type.mono * 2.2 }];
 }
 
-export function plainScene(given: Request): PlainScene {
-  const { input, layout } = given;
-  const request = { ...given, input: { ...input, data: input.data && { ...input.data, disk: null } } };
+export function plainScene(original: Request): PlainScene {
+  const { input, layout } = original;
+  const request = { ...original, input: { ...input, data: input.data && { ...input.data, disk: null } } };
   const scene = flowScene(request);
   const { app } = layout;
   const room = { width: app.right - app.left, height: app.bottom - app.top };

@@ -13,15 +13,19 @@ const unsaid: ReadonlySet<StateKind> = new Set([
   'parted',
 ] as const);
 
-export const plainWords = (texts: StageTexts, { app, server }: TourTexts, isAlone: boolean): StageTexts => ({
+export const plainWords = (
+  texts: StageTexts,
+  { app, server }: TourTexts,
+  isOnlyServer: boolean,
+): StageTexts => ({
   ...texts,
   idle: app,
   flow: { ...texts.flow, clients: app, backlog: '' },
   migrationEnds: [],
   slot: () => '',
-  shards: { ...texts.shards, pin: (...of) => texts.shards.pin(...of).slice(2) }, // without the formula
+  shards: { ...texts.shards, pin: (...args) => texts.shards.pin(...args).slice(2) }, // without the formula
   role: (node, standing) =>
-    isAlone && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
+    isOnlyServer && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
   // The shortest wording has no details.
   state: (node, status) => (unsaid.has(status.kind) ? [] : texts.state(node, status).slice(-1)),
 });

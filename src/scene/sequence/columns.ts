@@ -24,21 +24,23 @@ export const MOST_PITCH = 190;
 function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gutter: number): Columns {
   const { width, fontSize, measure } = room;
   const isRoomy = fit === 'roomy';
-  const names = lanes.map(({ label }) => measure(label, 'strong', fontSize));
-  const heads = names.map((name) => (isRoomy ? Math.max(2.5 * fontSize, name + 14) : name + 8));
-  const first = (heads[0] ?? 0) / 2;
-  const last = (heads.at(-1) ?? 0) / 2;
+  const nameWidths = lanes.map(({ label }) => measure(label, 'strong', fontSize));
+  const heads = nameWidths.map((nameWidth) =>
+    isRoomy ? Math.max(2.5 * fontSize, nameWidth + 14) : nameWidth + 8,
+  );
+  const firstHalfWidth = (heads[0] ?? 0) / 2;
+  const lastHalfWidth = (heads.at(-1) ?? 0) / 2;
   const margin = isRoomy && width >= 560 ? Math.min(0.14 * width, 9 * fontSize) : 0;
-  const left = isRoomy ? gutter + first : Math.max(gutter + 6, first + 2);
-  const right = Math.max(margin, last + (isRoomy ? 6 : 2));
-  const least = heads.slice(1).map((head, i) => {
+  const left = isRoomy ? gutter + firstHalfWidth : Math.max(gutter + 6, firstHalfWidth + 2);
+  const right = Math.max(margin, lastHalfWidth + (isRoomy ? 6 : 2));
+  const minPitches = heads.slice(1).map((head, i) => {
     const before = heads[i] ?? 0;
     if (fit === 'staggered') return Math.max(head, before) / 2 + 2;
     return Math.max(isRoomy ? LEAST_PITCH : 0, (head + before) / 2 + 4);
   });
-  const needed = least.reduce((sum, pitch) => sum + pitch, 0);
-  const spare = Math.max(0, width - left - right - needed) / Math.max(1, least.length);
-  const pitches = least.map((pitch) => Math.max(pitch, Math.min(MOST_PITCH, pitch + spare)));
+  const needed = minPitches.reduce((sum, pitch) => sum + pitch, 0);
+  const spare = Math.max(0, width - left - right - needed) / Math.max(1, minPitches.length);
+  const pitches = minPitches.map((pitch) => Math.max(pitch, Math.min(MOST_PITCH, pitch + spare)));
   const span = pitches.reduce((sum, pitch) => sum + pitch, 0);
   let x = left + Math.max(0, width - left - right - span) / 2;
   const xs = heads.map((_, i) => (x += pitches[i - 1] ?? 0));

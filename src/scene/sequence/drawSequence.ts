@@ -15,13 +15,18 @@ export type Shards = ReadonlyMap<string, number>;
 export const shardsOf = (nodes: readonly NodeView[]): [string, number][] =>
   nodes.flatMap((node) => (node.role === 'sentinel' ? [] : [[node.name, node.shard]]));
 
-const lanesIn = (layer: Layer, { lanes }: SequenceLayout, shards: Shards, name: string): Group<LaneShape> =>
+const lanesIn = (
+  layer: Layer,
+  { lanes }: SequenceLayout,
+  shards: Shards,
+  className: string,
+): Group<LaneShape> =>
   layer
     .append('g')
     .selectAll<SVGGElement, LaneShape>('g')
     .data(lanes)
     .join('g')
-    .attr('class', ({ lane }) => `${name} ${hueClass(shards.get(lane.id) ?? -1)}`)
+    .attr('class', ({ lane }) => `${className} ${hueClass(shards.get(lane.id) ?? -1)}`)
     .attr('transform', ({ x }) => `translate(${x},0)`);
 
 export function drawHeads(layer: Layer, layout: SequenceLayout, shards: Shards): Group<LaneShape> {

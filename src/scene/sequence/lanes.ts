@@ -53,34 +53,35 @@ const routine: ReadonlySet<Note['type']> = new Set([
 function weigh(rows: readonly Row[], clients: ReadonlySet<string>): Map<string, number> {
   const weights = new Map<string, number>();
   for (const row of rows) {
-    const isOwn =
+    const isIndividual =
       row.type === 'event'
         ? !row.notes.some(({ type }) => routine.has(type))
         : lanesIn(row).some((name) => clients.has(name)) ||
           (row.type === 'arrow' && row.messages[0].says.type === 'copy');
-    const asks = row.type === 'arrow' && row.messages[0].says.type === 'voteRequest' ? row.from : null;
+    const candidate = row.type === 'arrow' && row.messages[0].says.type === 'voteRequest' ? row.from : null;
     for (const name of row.about ?? []) weights.set(name, (weights.get(name) ?? 0) + 1);
     for (const name of lanesIn(row))
-      if (!clients.has(name)) weights.set(name, (weights.get(name) ?? 0) + Number(isOwn || name === asks));
+      if (!clients.has(name))
+        weights.set(name, (weights.get(name) ?? 0) + Number(isIndividual || name === candidate));
   }
   return weights;
 }
 
 function grouped(weights: ReadonlyMap<string, number>): readonly string[] {
   const ranked = [...weights].toSorted((a, b) => b[1] - a[1]);
-  const own = ranked.filter(([, weight]) => weight > 0).length;
-  if (ranked.length - own <= MOST_VOTERS && ranked.length <= MOST_SERVERS) return [];
-  return ranked.slice(Math.min(own, MOST_SERVERS - 1)).map(([name]) => name);
+  const activeCount = ranked.filter(([, weight]) => weight > 0).length;
+  if (ranked.length - activeCount <= MOST_VOTERS && ranked.length <= MOST_SERVERS) return [];
+  return ranked.slice(Math.min(activeCount, MOST_SERVERS - 1)).map(([name]) => name);
 }
 
 function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): Lane {
   const isMaster = ({ changes }: TracedProcess): boolean => changes.every(({ state }) => state === 'master');
-  const what = members.every(({ kind }) => kind === 'sentinel')
+  const memberKind = members.every(({ kind }) => kind === 'sentinel')
     ? 'sentinels'
     : members.every(isMaster)
       ? 'masters'
       : 'nodes';
-  const label = sequence.lanes.group[what](members.length);
+  const label = sequence.lanes.group[memberKind](members.length);
   return { id: GROUP, label, kind: 'group', members: members.map(({ name }) => name), changes: [] };
 }
 
@@ -101,14 +102,14 @@ function clientLabel(
 
 export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catalogue): readonly Lane[] {
   const byName = new Map(processes.map((process) => [process.name, process]));
-  const named = [...new Set(rows.flatMap((row) => [...(row.about ?? []), ...lanesIn(row)]))].flatMap(
+  const involved = [...new Set(rows.flatMap((row) => [...(row.about ?? []), ...lanesIn(row)]))].flatMap(
     (name) => byName.get(name) ?? [],
   );
-  const clients = named.filter(isClient);
-  const crowd = new Set(grouped(weigh(rows, new Set(clients.map(({ name }) => name)))));
+  const clients = involved.filter(isClient);
+  const groupedNames = new Set(grouped(weigh(rows, new Set(clients.map(({ name }) => name)))));
   const consoles = clients.filter(({ kind }) => kind === 'plain').map(({ name }) => name);
-  const servers = named.filter((process) => !isClient(process));
-  const inGroup = servers.filter(({ name }) => crowd.has(name));
+  const servers = involved.filter((process) => !isClient(process));
+  const inGroup = servers.filter(({ name }) => groupedNames.has(name));
   return [
     ...clients
       .filter(({ kind }) => kind !== 'plain')
@@ -131,7 +132,7 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
         ]
       : []),
     ...servers
-      .filter(({ name }) => !crowd.has(name))
+      .filter(({ name }) => !groupedNames.has(name))
       .map(({ name, kind, changes }): Lane => ({
         id: name,
         label: name,
@@ -150,29 +151,29 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
 export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
   const laneOf = new Map(lanes.flatMap(({ id, members }) => members.map((name) => [name, id])));
   const merged = [] as Row[];
-  const places = new Map<string, number>();
-  for (const given of rows) {
-    const [first = '', second = ''] = lanesIn(given).map((name) => laneOf.get(name) ?? '');
-    if (given.type === 'arrow' ? first === second : given.type === 'event' && first === '') continue;
+  const indexByKey = new Map<string, number>();
+  for (const original of rows) {
+    const [first = '', second = ''] = lanesIn(original).map((name) => laneOf.get(name) ?? '');
+    if (original.type === 'arrow' ? first === second : original.type === 'event' && first === '') continue;
     const row =
-      given.type === 'arrow'
-        ? { ...given, from: first, to: second }
-        : given.type === 'event'
-          ? { ...given, lane: first }
-          : given;
+      original.type === 'arrow'
+        ? { ...original, from: first, to: second }
+        : original.type === 'event'
+          ? { ...original, lane: first }
+          : original;
     const key = `${first} ${second} ${row.text} ${row.type === 'arrow' ? row.fate : ''}`;
-    const place = places.get(key) ?? merged.length;
-    const earlier = merged[place];
-    if (first === GROUP || second === GROUP) places.set(key, place);
+    const index = indexByKey.get(key) ?? merged.length;
+    const earlier = merged[index];
+    if (first === GROUP || second === GROUP) indexByKey.set(key, index);
     else if (
       row.type !== 'arrow' &&
       !(row.type === 'event' && row.notes.some(({ type }) => routine.has(type)))
     )
-      places.clear();
+      indexByKey.clear();
     if (earlier?.type === 'arrow' && row.type === 'arrow')
-      merged[place] = { ...earlier, messages: [...earlier.messages, ...row.messages] };
+      merged[index] = { ...earlier, messages: [...earlier.messages, ...row.messages] };
     else if (earlier?.type === 'event' && row.type === 'event')
-      merged[place] = { ...earlier, notes: [...earlier.notes, ...row.notes] };
+      merged[index] = { ...earlier, notes: [...earlier.notes, ...row.notes] };
     else merged.push(row);
   }
   return merged.map(counted);

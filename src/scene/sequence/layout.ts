@@ -112,9 +112,9 @@ function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number):
   const arrived = rows.filter((row): row is Arrow => row.type === 'arrow' && row.fate === 'arrived');
   const inOrder = arrived.toSorted((a, b) => arrival(a) - arrival(b));
   for (const arrow of inOrder) {
-    const own = rows.indexOf(arrow);
-    let end = Math.max((ys[own] ?? 0) + SLOPE, (lowest.get(arrow.to) ?? 0) + GAP);
-    for (let i = own + 1; (rows[i]?.order ?? Infinity) < arrival(arrow); i++) {
+    const arrowIndex = rows.indexOf(arrow);
+    let end = Math.max((ys[arrowIndex] ?? 0) + SLOPE, (lowest.get(arrow.to) ?? 0) + GAP);
+    for (let i = arrowIndex + 1; (rows[i]?.order ?? Infinity) < arrival(arrow); i++) {
       const lane = laneOf(rows[i] as Row);
       if (lane === arrow.to || delayOf(arrow) > 0)
         end = Math.max(end, (ys[i] ?? 0) + (lane === null ? 0.6 : 0.3) * rowHeight);
@@ -142,10 +142,10 @@ function partsOf(
 ): LaneShape['parts'] {
   // A role changes at the row of its event, even if the process sends more messages in the same step.
   const rowOf = ({ at, order }: Change): number => {
-    const own = rows.findLastIndex(
+    const eventIndex = rows.findLastIndex(
       (row) => row.type === 'event' && row.lane === id && row.at === at && row.order < order,
     );
-    return own >= 0 ? own : rows.findLastIndex((row) => row.order < order);
+    return eventIndex >= 0 ? eventIndex : rows.findLastIndex((row) => row.order < order);
   };
   const starts = changes.map((change, i) => ({
     from: i > 0 ? (ys[rowOf(change)] ?? 0) : 0,
@@ -167,13 +167,13 @@ interface Placing {
 function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placing) {
   const { width, fontSize, measure } = room;
   const face: Face = row.type === 'event' || row.type === 'action' ? 'strong' : 'plain';
-  const whole = row.type === 'arrow' ? labelOf(row, words) : row.text;
+  const fullText = row.type === 'arrow' ? labelOf(row, words) : row.text;
   const x = row.type === 'arrow' ? xOf(row.from) : row.type === 'event' ? xOf(row.lane) : gutter;
-  const most = row.type === 'event' ? Math.max(width - x, x - gutter) - 14 : width - gutter - 12;
+  const maxWidth = row.type === 'event' ? Math.max(width - x, x - gutter) - 14 : width - gutter - 12;
   const widthOf = (text: string): number => measure(text, face, fontSize);
   const lines = isRepeat
     ? []
-    : wrap(shortened(whole, MOST_LINES * most, face, fontSize, measure), most, widthOf);
+    : wrap(shortened(fullText, MOST_LINES * maxWidth, face, fontSize, measure), maxWidth, widthOf);
   const labelWidth = Math.max(0, ...lines.map(widthOf));
   const half = labelWidth / 2;
   if (row.type === 'event') {
@@ -182,10 +182,11 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
   }
   if (row.type !== 'arrow')
     return { x, endX: width - 6, lines, labelWidth, labelX: (gutter + width - 6) / 2 };
-  const way = xOf(row.to) - x;
-  const endX = row.fate === 'arrived' ? x + way - Math.sign(way) * 4 : x + way * SHORT;
+  const deltaX = xOf(row.to) - x;
+  const endX = row.fate === 'arrived' ? x + deltaX - Math.sign(deltaX) * 4 : x + deltaX * SHORT;
   // The label stays near the sender, so that it does not seem to belong to a lane that the arrow passes.
-  const middle = x + Math.sign(way) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MOST_PITCH / 2));
+  const middle =
+    x + Math.sign(deltaX) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MOST_PITCH / 2));
   return { x, endX, lines, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
 }
 
@@ -205,32 +206,32 @@ function levelsOf(
   const rowHeight = Math.max(1.38 * fontSize, Math.min(2.3 * fontSize, (height - extra - 1) / total));
   let top = 0;
   const ys = rows.map((row, i) => {
-    const own = (units[i] ?? 0) * rowHeight + (extras[i] ?? 0);
-    top += own;
-    return top - (row.type === 'arrow' ? SLOPE - 2 : own / 2 - SLOPE);
+    const heightOfRow = (units[i] ?? 0) * rowHeight + (extras[i] ?? 0);
+    top += heightOfRow;
+    return top - (row.type === 'arrow' ? SLOPE - 2 : heightOfRow / 2 - SLOPE);
   });
   return { ys, rowHeight, bottom: Math.floor(total * rowHeight + extra) };
 }
 
-export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue): SequenceLayout {
+export function layOut(sequence: Sequence, available: SequenceRoom, words: Catalogue): SequenceLayout {
   const { rows } = sequence;
-  const { fontSize, measure } = given;
+  const { fontSize, measure } = available;
   const gutter =
-    measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (given.width < 560 ? 10 : 32);
-  const lanes = lanesIn(given, sequence, gutter, words);
-  const { fit, xs, heads, width } = columnsOf(lanes, given, gutter);
+    measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (available.width < 560 ? 10 : 32);
+  const lanes = lanesIn(available, sequence, gutter, words);
+  const { fit, xs, heads, width } = columnsOf(lanes, available, gutter);
   const tiers = fit === 'staggered' ? 2 : 1;
-  const tier = Math.round((fit === 'roomy' ? 2.5 : 1.7) * fontSize) + 4;
-  const headHeight = tiers * tier + 2;
+  const tierHeight = Math.round((fit === 'roomy' ? 2.5 : 1.7) * fontSize) + 4;
+  const headHeight = tiers * tierHeight + 2;
   const xOf = (lane: string): number => xs[lanes.findIndex(({ id }) => id === lane)] ?? xs[0] ?? 0;
-  const placing = { room: { ...given, width }, gutter, xOf, words };
+  const context = { room: { ...available, width }, gutter, xOf, words };
   const labelled = rows.map((row, i) => ({
     row,
-    ...across(row, repeats(row, rows[i - 1], sequence.lanes), placing),
+    ...across(row, repeats(row, rows[i - 1], sequence.lanes), context),
   }));
   const lineCounts = labelled.map(({ lines }) => lines.length);
-  const below = { ...given, height: given.height - headHeight };
-  const { ys, rowHeight, bottom } = levelsOf(sequence, lineCounts, below);
+  const belowHeads = { ...available, height: available.height - headHeight };
+  const { ys, rowHeight, bottom } = levelsOf(sequence, lineCounts, belowHeads);
   const ends = endsOf(rows, ys, rowHeight);
   let shownTime = '';
   return {
@@ -245,16 +246,16 @@ export function layOut(sequence: Sequence, given: SequenceRoom, words: Catalogue
         lane,
         x: xs[i] ?? 0,
         label: lane.label,
-        head: { top: 4 + (i % tiers) * tier, width: heads[i] ?? 0, height: tier - 4 },
+        head: { top: 4 + (i % tiers) * tierHeight, width: heads[i] ?? 0, height: tierHeight - 4 },
         state: parts[0]?.state ?? 'up',
         parts,
       };
     }),
     rows: labelled.map(({ row, ...label }, i) => {
       const y = ys[i] ?? 0;
-      const now = row.type === 'wait' ? shownTime : timeOf(row.at, words);
-      const time = now === shownTime ? '' : now;
-      shownTime = now;
+      const rowTime = row.type === 'wait' ? shownTime : timeOf(row.at, words);
+      const time = rowTime === shownTime ? '' : rowTime;
+      shownTime = rowTime;
       const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);
       const sentence = sentenceOf(row, sequence, words);
       return { row, y, endY, time, sentence, ...label };

@@ -121,25 +121,25 @@ const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Ton
 };
 
 function happened(note: Note, { sequence }: Catalogue): readonly [text: string, Tone] | null {
-  const says = sequence.events;
+  const eventTexts = sequence.events;
   if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
-  if (note.type === 'writeLost') return [says.keyLost(printable(note.key)), 'failed'];
-  if (note.type === 'exited') return [says[exits[note.how]](''), 'failed'];
+  if (note.type === 'writeLost') return [eventTexts.keyLost(printable(note.key)), 'failed'];
+  if (note.type === 'exited') return [eventTexts[exits[note.how]](''), 'failed'];
   if (note.type === 'fail') {
     const { reports = 0, masters = 0 } = note.context ?? {};
     const text =
       reports > 0
         ? sequence.counted({ node: note.about, have: reports, masters })
-        : says.declares(note.about);
+        : eventTexts.declares(note.about);
     return note.by === 'message' ? null : [text, 'failed'];
   }
   if (note.type === '+sdown' && note.context?.isListedAsReplica)
-    return [says.suspectsReplica(note.about), 'suspected'];
+    return [eventTexts.suspectsReplica(note.about), 'suspected'];
   // A SHUTDOWN succeeds without an answer.
   if (note.type === 'gaveUp' && note.context?.connection === 'closed') return null;
   const [event, tone] = events[note.type] ?? [];
   const node = 'about' in note ? note.about : 'master' in note ? note.master : '';
-  return event && tone ? [says[event](node), tone] : null;
+  return event && tone ? [eventTexts[event](node), tone] : null;
 }
 
 /**

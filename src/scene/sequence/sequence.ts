@@ -59,18 +59,21 @@ function reasonFor(earlier: readonly Row[], next: Row, trace: Trace, words: Cata
   const before = earlier.at(-1);
   const gap = lengthOf(before?.at ?? 0, next.at, words);
   const { waits } = words.sequence;
-  const doubt = noteOf(next);
-  if (doubt?.type === 'pfail' || doubt?.type === '+sdown') {
-    const ends = earlier
+  const suspicion = noteOf(next);
+  if (suspicion?.type === 'pfail' || suspicion?.type === '+sdown') {
+    const lastNoteOfSuspect = earlier
       .map(noteOf)
-      .findLast((note) => note?.process === doubt.about && note.type !== 'writeLost');
-    const isGone = ends?.type === 'killed' || ends?.type === 'unplugged' || ends?.type === 'frozen';
-    if (isGone && ends.at === before?.at) return waits.unnoticed(gap, doubt.about);
+      .findLast((note) => note?.process === suspicion.about && note.type !== 'writeLost');
+    const isGone =
+      lastNoteOfSuspect?.type === 'killed' ||
+      lastNoteOfSuspect?.type === 'unplugged' ||
+      lastNoteOfSuspect?.type === 'frozen';
+    if (isGone && lastNoteOfSuspect.at === before?.at) return waits.unnoticed(gap, suspicion.about);
   }
   if (next.type !== 'arrow' || next.messages[0].says.type !== 'voteRequest') return null;
   const { from } = next.messages[0];
-  const own = trace.notes.filter(({ process, order }) => process === from && order < next.order);
-  const scheduled = own.findLast(({ note }) => note.type === 'electionScheduled');
+  const candidateNotes = trace.notes.filter(({ process, order }) => process === from && order < next.order);
+  const scheduled = candidateNotes.findLast(({ note }) => note.type === 'electionScheduled');
   const isWaiting = scheduled !== undefined && Math.abs(scheduled.at - (before?.at ?? 0)) < SCHEDULED_WITHIN;
   return isWaiting ? waits.election(gap, from) : null;
 }
@@ -96,19 +99,19 @@ export function sequenceOf(
   { from: start, only }: Excerpt = {},
 ): Sequence {
   const { since } = wantedFor(chapters);
-  const whole = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words);
-  const among = only ? rowsAmong(whole, only, trace) : whole;
-  const wanted = among.filter(({ at }) => at >= (start ?? 0));
-  if (wanted.length === 0) return { lanes: lanesOf(among, trace, words), rows: [] }; // before `from`, lanes wait for their rows
-  const all = wanted.filter(({ at }) => at >= since);
-  const merged = onLanes(all, lanesOf(all, trace, words));
-  const from = merged.at(-MOST_ROWS)?.order ?? 0;
-  const kept = all.filter(({ order }) => order >= from);
+  const everyRow = rowsOf(trace, chapters.slice(-MOST_CHAPTERS), words);
+  const rowsOfProcesses = only ? rowsAmong(everyRow, only, trace) : everyRow;
+  const afterStart = rowsOfProcesses.filter(({ at }) => at >= (start ?? 0));
+  if (afterStart.length === 0) return { lanes: lanesOf(rowsOfProcesses, trace, words), rows: [] }; // before `from`, lanes wait for their rows
+  const traced = afterStart.filter(({ at }) => at >= since);
+  const merged = onLanes(traced, lanesOf(traced, trace, words));
+  const firstOrder = merged.at(-MOST_ROWS)?.order ?? 0;
+  const kept = traced.filter(({ order }) => order >= firstOrder);
   const lanes = lanesOf(kept, trace, words);
   const rows = withWaits(onLanes(kept, lanes), trace, words);
   const [first] = rows;
-  const isCut = first !== undefined && (since > (start ?? 0) || kept.length < wanted.length);
-  const top: Band[] = isCut
+  const isTruncated = first !== undefined && (since > (start ?? 0) || kept.length < afterStart.length);
+  const top: Band[] = isTruncated
     ? [{ type: 'wait', at: first.at, order: first.order - 0.25, text: words.sequence.earlier }]
     : [];
   return { lanes, rows: [...top, ...rows] };

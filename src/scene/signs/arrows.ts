@@ -99,15 +99,15 @@ function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0):
     { ...pointAt(path, 1), r: scene.layout.head + 6 },
   ];
   for (const text of wordings.slice(room.isBrief && wordings.length > 1 ? 1 : 0)) {
-    const across = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
-    const down = type.facts * 0.72;
+    const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
+    const halfHeight = type.facts * 0.72;
     for (const share of shares) {
       const { x, y } = pointAt(path, share);
       const box = {
-        left: x - across,
-        right: x + across,
-        top: y - down * (1 + lift),
-        bottom: y + down * (1 - lift),
+        left: x - halfWidth,
+        right: x + halfWidth,
+        top: y - halfHeight * (1 + lift),
+        bottom: y + halfHeight * (1 - lift),
       };
       if (!crosses(ends, box) && isFree(box, room)) return { text, box };
     }
@@ -115,16 +115,21 @@ function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0):
   return null;
 }
 
-function tryPath(message: Message, path: Path, isLane: boolean, room: Room) {
+function tryPath(message: Message, path: Path, isOnlyPath: boolean, room: Room) {
   const { labels, boxes, avoided, placed, texts } = room;
   const wordings = wordingsOf(message, texts);
   const dots = dotsOn(path);
   const crossed = placed.filter(({ words }) => words && crosses(dots, words.box));
-  const isShared = isLane && crossed.some(({ kind, to }) => kind === message.kind && to === message.to);
-  const clear = isShared ? null : wordsOn(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
-  const words = isShared
+  const sharesLabel =
+    isOnlyPath && crossed.some(({ kind, to }) => kind === message.kind && to === message.to);
+  const unobstructedLabel = sharesLabel
     ? null
-    : (clear ?? wordsOn(path, wordings, room) ?? (isLane ? wordsOn(path, wordings, room, MOST_LIFT) : null));
+    : wordsOn(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
+  const words = sharesLabel
+    ? null
+    : (unobstructedLabel ??
+      wordsOn(path, wordings, room) ??
+      (isOnlyPath ? wordsOn(path, wordings, room, MOST_LIFT) : null));
   const countOn = (all: readonly Box[]): number =>
     dots.filter((dot) => all.some((box) => touchesCircle(box, dot))).length;
   const isOnArrow = ({ x, y }: Circle): boolean =>
@@ -134,7 +139,8 @@ function tryPath(message: Message, path: Path, isLane: boolean, room: Room) {
   const cost =
     (words ? costs.shorterWords * wordings.indexOf(words.text) : costs.noWords) +
     costs.throughWords * crossed.length +
-    (clear && (dots.length - countOn([clear.box])) * DOT_PX > LEAST_SHOWN * room.type.facts
+    (unobstructedLabel &&
+    (dots.length - countOn([unobstructedLabel.box])) * DOT_PX > LEAST_SHOWN * room.type.facts
       ? 0
       : costs.avoided) +
     costs.onLabel * countOn(labels) +
@@ -143,7 +149,7 @@ function tryPath(message: Message, path: Path, isLane: boolean, room: Room) {
   const isLeftOut =
     message.kind === 'report'
       ? !words || cost > MOST_FOR_REPORT
-      : message.kind === 'noAnswer' && !words && !isShared;
+      : message.kind === 'noAnswer' && !words && !sharesLabel;
   return {
     arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
     cost,
@@ -159,8 +165,11 @@ const aroundOthers = ({ from, to }: Message, { scene, type }: Room): Box[] =>
     .filter(({ name }) => name !== from && name !== to)
     .map(({ x, y, r }) => grown({ left: x, right: x, top: y, bottom: y }, r + type.facts * 0.7));
 
-function bestArrow(message: Message, all: Room): ReturnType<typeof tryPath> | undefined {
-  const room = { ...all, avoided: [...all.avoided, ...aroundOthers(message, all)] };
+function bestArrow(message: Message, surroundings: Room): ReturnType<typeof tryPath> | undefined {
+  const room = {
+    ...surroundings,
+    avoided: [...surroundings.avoided, ...aroundOthers(message, surroundings)],
+  };
   const { layout } = room.scene;
   const from = layout.seats.get(message.from);
   const to = layout.seats.get(message.to);
@@ -230,10 +239,11 @@ export function arrowShapes(
     boxes: [...labels, ...occupied, ...pills.map(pillBox), ...wallBoxes(walls, request)],
     circles: nodes.flatMap((node) => footprint(node, node.crowned)),
   };
-  const waiting = new Map(messages.map((message) => [arrowKey(message), message]));
-  const isSame = before.length === waiting.size && before.every((arrow) => waiting.has(arrowKey(arrow)));
+  const unplaced = new Map(messages.map((message) => [arrowKey(message), message]));
+  const hasSameMessages =
+    before.length === unplaced.size && before.every((arrow) => unplaced.has(arrowKey(arrow)));
   for (const arrow of before)
-    if ((arrow.words ? isFree(arrow.words.box, room) : isSame) && waiting.delete(arrowKey(arrow)))
+    if ((arrow.words ? isFree(arrow.words.box, room) : hasSameMessages) && unplaced.delete(arrowKey(arrow)))
       placed.push({ ...arrow, dots: arrow.isLeftOut ? [] : dotsOn(arrow.path) });
-  return placeAll([...waiting.values()], room).map(({ dots: _, ...arrow }) => arrow);
+  return placeAll([...unplaced.values()], room).map(({ dots: _, ...arrow }) => arrow);
 }

@@ -25,11 +25,11 @@ const withoutLabel = ({ label: _, ...stream }: StreamShape): StreamShape => stre
  * Returns the streams with "reads" or "writes" labels where those help and fit. Old labels are always placed
  * anew, even on a stream that stands still, since other texts move.
  */
-export function withLabels(given: StreamShape[], request: Labelling): StreamShape[] {
-  const streams = given.map((stream) => (stream.label ? withoutLabel(stream) : stream));
+export function withLabels(original: StreamShape[], request: Labelling): StreamShape[] {
+  const streams = original.map((stream) => (stream.label ? withoutLabel(stream) : stream));
   const { input, scene, type, measure } = request;
   if (streams.length < 2 || streams.length > MOST_STREAMS) return streams;
-  const loads = streams.map((stream) => {
+  const classified = streams.map((stream) => {
     const node = input.nodes.find(({ name }) => name === stream.server);
     const requests = requestsByServer(input).get(node?.index ?? -1) ?? [];
     const reads = requests.filter(({ isRead }) => isRead).length;
@@ -40,21 +40,27 @@ export function withLabels(given: StreamShape[], request: Labelling): StreamShap
       isReadReplica: node?.role === 'replica' && kind === 'reads' && reads > 2,
     } as const;
   });
-  if (!loads.some(({ isReadReplica }) => isReadReplica) || messagesIn(input, []).length > 0) return streams;
+  if (!classified.some(({ isReadReplica }) => isReadReplica) || messagesIn(input, []).length > 0)
+    return streams;
   const taken = [
     ...request.occupied(),
     ...scene.pills.map(pillBox),
     ...scene.chips.map(({ box }) => box),
     ...scene.nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, request) : [])]),
   ];
-  return loads.map(({ stream, kind }) => {
+  return classified.map(({ stream, kind }) => {
     const text = input.texts.clients.streams[kind];
-    const half = measure(text, 'plain', type.facts) / 2 + 1;
+    const halfWidth = measure(text, 'plain', type.facts) / 2 + 1;
     for (const share of stream.isStopped ? [] : shares) {
-      const { x, y: level } = stream.course.at(share, 0);
-      const isLevel = Math.abs(stream.course.at(0, 0).y - level) < 1;
-      const y = isLevel ? level - type.line : level;
-      const box = { left: x - half, right: x + half, top: y - type.line / 2, bottom: y + type.line / 2 };
+      const { x, y: streamY } = stream.course.at(share, 0);
+      const isHorizontal = Math.abs(stream.course.at(0, 0).y - streamY) < 1;
+      const y = isHorizontal ? streamY - type.line : streamY;
+      const box = {
+        left: x - halfWidth,
+        right: x + halfWidth,
+        top: y - type.line / 2,
+        bottom: y + type.line / 2,
+      };
       if (box.left < 0 || box.right > scene.layout.width || taken.some((other) => overlaps(box, other)))
         continue;
       taken.push(box);

@@ -67,8 +67,12 @@ const crossPlaces = [
 function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now: number): Point[] {
   const failed = requests.filter(({ failedAt }) => failedAt >= 0).length;
   const sent = requests.filter(({ dueAt }) => now - dueAt < FLIGHT_US).length;
-  const most = course.mostCrosses ?? crossPlaces.length;
-  const count = Math.min(most, failed, Math.ceil((1.3 * most * failed) / Math.max(failed, sent, 1)));
+  const maxCrosses = course.mostCrosses ?? crossPlaces.length;
+  const count = Math.min(
+    maxCrosses,
+    failed,
+    Math.ceil((1.3 * maxCrosses * failed) / Math.max(failed, sent, 1)),
+  );
   return crossPlaces.slice(0, count).map(([share, lane]) => course.failures(share, lane));
 }
 
@@ -86,11 +90,11 @@ export function streamShapes(
   input: StageInput,
   courseTo: (server: string) => StreamCourse | null,
 ): StreamShape[] {
-  const all = requestsByServer(input);
-  if (all.size === 0) return [];
+  const byServer = requestsByServer(input);
+  if (byServer.size === 0) return [];
   const isFailing = input.ring.some(({ blocker }) => blocker);
   return input.nodes.flatMap((node) => {
-    const requests = all.get(node.index)?.filter(({ isOver }) => !isOver || isFailing);
+    const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || isFailing);
     const course = requests && isServer(node) && courseTo(node.name);
     if (!course) return [];
     const stopped = isStopped(node, input);

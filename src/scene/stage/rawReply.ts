@@ -12,12 +12,12 @@ export function withRawReply<S extends Scene>(
   const hop =
     exchange && (input.showsRawReply || input.selection === exchange.client) && answeredHop(exchange);
   if (!hop) return scene;
-  const at = hop.answer.lastIndexOf(' ');
-  const lines = [hop.answer.slice(0, at), hop.answer.slice(at + 1)];
+  const lastSpace = hop.answer.lastIndexOf(' ');
+  const lines = [hop.answer.slice(0, lastSpace), hop.answer.slice(lastSpace + 1)];
   const width = Math.max(...lines.map((line) => measure(line, 'mono', type.mono))) + type.mono * 1.4;
-  const opened = (pill: PillShape): PillShape => {
+  const expanded = (pill: PillShape): PillShape => {
     const x = Math.max(width / 2, Math.min(scene.layout.width - width / 2, pill.x));
     return { ...pill, lines, x, width, height: type.mono * 3.3 };
   };
-  return { ...scene, pills: scene.pills.map((pill) => (pill.tone === 'redirected' ? opened(pill) : pill)) };
+  return { ...scene, pills: scene.pills.map((pill) => (pill.tone === 'redirected' ? expanded(pill) : pill)) };
 }

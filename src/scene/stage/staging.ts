@@ -87,32 +87,32 @@ const countedIn = ({ data }: StageInput): string => JSON.stringify([data?.atRisk
 /**
  * Whether the scene must be made again, because the new input differs visibly from the one that was drawn.
  */
-function isStale({ drawn, drawnAt }: Staging, now: StageInput, wall: number): boolean {
-  if (!drawn || !now.playing) return true;
+function isStale({ drawn, drawnAt }: Staging, input: StageInput, wallMs: number): boolean {
+  if (!drawn || !input.playing) return true;
   return (
-    now.nodes !== drawn.nodes ||
-    now.ring !== drawn.ring ||
-    now.subject !== drawn.subject ||
-    now.selection !== drawn.selection ||
-    now.highlight.join() !== drawn.highlight.join() ||
-    now.disputed !== drawn.disputed ||
-    now.covered !== drawn.covered ||
-    now.only !== drawn.only ||
-    now.hasMesh !== drawn.hasMesh ||
-    JSON.stringify(now.whatIf) !== JSON.stringify(drawn.whatIf) ||
-    JSON.stringify(now.key) !== JSON.stringify(drawn.key) ||
-    JSON.stringify(now.clientDetails) !== JSON.stringify(drawn.clientDetails) ||
-    !sameSettings(now, drawn) ||
-    now.texts !== drawn.texts ||
-    now.cuts !== drawn.cuts ||
-    !now.data !== !drawn.data ||
-    now.data?.tiles !== drawn.data?.tiles ||
-    now.data?.placement !== drawn.data?.placement ||
-    now.draftKeys !== drawn.draftKeys ||
-    now.showsRawReply !== drawn.showsRawReply ||
-    now.pickedTile !== drawn.pickedTile ||
-    (now.data !== drawn.data && countedIn(now) !== countedIn(drawn)) ||
-    (now.metrics !== drawn.metrics && wall - drawnAt > everyMs(now))
+    input.nodes !== drawn.nodes ||
+    input.ring !== drawn.ring ||
+    input.subject !== drawn.subject ||
+    input.selection !== drawn.selection ||
+    input.highlight.join() !== drawn.highlight.join() ||
+    input.disputed !== drawn.disputed ||
+    input.covered !== drawn.covered ||
+    input.only !== drawn.only ||
+    input.hasMesh !== drawn.hasMesh ||
+    JSON.stringify(input.whatIf) !== JSON.stringify(drawn.whatIf) ||
+    JSON.stringify(input.key) !== JSON.stringify(drawn.key) ||
+    JSON.stringify(input.clientDetails) !== JSON.stringify(drawn.clientDetails) ||
+    !sameSettings(input, drawn) ||
+    input.texts !== drawn.texts ||
+    input.cuts !== drawn.cuts ||
+    !input.data !== !drawn.data ||
+    input.data?.tiles !== drawn.data?.tiles ||
+    input.data?.placement !== drawn.data?.placement ||
+    input.draftKeys !== drawn.draftKeys ||
+    input.showsRawReply !== drawn.showsRawReply ||
+    input.pickedTile !== drawn.pickedTile ||
+    (input.data !== drawn.data && countedIn(input) !== countedIn(drawn)) ||
+    (input.metrics !== drawn.metrics && wallMs - drawnAt > everyMs(input))
   );
 }
 
@@ -127,8 +127,8 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
     return true;
   if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
   // A sampled request stays on screen for seconds, during which its server may stop.
-  const answered = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
-  if (input.nodes.some(({ name, process }) => name === answered && process !== 'up')) return true;
+  const answeringServer = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
+  if (input.nodes.some(({ name, process }) => name === answeringServer && process !== 'up')) return true;
   return isVoting(input) || isAtRest(showcase) || (quiet && isOldNews(showcase));
 }
 
@@ -144,39 +144,39 @@ interface Staged<S> {
 export function updateStaging<L extends Layout, S extends Scene<L>>(
   staging: Staging<L, S>,
   input: StageInput,
-  wall: number,
+  wallMs: number,
 ): Staged<S> {
   const { size, measure, view, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
-  staging.updatedAt = wall;
-  const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wall - updatedAt);
+  staging.updatedAt = wallMs;
+  const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wallMs - updatedAt);
   staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
   const exchange = spelledOut(staging.showcase.shown, input);
-  const last = spelledOut(showcase.shown, input);
+  const lastExchange = spelledOut(showcase.shown, input);
   const quiet = (staging.quiet = isQuiet(staging, input));
   const type = typeScale(size.width, input.settings.theme);
   const layout = staging.place({ input, size, type, measure });
   const request = { input, layout, type, exchange, quiet, measure };
-  const isOtherRequest = exchange !== last || (exchange !== null && quiet !== wasQuiet);
-  let staged: Staged<S>;
+  const hasRequestChanged = exchange !== lastExchange || (exchange !== null && quiet !== wasQuiet);
+  let update: Staged<S>;
   if (
     layout !== before?.layout ||
-    exchange?.client !== last?.client ||
-    (!view.request && isOtherRequest) ||
-    isStale(staging, input, wall)
+    exchange?.client !== lastExchange?.client ||
+    (!view.request && hasRequestChanged) ||
+    isStale(staging, input, wallMs)
   ) {
-    Object.assign(staging, { drawn: input, drawnAt: wall });
-    staged = { changed: 'all', scene: withRawReply(view.scene(request), request) };
-  } else if (view.request && !input.whatIf && isOtherRequest) {
-    staged = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
+    Object.assign(staging, { drawn: input, drawnAt: wallMs });
+    update = { changed: 'all', scene: withRawReply(view.scene(request), request) };
+  } else if (view.request && !input.whatIf && hasRequestChanged) {
+    update = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
   } else {
     const moved = view.moving?.scene(request, before);
-    staged = moved ? { changed: 'moving', scene: moved } : { changed: 'nothing', scene: before };
+    update = moved ? { changed: 'moving', scene: moved } : { changed: 'nothing', scene: before };
   }
-  staging.scene = staged.scene;
-  const isSequel = input.playing && layout === before?.layout && motion.generation === input.generation;
-  takeIn(motion, input, layout, staged.scene.walls);
-  placeSigns(staging, staged, request, isSequel);
-  return staged;
+  staging.scene = update.scene;
+  const continuesLast = input.playing && layout === before?.layout && motion.generation === input.generation;
+  takeIn(motion, input, layout, update.scene.walls);
+  placeSigns(staging, update, request, continuesLast);
+  return update;
 }
 
 /**
@@ -187,13 +187,13 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
   staging: Staging<L, S>,
   { scene, changed }: Staged<S>,
   { input, type, measure, exchange, quiet }: SceneRequest<L>,
-  isSequel: boolean,
+  continuesLast: boolean,
 ): void {
   const { view, motion } = staging;
   const letters = { type, measure };
   const streams = streamShapes(input, (server) => view.streamTo(server, scene, letters));
   staging.streams = withLabels(
-    isSequel && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams,
+    continuesLast && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
   );
   const { seats } = scene.layout;
@@ -204,7 +204,7 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
   if (messages.length === 0) staging.arrows = [];
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
     const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];
-    const before = isSequel ? staging.arrows : [];
+    const before = continuesLast ? staging.arrows : [];
     staging.arrows = arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
   }
   followArrows(motion, staging.arrows);

@@ -52,16 +52,16 @@ export function createDrawer<L extends Layout, S extends Scene<L>>(
   view: StageView<L, S>,
 ): (input: StageInput) => Drawing<S> {
   const staging = createStaging(size, roughly, view);
-  let steady: { layout: Layout | null; streams: Staging['streams'] } = { layout: null, streams: [] };
+  let frozen: { layout: Layout | null; streams: Staging['streams'] } = { layout: null, streams: [] };
   return (input) => {
     const { root, scene } = drawSheet(staging, input);
     const { streams, arrows } = staging;
     const layers = root.children.map((layer) => printer.children(layer, [root]));
     function patterned(): Drawing['layers'] {
       const { layout } = scene;
-      steady = { layout, streams: standingStill(steady.layout === layout ? steady.streams : [], streams) };
+      frozen = { layout, streams: standingStill(frozen.layout === layout ? frozen.streams : [], streams) };
       const sheet = group();
-      drawStreamPatterns(selected(sheet).append('g'), steady.streams, brushFor(input, layout));
+      drawStreamPatterns(selected(sheet).append('g'), frozen.streams, brushFor(input, layout));
       const index = root.children.findIndex((layer) => layer.getAttribute('class') === 'hs-layer-traffic');
       return layers.with(index, printer.children(sheet.firstChild ?? sheet, [root]));
     }

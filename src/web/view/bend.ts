@@ -15,15 +15,15 @@ const TEMPO = { duration: 1400 };
  * Returns a listener to call with each new layout of the stage in `container`. It plays the animation when a
  * layout with a ring follows one with a bar.
  */
-export function createBend(): (place: HTMLElement | null, layout: Layout, input: StageInput) => void {
-  let latest: Layout | undefined;
-  return (place, layout, input) => {
-    const bar = latest?.bar;
+export function createBend(): (container: HTMLElement | null, layout: Layout, input: StageInput) => void {
+  let latestLayout: Layout | undefined;
+  return (container, layout, input) => {
+    const bar = latestLayout?.bar;
     const { geometry } = layout;
-    latest = layout;
+    latestLayout = layout;
     if (!bar || !geometry || input.settings.reducedMotion) return;
-    const sheet = select(place).select('.hs-stage').insert('svg', ':first-child');
-    const pieces = sheet
+    const overlay = select(container).select('.hs-stage').insert('svg', ':first-child');
+    const pieces = overlay
       .attr('class', 'tour-bend')
       .attr('aria-hidden', true)
       .selectAll('path')
@@ -34,9 +34,9 @@ export function createBend(): (place: HTMLElement | null, layout: Layout, input:
     const draw = (share: number): void =>
       void pieces.attr(
         'd',
-        (piece) => `${pathThrough(bentPiece(piece, bar, latest?.geometry ?? geometry, share))}Z`,
+        (piece) => `${pathThrough(bentPiece(piece, bar, latestLayout?.geometry ?? geometry, share))}Z`,
       );
     draw(0);
-    for (const element of sheet) tween(element, 'bend', TEMPO, draw, () => element.remove());
+    for (const element of overlay) tween(element, 'bend', TEMPO, draw, () => element.remove());
   };
 }

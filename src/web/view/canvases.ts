@@ -16,44 +16,44 @@ export interface Bands {
 export function createBands(canvas: HTMLCanvasElement, backdrop?: Backdrop): Bands {
   const pen = canvas.getContext('2d');
   let size = { width: 0, height: 0 };
-  let painted: { readonly scene: Scene; readonly palette: Palette } | null = null;
+  let lastPainted: { readonly scene: Scene; readonly palette: Palette } | null = null;
   return {
     resize(width, height) {
       size = { width, height };
       fitCanvas(canvas, width, height);
-      painted = null;
+      lastPainted = null;
     },
     paint(scene, palette) {
       if (!backdrop) return;
-      const isPainted = backdrop.isUsed(scene);
-      if (!pen || (!painted && !isPainted)) return;
-      if (painted?.palette === palette && backdrop.isSame(painted.scene, scene)) return;
+      const usesBackdrop = backdrop.isUsed(scene);
+      if (!pen || (!lastPainted && !usesBackdrop)) return;
+      if (lastPainted?.palette === palette && backdrop.isSame(lastPainted.scene, scene)) return;
       pen.clearRect(0, 0, size.width, size.height);
       backdrop.paint(pen, scene, palette);
-      painted = isPainted ? { scene, palette } : null;
+      lastPainted = usesBackdrop ? { scene, palette } : null;
     },
   };
 }
 
 export interface Dots {
   readonly resize: (width: number, height: number) => void;
-  readonly paint: (motion: Motion, palette: Palette, stage: Stage) => void;
+  readonly paint: (motion: Motion, palette: Palette, options: Stage) => void;
 }
 
 export function createDots(canvas: HTMLCanvasElement): Dots {
   const pen = canvas.getContext('2d');
-  let painted = false;
+  let hasDots = false;
   let size = { width: 0, height: 0 };
   return {
     resize(width, height) {
       size = { width, height };
       fitCanvas(canvas, width, height);
     },
-    paint(motion, palette, stage) {
-      if (!pen || (!painted && motion.movers.length === 0)) return;
+    paint(motion, palette, options) {
+      if (!pen || (!hasDots && motion.movers.length === 0)) return;
       pen.clearRect(0, 0, size.width, size.height);
-      paintDots(pen, motion, palette, stage);
-      painted = motion.movers.length > 0;
+      paintDots(pen, motion, palette, options);
+      hasDots = motion.movers.length > 0;
     },
   };
 }

@@ -71,68 +71,68 @@ interface Running extends Staging {
   palette: Palette | null;
   /** The time of the last animation frame, wall ms. It is 0 while nothing moves. */
   movedAt: number;
-  request: number;
+  animationRequest: number;
 }
 
 /** Redraws the part of the picture that is out of date. */
-function draw(running: Running, now: StageInput): void {
-  const { size, surface, drawn, view, scene: before } = running;
-  if (size.width < 40 || size.height < 40 || now.nodes.length === 0) return;
-  const { scene, changed } = updateStaging(running, now, performance.now());
+function draw(state: Running, input: StageInput): void {
+  const { size, surface, drawn, view, scene: before } = state;
+  if (size.width < 40 || size.height < 40 || input.nodes.length === 0) return;
+  const { scene, changed } = updateStaging(state, input, performance.now());
   const { layout } = scene;
   const resized = before?.layout.width !== size.width || before.layout.height !== size.height;
   const brush: Brush = {
-    type: typeScale(size.width, now.settings.theme),
+    type: typeScale(size.width, input.settings.theme),
     head: layout.head,
-    still: resized || now.generation !== drawn?.generation || now.settings.reducedMotion,
+    still: resized || input.generation !== drawn?.generation || input.settings.reducedMotion,
   };
-  drawSigns(surface.root, surface.layers, running, brush);
+  drawSigns(surface.root, surface.layers, state, brush);
   if (changed === 'nothing') return;
   if (changed === 'client') return view.request?.draw(surface.layers, scene, brush);
   if (changed === 'moving') return view.moving?.draw(surface.layers, scene, brush);
-  const moved = layout !== before?.layout;
-  if (!drawn || !sameSettings(now, drawn)) running.palette = null;
-  if (moved) running.options.onWanted(view.wants?.(layout) ?? null);
-  surface.picture.setAttribute('aria-label', now.texts.stage);
-  surface.root.dataset['deployment'] = now.deployment;
-  drawPicture(running, scene, brush);
-  const letters = { type: brush.type, measure: running.measure };
-  const { menus } = running.options;
+  const hasLayoutChanged = layout !== before?.layout;
+  if (!drawn || !sameSettings(input, drawn)) state.palette = null;
+  if (hasLayoutChanged) state.options.onWanted(view.wants?.(layout) ?? null);
+  surface.picture.setAttribute('aria-label', input.texts.stage);
+  surface.root.dataset['deployment'] = input.deployment;
+  drawPicture(state, scene, brush);
+  const letters = { type: brush.type, measure: state.measure };
+  const { menus } = state.options;
   if (menus)
     drawTargets(
       surface.picture,
       view.targets?.(scene, letters) ?? [],
-      { ...scene, key: now.key },
+      { ...scene, key: input.key },
       menus.titleOf,
     );
   const shown = shownIn(scene, letters);
-  if (moved || JSON.stringify(shown) !== JSON.stringify(before && shownIn(before, letters)))
-    running.options.onLayout?.({ ...layout, shown }, now);
+  if (hasLayoutChanged || JSON.stringify(shown) !== JSON.stringify(before && shownIn(before, letters)))
+    state.options.onLayout?.({ ...layout, shown }, input);
 }
 
-function drawPicture(running: Running, picture: Scene, brush: Brush): void {
-  running.view.draw(running.surface.layers, picture, brush);
-  keepOneStop(running.surface.picture);
-  running.bands.paint(picture, paletteOf(running));
+function drawPicture(state: Running, scene: Scene, brush: Brush): void {
+  state.view.draw(state.surface.layers, scene, brush);
+  keepOneStop(state.surface.picture);
+  state.bands.paint(scene, paletteOf(state));
 }
 
-const paletteOf = (running: Running): Palette => (running.palette ??= readPalette(running.surface.root));
+const paletteOf = (state: Running): Palette => (state.palette ??= readPalette(state.surface.root));
 
 /**
  * Advances and paints the message dots for one animation frame. It requests the next one only while something
  * moves.
  */
-function move(running: Running, wall: number): void {
-  const { input, motion, dots, scene } = running;
-  running.request = 0;
+function move(state: Running, wallMs: number): void {
+  const { input, motion, dots, scene } = state;
+  state.animationRequest = 0;
   if (!input || !scene) return;
   const { layout } = scene;
-  const elapsed = running.movedAt === 0 ? 16 : Math.min(100, wall - running.movedAt);
-  const still = input.settings.reducedMotion;
-  const moves = advance(motion, elapsed, still);
-  dots.paint(motion, paletteOf(running), stageOf(input, layout));
-  running.movedAt = moves ? wall : 0;
-  if (moves) wake(running);
+  const elapsed = state.movedAt === 0 ? 16 : Math.min(100, wallMs - state.movedAt);
+  const reducedMotion = input.settings.reducedMotion;
+  const isMoving = advance(motion, elapsed, reducedMotion);
+  dots.paint(motion, paletteOf(state), stageOf(input, layout));
+  state.movedAt = isMoving ? wallMs : 0;
+  if (isMoving) wake(state);
 }
 
 const stageOf = (input: StageInput, layout: Layout) => ({
@@ -141,29 +141,30 @@ const stageOf = (input: StageInput, layout: Layout) => ({
   picked: input.selection,
 });
 
-function wake(running: Running): void {
-  if (running.request === 0) running.request = requestAnimationFrame((wall) => move(running, wall));
+function wake(state: Running): void {
+  if (state.animationRequest === 0)
+    state.animationRequest = requestAnimationFrame((wallMs) => move(state, wallMs));
 }
 
-function update(running: Running, next: StageInput): void {
-  const moved = running.motion.movers.length > 0;
-  if (next.generation !== running.input?.generation) running.pickedTile = null;
-  running.showsRawReply &&= running.scene?.pills.some(({ tone }) => tone === 'redirected') ?? false;
-  running.input = { ...next, pickedTile: running.pickedTile, showsRawReply: running.showsRawReply };
-  draw(running, running.input);
-  if (moved || running.motion.movers.length > 0) wake(running);
+function update(state: Running, next: StageInput): void {
+  const hadDots = state.motion.movers.length > 0;
+  if (next.generation !== state.input?.generation) state.pickedTile = null;
+  state.showsRawReply &&= state.scene?.pills.some(({ tone }) => tone === 'redirected') ?? false;
+  state.input = { ...next, pickedTile: state.pickedTile, showsRawReply: state.showsRawReply };
+  draw(state, state.input);
+  if (hadDots || state.motion.movers.length > 0) wake(state);
 }
 
-function resize(running: Running): void {
-  const { surface, size, input } = running;
+function resize(state: Running): void {
+  const { surface, size, input } = state;
   const { clientWidth: width, clientHeight: height } = surface.root;
   if (width === size.width && height === size.height) return;
-  running.size = { width, height };
-  running.pickedTile = null;
-  for (const part of [surface.picture, surface.words]) part.setAttribute('viewBox', `0 0 ${width} ${height}`);
-  running.dots.resize(width, height);
-  running.bands.resize(width, height);
-  if (input) update(running, input);
+  state.size = { width, height };
+  state.pickedTile = null;
+  for (const svg of [surface.picture, surface.words]) svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
+  state.dots.resize(width, height);
+  state.bands.resize(width, height);
+  if (input) update(state, input);
 }
 
 /** Returns how near to a message a click has to be, px. A finger is less exact, and messages move. */
@@ -179,10 +180,10 @@ function messageAt({ motion, surface, options }: Running, event: MouseEvent): Pi
  * Selects or deselects a tile of Flow, whose writes are then listed. Returns whether the target belongs to a
  * strip of tiles.
  */
-function pickTile(running: Running, target: Element): boolean {
-  const { pickedTile, input } = running;
-  running.pickedTile = tileAt(target, pickedTile);
-  if (input && running.pickedTile !== pickedTile) update(running, input);
+function pickTile(state: Running, target: Element): boolean {
+  const { pickedTile, input } = state;
+  state.pickedTile = tileAt(target, pickedTile);
+  if (input && state.pickedTile !== pickedTile) update(state, input);
   return target.closest('.hs-strip') !== null;
 }
 
@@ -190,22 +191,22 @@ function pickTile(running: Running, target: Element): boolean {
  * Handles a click on the stage. Tiles, pills and things with a menu come first; then a node, a message, and
  * any other element with a name. On the backdrop canvas, the nearest node is selected.
  */
-function onStageClick(running: Running, event: MouseEvent): void {
-  const { scene, surface, options } = running;
+function onStageClick(state: Running, event: MouseEvent): void {
+  const { scene, surface, options } = state;
   const target = event.target as Element;
-  if (pickTile(running, target)) return;
-  if (target.closest('.hs-pill') && running.input) {
-    running.showsRawReply = !running.showsRawReply;
-    return update(running, running.input);
+  if (pickTile(state, target)) return;
+  if (target.closest('.hs-pill') && state.input) {
+    state.showsRawReply = !state.showsRawReply;
+    return update(state, state.input);
   }
   const [x, y] = pointer(event, surface.picture);
-  if (opensMenu(running, target, { x, y })) return;
+  if (opensMenu(state, target, { x, y })) return;
   if (isNode(target)) return options.onSelect(nameOf(target));
   // On a live page a link wins: selecting a message would pause the page, and a busy link always has one.
-  const isLinkFirst = running.input?.isLive === true && target.closest('.hs-link') !== null;
-  const message = !isLinkFirst && messageAt(running, event);
+  const isLinkFirst = state.input?.isLive === true && target.closest('.hs-link') !== null;
+  const message = !isLinkFirst && messageAt(state, event);
   if (message) return options.onMessage?.(message);
-  const name = pressed(running, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null;
+  const name = pressed(state, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null;
   if (name === null && options.menus && event.detail < 2)
     options.menus.open({ kind: 'world' }, { x, y }, null);
   else options.onSelect(name);
@@ -213,21 +214,22 @@ function onStageClick(running: Running, event: MouseEvent): void {
 
 function opensMenu({ options: { menus } }: Running, element: Element, at: Point): boolean {
   if (!menus) return false;
-  const own = targetAt(element);
-  const name = own || isNode(element) ? null : nameOf(element);
+  const hitTarget = targetAt(element);
+  const name = hitTarget || isNode(element) ? null : nameOf(element);
   // A terminal's card is drawn where the clients are, and opens their menu.
   const isCard = element.matches('.hs-client-button');
-  const target = own ?? targetOfSelection(name ?? '') ?? (isCard ? { kind: 'client', name: 'w1' } : null);
+  const target =
+    hitTarget ?? targetOfSelection(name ?? '') ?? (isCard ? { kind: 'client', name: 'w1' } : null);
   if (target) menus.open(target, at, name);
   return target !== null;
 }
 
-function onStageKey(running: Running, target: Element): void {
+function onStageKey(state: Running, target: Element): void {
   const { x, y, width, height } = target.getBoundingClientRect();
-  const corner = running.surface.root.getBoundingClientRect();
+  const corner = state.surface.root.getBoundingClientRect();
   const middle = { x: x + width / 2 - corner.x, y: y + height / 2 - corner.y };
-  if (!pickTile(running, target) && !opensMenu(running, target, middle))
-    running.options.onSelect(pressed(running, target));
+  if (!pickTile(state, target) && !opensMenu(state, target, middle))
+    state.options.onSelect(pressed(state, target));
 }
 
 /**
@@ -250,7 +252,7 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
     showsRawReply: false,
     palette: null,
     movedAt: 0,
-    request: 0,
+    animationRequest: 0,
   };
 }
 
@@ -258,40 +260,40 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
  * Reads the palette and measures the fonts in advance, which is slow the first time, while the first picture
  * is on its way.
  */
-function prepare(running: Running): void {
-  paletteOf(running);
-  for (const face of faces) running.measure('0', face, 1);
+function prepare(state: Running): void {
+  paletteOf(state);
+  for (const face of faces) state.measure('0', face, 1);
 }
 
 export function createDiagram(container: HTMLElement, options: DiagramOptions): Diagram {
-  const running = start(container, options);
-  const { surface } = running;
-  const early = setTimeout(prepare, 0, running);
+  const state = start(container, options);
+  const { surface } = state;
+  const warmUpTimer = setTimeout(prepare, 0, state);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
   surface.root.dataset['view'] = options.view.name;
-  rememberSeats(surface.root, () => [...(running.scene?.layout.seats.values() ?? [])]);
-  const observer = new ResizeObserver(() => resize(running));
+  rememberSeats(surface.root, () => [...(state.scene?.layout.seats.values() ?? [])]);
+  const observer = new ResizeObserver(() => resize(state));
   observer.observe(surface.root);
   const scheme = matchMedia('(prefers-color-scheme: dark)');
   const recolor = () => {
-    running.palette = null;
-    if (running.scene) running.bands.paint(running.scene, paletteOf(running));
-    wake(running);
+    state.palette = null;
+    if (state.scene) state.bands.paint(state.scene, paletteOf(state));
+    wake(state);
   };
   scheme.addEventListener('change', recolor);
-  listenToKeys(surface.root, (target) => onStageKey(running, target));
+  listenToKeys(surface.root, (target) => onStageKey(state, target));
   select(surface.root)
-    .on('click', (event: MouseEvent) => onStageClick(running, event))
+    .on('click', (event: MouseEvent) => onStageClick(state, event))
     .on('pointermove', (event: MouseEvent) => {
-      surface.picture.style.cursor = messageAt(running, event) ? 'pointer' : '';
+      surface.picture.style.cursor = messageAt(state, event) ? 'pointer' : '';
     });
   return {
-    update: (input) => update(running, input),
+    update: (input) => update(state, input),
     destroy() {
-      clearTimeout(early);
+      clearTimeout(warmUpTimer);
       observer.disconnect();
       scheme.removeEventListener('change', recolor);
-      cancelAnimationFrame(running.request);
+      cancelAnimationFrame(state.animationRequest);
       surface.root.remove();
     },
   };

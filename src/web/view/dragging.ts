@@ -39,8 +39,8 @@ interface Press {
 
 function follow(stage: HTMLElement, press: Press, event: PointerEvent): void {
   const at = pointOn(stage, event);
-  const least = leastDrag[event.pointerType === 'touch' ? 'finger' : 'mouse'];
-  if (press.phase === 'pressed' && distance(at, press.from) >= least) {
+  const threshold = leastDrag[event.pointerType === 'touch' ? 'finger' : 'mouse'];
+  if (press.phase === 'pressed' && distance(at, press.from) >= threshold) {
     press.phase = 'dragged';
     stage.setPointerCapture(press.id);
   }
@@ -49,8 +49,8 @@ function follow(stage: HTMLElement, press: Press, event: PointerEvent): void {
 
 /** Listens for drags and hovering on the stage. Returns the function that stops listening. */
 export function listenToDrags(stage: HTMLElement, listener: DragListener): () => void {
-  const stopping = new AbortController();
-  const options = { signal: stopping.signal, capture: true, passive: false };
+  const controller = new AbortController();
+  const options = { signal: controller.signal, capture: true, passive: false };
   let press: Press | null = null;
   let wasDrag = false;
   function cancel(): void {
@@ -87,7 +87,7 @@ export function listenToDrags(stage: HTMLElement, listener: DragListener): () =>
   }
   stage.addEventListener('pointerdown', onDown, options);
   stage.addEventListener('pointermove', onMove, options);
-  stage.addEventListener('pointerleave', () => listener.hover(null), { signal: stopping.signal });
+  stage.addEventListener('pointerleave', () => listener.hover(null), { signal: controller.signal });
   stage.addEventListener('click', onClick, options);
   // `touch-action` would keep a finger from scrolling anywhere on the stage, and cannot tell the cells of a canvas apart.
   stage.addEventListener(
@@ -98,5 +98,5 @@ export function listenToDrags(stage: HTMLElement, listener: DragListener): () =>
   addEventListener('pointerup', onEnd, options);
   addEventListener('pointercancel', onEnd, options);
   addEventListener('keydown', onKey, options);
-  return () => stopping.abort();
+  return () => controller.abort();
 }

@@ -11,15 +11,15 @@ export function canvasMeasure(host: HTMLElement): Measure {
     plain: style.getPropertyValue('--hs-font') || 'sans-serif',
     mono: style.getPropertyValue('--hs-mono') || 'monospace',
   };
-  const known = new Map<string, number>();
+  const cache = new Map<string, number>();
   return (text, face, size) => {
     const key = `${face} ${text}`;
-    let width = known.get(key);
+    let width = cache.get(key);
     if (width === undefined) {
       pen.font = `${face === 'plain' ? 400 : 650} 100px ${families[face]}`;
       width = pen.measureText(text).width / 100;
-      if (known.size > 4000) known.clear();
-      known.set(key, width);
+      if (cache.size > 4000) cache.clear();
+      cache.set(key, width);
     }
     return width * size;
   };

@@ -17,10 +17,10 @@ export function readPalette(host: HTMLElement): Palette {
     probes.append(probe);
     return probe;
   };
-  const all = new Map(colorNames.map((name) => [name, probeOf(name)]));
+  const probeByName = new Map(colorNames.map((name) => [name, probeOf(name)]));
   host.append(probes);
   const palette = paletteOf(
-    (name) => getComputedStyle(all.get(name) ?? host).color,
+    (name) => getComputedStyle(probeByName.get(name) ?? host).color,
     Number.parseFloat(getComputedStyle(host).getPropertyValue('--hs-weight')) || 1,
   );
   probes.remove();

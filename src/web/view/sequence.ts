@@ -40,14 +40,17 @@ const BUTTON = '[role="button"]';
  * Enter or Space presses.
  */
 function onKey(event: KeyboardEvent, press: () => void): void {
-  const own = event.currentTarget as SVGElement;
-  const all = [...(own.ownerSVGElement?.querySelectorAll<SVGElement>(BUTTON) ?? [])];
-  const at = all.indexOf(own);
-  const next = { ArrowUp: all[at - 1] ?? own, ArrowDown: all[at + 1] ?? own, Home: all[0], End: all.at(-1) }[
-    event.key
-  ];
+  const current = event.currentTarget as SVGElement;
+  const buttons = [...(current.ownerSVGElement?.querySelectorAll<SVGElement>(BUTTON) ?? [])];
+  const at = buttons.indexOf(current);
+  const next = {
+    ArrowUp: buttons[at - 1] ?? current,
+    ArrowDown: buttons[at + 1] ?? current,
+    Home: buttons[0],
+    End: buttons.at(-1),
+  }[event.key];
   if (next) {
-    own.tabIndex = -1;
+    current.tabIndex = -1;
     next.tabIndex = 0;
     next.focus();
   } else if (event.key === 'Enter' || event.key === ' ') press();
@@ -58,12 +61,12 @@ function onKey(event: KeyboardEvent, press: () => void): void {
 function addButtons(
   rows: Rows,
   { rowHeight, fontSize }: SequenceLayout,
-  stop: number | null,
+  tabStopOrder: number | null,
   onPress: (arrow: Arrow) => void,
 ) {
   const press = ({ row }: RowShape): void => (row.type === 'arrow' ? onPress(row) : undefined);
   const arrows = rows.filter(({ row }) => row.type === 'arrow');
-  const first = arrows.data().find(({ row }) => row.order === stop) ?? arrows.data()[0];
+  const first = arrows.data().find(({ row }) => row.order === tabStopOrder) ?? arrows.data()[0];
   const top = (shape: RowShape): number =>
     shape.y - extraOf(shape, fontSize) - (shape.lines.length === 0 ? 0.2 : 0.75) * rowHeight;
   const left = ({ x, endX, labelX, labelWidth }: RowShape): number =>
@@ -138,60 +141,62 @@ const fontSizeAt = (width: number, theme: StageTheme): number =>
   (width < 560 ? 12 : width < 1100 ? 13 : 15) * (theme === 'projector' ? 1.25 : 1);
 
 export function createSequenceDiagram(
-  place: HTMLElement,
+  container: HTMLElement,
   onPress: (arrow: Arrow) => void,
   onSelect: OnSelect | null,
 ): SequenceDiagram {
-  const heads = select(place).append('svg').attr('class', 'hs-sequence-heads');
-  const body = select(place).append('svg').attr('role', 'list');
-  const measure = canvasMeasure(place);
-  let shown: SequenceInput | null = null;
+  const heads = select(container).append('svg').attr('class', 'hs-sequence-heads');
+  const body = select(container).append('svg').attr('role', 'list');
+  const measure = canvasMeasure(container);
+  let latestInput: SequenceInput | null = null;
   let lastHeight = 0;
   function draw(): void {
-    if (!shown) return;
-    const { sequence, shards, words, picked, theme } = shown;
-    const { clientWidth: width, clientHeight: height, scrollTop, scrollHeight } = place;
+    if (!latestInput) return;
+    const { sequence, shards, words, picked, theme } = latestInput;
+    const { clientWidth: width, clientHeight: height, scrollTop, scrollHeight } = container;
     if (width === 0) return;
     const focused = body.select<SVGElement>(':focus');
-    const focus = focused.empty() ? null : (focused.datum() as RowShape).row.order;
+    const focusedOrder = focused.empty() ? null : (focused.datum() as RowShape).row.order;
     const focusedHead = heads.select<SVGElement>(':focus').node()?.textContent;
     const layout = layOut(sequence, { width, height, measure, fontSize: fontSizeAt(width, theme) }, words);
     for (const svg of [heads, body]) svg.attr('width', layout.width).selectChildren().remove();
-    const names = drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
-    if (onSelect) addHeadButtons(names, onSelect, focusedHead);
+    const headGroups = drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
+    if (onSelect) addHeadButtons(headGroups, onSelect, focusedHead);
     else heads.attr('aria-hidden', 'true');
     body.attr('height', layout.height - layout.headHeight).attr('aria-label', words.sequence.name);
     const rows = markRows(drawRows(body.append('g'), layout, shards), picked);
-    const buttons = addButtons(rows, layout, focus ?? picked, onPress);
+    const buttons = addButtons(rows, layout, focusedOrder ?? picked, onPress);
     buttons
-      .filter(({ row }) => row.order === focus)
+      .filter(({ row }) => row.order === focusedOrder)
       .node()
       ?.focus({ preventScroll: true });
     // Scroll along with the newest row, unless the reader has scrolled up, or picked or focused an arrow.
-    const follows =
-      picked === null && focus === null && scrollTop + Math.max(height, lastHeight) >= scrollHeight - 30;
+    const sticksToEnd =
+      picked === null &&
+      focusedOrder === null &&
+      scrollTop + Math.max(height, lastHeight) >= scrollHeight - 30;
     lastHeight = height;
-    place.scrollTop = follows ? place.scrollHeight : scrollTop;
+    container.scrollTop = sticksToEnd ? container.scrollHeight : scrollTop;
     followScroll();
   }
-  const followScroll = (): void => showRoles(heads, place.scrollTop);
-  place.addEventListener('scroll', followScroll);
-  let request = 0;
+  const followScroll = (): void => showRoles(heads, container.scrollTop);
+  container.addEventListener('scroll', followScroll);
+  let animationRequest = 0;
   const observer = new ResizeObserver(() => {
-    cancelAnimationFrame(request);
-    request = requestAnimationFrame(draw);
+    cancelAnimationFrame(animationRequest);
+    animationRequest = requestAnimationFrame(draw);
   });
-  observer.observe(place);
+  observer.observe(container);
   return {
     update(input) {
-      shown = input;
+      latestInput = input;
       draw();
     },
     destroy() {
       observer.disconnect();
-      place.removeEventListener('scroll', followScroll);
-      cancelAnimationFrame(request);
-      place.replaceChildren();
+      container.removeEventListener('scroll', followScroll);
+      cancelAnimationFrame(animationRequest);
+      container.replaceChildren();
     },
   };
 }

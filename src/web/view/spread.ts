@@ -17,13 +17,16 @@ const NEVER_COLUMNS = 12;
 const TALLEST = 120; // in a taller stack, dots overlap
 
 export function drawSpread(element: SVGSVGElement, { dots, width, never, onPick }: Spread): void {
-  const aside = dots.some(({ seconds }) => seconds === null) ? NEVER_COLUMNS * PITCH : 0;
-  const [least = 0, most = 0] = extent(dots, ({ seconds }) => seconds);
-  const x = scaleLinear([least, Math.max(most, least + 0.1)], [MARGIN, width - MARGIN - aside]).nice();
-  let stuck = 0;
+  const neverWidth = dots.some(({ seconds }) => seconds === null) ? NEVER_COLUMNS * PITCH : 0;
+  const [minSeconds = 0, maxSeconds = 0] = extent(dots, ({ seconds }) => seconds);
+  const x = scaleLinear(
+    [minSeconds, Math.max(maxSeconds, minSeconds + 0.1)],
+    [MARGIN, width - MARGIN - neverWidth],
+  ).nice();
+  let neverCount = 0;
   const stacks = groups(dots, ({ seconds }) =>
     seconds === null
-      ? width - ((stuck++ % NEVER_COLUMNS) + 0.5) * PITCH
+      ? width - ((neverCount++ % NEVER_COLUMNS) + 0.5) * PITCH
       : Math.round(x(seconds) / PITCH) * PITCH,
   );
   const rows = max(stacks, ([, stack]) => stack.length) ?? 1;
@@ -41,7 +44,7 @@ export function drawSpread(element: SVGSVGElement, { dots, width, never, onPick 
     .on('click', (_, { seed }) => onPick(seed));
   svg
     .selectAll('text.never')
-    .data(aside > 0 ? [never] : [])
+    .data(neverWidth > 0 ? [never] : [])
     .join('text')
     .attr('class', 'never')
     .attr('x', width)

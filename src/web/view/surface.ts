@@ -36,8 +36,8 @@ export function createSurface(container: HTMLElement): Surface {
  */
 export function fitCanvas(canvas: HTMLCanvasElement, width: number, height: number): void {
   const zoom = canvas.getBoundingClientRect().width / canvas.offsetWidth || 1;
-  const pixels = Math.min(2, window.devicePixelRatio || 1) * (zoom > 1.05 ? zoom : 1);
-  canvas.width = Math.round(width * pixels);
-  canvas.height = Math.round(height * pixels);
-  canvas.getContext('2d')?.setTransform(pixels, 0, 0, pixels, 0, 0);
+  const pixelRatio = Math.min(2, window.devicePixelRatio || 1) * (zoom > 1.05 ? zoom : 1);
+  canvas.width = Math.round(width * pixelRatio);
+  canvas.height = Math.round(height * pixelRatio);
+  canvas.getContext('2d')?.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
 }

@@ -14,13 +14,13 @@ import type { Target } from '../../story/state/targets';
  */
 export function drawTargets(
   picture: SVGSVGElement,
-  own: readonly HitTarget[],
+  viewTargets: readonly HitTarget[],
   { chips, layout, key }: Scene & Pick<StageInput, 'key'>,
   titleOf: (target: HitTarget) => string,
 ): void {
   const name = key?.name;
   const all: HitTarget[] = [
-    ...own,
+    ...viewTargets,
     ...(name === undefined ? [] : chips.map(({ box }) => ({ kind: 'key', name, box }) as const)),
     { kind: 'world', name: '', box: { left: 5, top: 5, right: layout.width - 5, bottom: layout.height - 5 } },
   ];
