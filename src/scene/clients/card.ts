@@ -118,6 +118,7 @@ function wrapped(items: readonly Item[], width: number, em: number): Item[][] {
   return rows;
 }
 
+/** Chooses the fullest texts for a client's card that fit the limits, and arranges them in rows. */
 export function fitCard(content: ClientContent, room: CardRoom, request: CardRequest): ClientCard {
   const { input, type, measure } = request;
   const em = type.mono;
@@ -175,6 +176,7 @@ function cellsAt(
   });
 }
 
+/** Returns the shape of a fitted card, centred at `middle`. */
 export function placeCard(
   { content, rows, width, height }: ClientCard,
   middle: Point,

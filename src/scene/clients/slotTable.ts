@@ -32,6 +32,10 @@ function tablesAt({ ranges, old }: Table, exchange: Exchange | null) {
   return { ranges: exchange?.done ? ranges : old.ranges, before: [] };
 }
 
+/**
+ * Returns the cells of a client's slot table, each compared with the real owner. Empty if there would be too
+ * many to show.
+ */
 export function tableCells(
   table: Table,
   exchange: Exchange | null,

@@ -5,6 +5,7 @@ import type { StageInput } from './stage';
 /** How many of the subject's first nodes get a label at every stage size, even on a phone. */
 export const LABELLED = 3;
 
+/** Whether the headline is about other nodes, and this one is neither selected nor highlighted. */
 export const isBystander = (name: string, { subject, selection, highlight }: StageInput): boolean =>
   subject !== undefined &&
   subject.nodes.length > 0 &&

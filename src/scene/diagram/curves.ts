@@ -95,6 +95,10 @@ function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
 
 const known = new WeakMap<Layout, Map<string, readonly Curve[]>>();
 
+/**
+ * Returns the curves that an arrow may take between two nodes, the best first. They are cached for each
+ * layout.
+ */
 export function curvesBetween(from: Seat, to: Seat, layout: Layout): readonly Curve[] {
   const byNodePair = known.get(layout) ?? new Map<string, readonly Curve[]>();
   const key = `${from.name} ${to.name}`;

@@ -8,6 +8,7 @@ import { keysOf } from './metrics';
 import { isServer } from '../../story/state/servers';
 import type { NodeView, StageInput, StageTexts } from './stage';
 
+/** A count of one server's writes that are not replicated yet, at risk, or lost. */
 export interface Pile {
   readonly kind: 'unreplicated' | 'atRisk' | 'lost';
   readonly name: string;

@@ -23,6 +23,10 @@ export const toneOf: Readonly<Record<RayKind, Tone>> = {
   lost: 'failed',
 };
 
+/**
+ * Returns the rays of one hop, the outgoing one first. `again` is a request that follows a redirect, or has
+ * succeeded.
+ */
 function kindsOf({ how }: Hop, followsRedirect: boolean): readonly RayKind[] {
   switch (how) {
     case 'waiting':

@@ -70,6 +70,7 @@ const fewest = 12;
 
 export const isCrowd = ({ nodes }: Pick<StageInput, 'nodes'>): boolean => nodes.length >= crowdFrom;
 
+/** Returns how many messages of a group may be drawn at once, in a world of this many nodes. */
 export function mostOf(group: Group, nodeCount: number): number {
   if (nodeCount < multitudeFrom) return crowds[group];
   return group === 'weight' ? fewest : 0;
@@ -106,6 +107,7 @@ function routineIn({ nodes, deployment }: Wire): (kind: FlightKind, to: string) 
   };
 }
 
+/** Decodes the packed `flights` of an input into one record for each message on the wire. */
 export function readFlights(input: Wire): FlightRecord[] {
   const { flights, processes } = input;
   if (flights.length === 0) return [];

@@ -11,6 +11,10 @@ type Named = (name: string) => NodeView | undefined;
 
 const without = (lagNote: LagNote | null): StatedLag => ({ lag: null, behind: null, lagNote });
 
+/**
+ * Returns the lag that may be shown for a replica. Where its numbers would mislead they are null, and
+ * `lagNote` may give the reason.
+ */
 export function statedLag(
   node: ServerView,
   { lag, behind }: Pick<NodeMetrics, 'lag' | 'behind'>,

@@ -4,6 +4,7 @@ import type { Box, Circle, Geometry } from './geometry';
 import type { Label } from './labels';
 import type { Path } from './paths';
 
+/** The circle of a node on the stage. */
 export interface Seat extends Circle {
   readonly name: string;
   readonly shard: number;

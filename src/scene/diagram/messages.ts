@@ -48,6 +48,10 @@ function isLeftOver(
   return !suspect.suspectedBy.includes(from) || sender.suspectedBy.length > 0;
 }
 
+/**
+ * Returns a test for whether a vote request cannot reach its receiver, or a vote was cut off before it was
+ * counted.
+ */
 function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>) {
   const isCut = cutTest(cuts);
   return ({ kind, from, to }: Message): boolean => {

@@ -10,6 +10,7 @@ import { lengthOf } from './paths';
 import type { Path } from './paths';
 import type { StageInput } from './stage';
 
+/** One message on its way across the stage. */
 export interface Mover {
   readonly key: string;
   readonly from: string;
@@ -47,6 +48,7 @@ export interface Mover {
   gone: boolean;
 }
 
+/** The mutable state of the animation: all moving messages, and what they need of the last input. */
 export interface Motion {
   movers: Mover[];
   /** The keys of the messages in the current and the previous input, so that none is started twice. */

@@ -117,6 +117,7 @@ const migrationEnd = ({ name }: ServerView, { subject, texts }: StageInput): str
     ? texts.migrationEnds[subject.link.indexOf(name)]
     : undefined;
 
+/** Returns a server's own fields of the shape, and a function that builds the texts of its label. */
 function ofServer(
   node: ServerView,
   context: StatusContext,
@@ -288,6 +289,10 @@ const isNotable = (node: NodeView, { selection, highlight, whatIf, key, subject 
   highlight.includes(node.name) ||
   (whatIf?.names.includes(node.name) ?? false);
 
+/**
+ * Returns the shape of each node that gets an SVG element, with the alternative texts from which a view fits
+ * its label.
+ */
 export function wordedNodes(request: NodesRequest, context: StatusContext): Worded[] {
   const { input, layout } = request;
   const names = input.nodes.length < dotsFrom ? input.nodes.map(({ name }) => name) : [];
@@ -315,6 +320,7 @@ export interface Worded extends Pick<Said, 'status' | 'keys' | 'rivalry' | 'isTo
   readonly states: readonly string[];
 }
 
+/** Returns the box that a candidate's ballots cover, or none if the node is not asking for votes. */
 export function ballotBoxes({ votes, ballots, x, y, r }: NodeShape): Box[] {
   if (!votes) return [];
   if (ballots === 0)

@@ -43,6 +43,10 @@ function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
   return new Set(unaware.length > 0 && nodes.some(isServing) ? unaware.map(({ name }) => name) : []);
 }
 
+/**
+ * Returns the shapes of the slot segments, cached for each ring. With `isBand`, shards alternate between two
+ * colours.
+ */
 export function segmentShapes(input: StageInput, isBand: boolean): readonly SegmentShape[] {
   const { ring, nodes, selection, texts, data, playing } = input;
   const hot = playing ? null : data?.hot;

@@ -131,6 +131,7 @@ export interface NodeShape {
   readonly label: NodeLabel | null;
 }
 
+/** The replication arrow from a master to one replica. */
 export interface LinkShape {
   /** The replica's name. */
   readonly key: string;
@@ -167,6 +168,7 @@ export interface WallSign extends Point {
   readonly turn: number;
 }
 
+/** The line that shows a network cut. */
 export interface WallShape {
   /**
    * The kind of cut. A `border` surrounds nodes that are cut from all others, apart from `open` links. A
@@ -186,6 +188,11 @@ export interface WallShape {
   readonly words: (Point & { readonly text: string }) | null;
 }
 
+/**
+ * What a ray shows. `again` is a request that follows a redirect or has succeeded, `lookup` a question to a
+ * sentinel, `delivery` a Pub/Sub message, and `lost` a request without a reply. The other kinds after
+ * `request` are replies.
+ */
 export type RayKind =
   | 'request'
   | 'again'
@@ -197,6 +204,7 @@ export type RayKind =
   | 'error'
   | 'lost';
 
+/** A ray: the straight arrow of a request or a reply between a client and a server. */
 export interface RayShape {
   readonly key: string;
   readonly kind: RayKind;
@@ -216,6 +224,7 @@ export interface RayShape {
   readonly stepAt?: number;
 }
 
+/** A pill: the rounded box that holds a reply's text. `x` and `y` are its centre. */
 export interface PillShape {
   readonly key: string;
   readonly tone: Tone;

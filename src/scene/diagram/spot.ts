@@ -204,6 +204,9 @@ export function spot(layout: Places, name: string, size: Size): Spot {
   return seat && isButton ? clearOf(at, size, seat, layout) : at;
 }
 
+/**
+ * Returns the candidate position beside a node that covers the least. The one under its label is preferred.
+ */
 function cheapest(layout: Places, name: string, size: Size): Spot {
   const seat = layout.seats.get(name);
   const label = layout.labels.get(name);

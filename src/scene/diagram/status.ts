@@ -138,6 +138,10 @@ const isFormer = ({ role, slots, chosen, relations }: ServerView): boolean =>
 const isUnserved = ({ name, process }: ServerView, { slotted, segments }: StatusContext): boolean =>
   slotted && process === 'dead' && (segments.get(name)?.every(({ served }) => !served) ?? false);
 
+/**
+ * Returns the role by which a server's label calls it. `second` is a running master beside the one that
+ * serves.
+ */
 export function standingOf(node: ServerView, context: StatusContext): Standing {
   const { role, slots, election, chosen, spare } = node;
   if (context.retired.has(node.name)) return 'left';

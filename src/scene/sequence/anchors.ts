@@ -72,6 +72,7 @@ const ofOneSlot: readonly NoteType[] = ['keyMigrated', 'slotsAssigned', 'slotOpe
 /** The types of chapters that are drawn as one row with the chapter's title, at their first note. */
 export const titled: ReadonlySet<SummaryType> = new Set(['cut', 'healed', 'did', 'repointed', 'lost']);
 
+/** Returns the numbers of a chapter's notes that the sequence diagram shows, and whose causes it traces. */
 export function anchorsOf({ summary: { type }, notes }: Chapter): readonly number[] {
   if (titled.has(type)) return notes.slice(0, 1).map(({ n }) => n);
   const suspicions = type === 'suspected' ? notes.filter((note) => note.type === 'pfail') : [];

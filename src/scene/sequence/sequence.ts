@@ -55,6 +55,10 @@ function lengthOf(from: number, to: number, words: Catalogue): string {
 
 const noteOf = (row: Row | undefined) => (row?.type === 'event' ? row.notes[0] : undefined);
 
+/**
+ * Returns the text of the wait before `next`, if its reason is known: a failure that is not noticed yet, or a
+ * replica's election delay.
+ */
 function reasonFor(earlier: readonly Row[], next: Row, trace: Trace, words: Catalogue): string | null {
   const before = earlier.at(-1);
   const gap = lengthOf(before?.at ?? 0, next.at, words);

@@ -115,6 +115,7 @@ function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0):
   return null;
 }
 
+/** Returns the arrow that a message would have along this path, and the cost of what it would cover. */
 function tryPath(message: Message, path: Path, isOnlyPath: boolean, room: Room) {
   const { labels, boxes, avoided, placed, texts } = room;
   const wordings = wordingsOf(message, texts);
@@ -216,6 +217,10 @@ interface Request extends Letters, Pick<Room, 'scene' | 'texts'> {
   readonly before: readonly ArrowShape[];
 }
 
+/**
+ * Returns an arrow with a path and a label for each message, placed to cover as little of the scene as
+ * possible.
+ */
 export function arrowShapes(
   messages: readonly Message[],
   { occupied, before, ...request }: Request,

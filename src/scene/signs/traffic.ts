@@ -86,6 +86,7 @@ function isStopped(node: ServerView, { ring, cuts, processes }: StageInput): boo
   );
 }
 
+/** Returns a stream for each server that has requests. `courseTo` gives its route, or null for no stream. */
 export function streamShapes(
   input: StageInput,
   courseTo: (server: string) => StreamCourse | null,

@@ -141,6 +141,7 @@ interface Staged<S> {
   readonly changed: 'all' | 'client' | 'moving' | 'nothing';
 }
 
+/** Brings the state up to date with a new input. Returns the scene, and which part of it must be redrawn. */
 export function updateStaging<L extends Layout, S extends Scene<L>>(
   staging: Staging<L, S>,
   input: StageInput,

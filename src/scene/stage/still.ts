@@ -46,6 +46,10 @@ export interface Drawing<S = Scene> {
 export const stagePrinter = (scheme: Scheme): Printer =>
   createPrinter(nodes + data + flow + shards + signs + stage, scheme);
 
+/**
+ * Returns a function that renders a paused input to SVG elements, layer by layer. It keeps the layout between
+ * calls.
+ */
 export function createDrawer<L extends Layout, S extends Scene<L>>(
   size: StillSize,
   printer: Printer,
@@ -69,6 +73,7 @@ export function createDrawer<L extends Layout, S extends Scene<L>>(
   };
 }
 
+/** Updates the state with an input, and draws the scene into a new virtual SVG group. */
 export function drawSheet<L extends Layout, S extends Scene<L>>(staging: Staging<L, S>, input: StageInput) {
   const root = new SheetElement('g');
   root.setAttribute('class', 'hs-stage');

@@ -265,6 +265,7 @@ function prepare(state: Running): void {
   for (const face of faces) state.measure('0', face, 1);
 }
 
+/** Mounts a live diagram in `container`. Call `update` with each new input, and `destroy` to remove it. */
 export function createDiagram(container: HTMLElement, options: DiagramOptions): Diagram {
   const state = start(container, options);
   const { surface } = state;
