@@ -1,4 +1,4 @@
-// The lines from a sentinel to the master that it watches.
+// Sentinel ties: the line from each sentinel to the master that it watches.
 // Boundary: names only; each view draws the lines. A sentinel's messages are arrows: see diagram/messages.ts.
 import { messagesIn } from './messages';
 import type { Tone } from './shapes';
