@@ -118,7 +118,7 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
  * Offers to promote a replica with its master's help, without it (FORCE), or without any votes (TAKEOVER).
  * The gentlest comes first.
  */
-export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
+export function clusterPromotionOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (isOrphan(node, context)) return orphanPromotions(node, context);
   const master = serverNamed(context, node.master);
   if (!master || !hasSlots(master) || !obeys(node)) return [];
@@ -239,7 +239,7 @@ function leaveOffers(node: ServerView, context: OfferContext): readonly Offer[] 
 const heirs = (node: ServerView, context: OfferContext): readonly Offer[] =>
   replicasOf(node, context)
     .filter(isUp)
-    .flatMap((replica) => promotions(replica, context).slice(0, 1));
+    .flatMap((replica) => clusterPromotionOffers(replica, context).slice(0, 1));
 
 /** Returns the offers that change one node's role or membership in a cluster. */
 export function clusterRoles(node: ServerView, context: OfferContext): readonly Offer[] {
@@ -249,7 +249,7 @@ export function clusterRoles(node: ServerView, context: OfferContext): readonly 
   if (sharesOwnersId(node, context)) return [];
   const ownsNoSlots = isReplica(node) || !hasSlots(node);
   return [
-    ...(isReplica(node) ? promotions(node, context) : []),
+    ...(isReplica(node) ? clusterPromotionOffers(node, context) : []),
     ...heirs(node, context),
     ...finishMoveOffers(node, context),
     ...(ownsNoSlots ? replicateOffers(node, context) : []),

@@ -4,7 +4,7 @@
 import { chainedTo, hasSlots, isRetired, slowestPrompt } from '../state/servers';
 import { isUp } from '../state/run';
 import type { NodeView, OutageCause, ServerView } from '../state/run';
-import { cluster, promotions as clusterPromotionOffers } from './clusterOffers';
+import { cluster, clusterPromotionOffers } from './clusterOffers';
 import {
   assignOffers,
   closeSlotsOffers,

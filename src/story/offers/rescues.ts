@@ -4,7 +4,7 @@
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { promotions as clusterPromotionOffers } from './clusterOffers';
+import { clusterPromotionOffers } from './clusterOffers';
 import { isOrphan } from './clusterRepairs';
 import { disputesIn } from './disputes';
 import { isMaster, isReplica, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';

@@ -1,7 +1,7 @@
 // The suggested repair ends the outage, and keeps the data.
 import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
-import { promotions } from '../../../../src/story/offers/clusterOffers';
+import { clusterPromotionOffers } from '../../../../src/story/offers/clusterOffers';
 import { nextOffers } from '../../../../src/story/offers/next';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './press';
@@ -16,7 +16,7 @@ const three =
 test('a replica that the masters have forgotten is not offered as the next master', () => {
   const forget = 'node n2 CLUSTER FORGET <n4>; node n3 CLUSTER FORGET <n4>';
   const context = contextOf(screenAfter(`${cluster}; ${forget}; kill n1; run for=16s`).run.simulation);
-  expect(context.servers.flatMap((node) => promotions(node, context)).map(textOf)).not.toContain(
+  expect(context.servers.flatMap((node) => clusterPromotionOffers(node, context)).map(textOf)).not.toContain(
     'Make n4 the master without a vote',
   );
 });
