@@ -1,4 +1,4 @@
-// Actions on a run, and questions to it.
+// Sends a person's actions (kill, cut, commands …) and the page's queries to the run in the worker.
 import { withStandingSettings } from '../../story/offers/standing';
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
@@ -15,7 +15,7 @@ import type { Message } from './session';
 import { beside, front } from './stores';
 import type { RunStores } from './stores';
 
-/** Null unless the run is a cluster. */
+/** Returns the version, servers and notes of a run, or null unless it is an open cluster. */
 export function clusterIn(stores: RunStores): Cluster | null {
   const { run, nodes, notes } = stores.state.getState();
   const opened = stores === front ? session.front : session.beside;
@@ -29,7 +29,10 @@ export function sendAction(message: Extract<Message, { type: 'act' }>, to = sess
   send(message, to);
 }
 
-/** While two runs are compared, both get every action, each in the words of its version. */
+/**
+ * Sends an action to the open run. Two compared runs both get it, each translated to the commands of its own
+ * Redis version.
+ */
 function act(action: Action): void {
   const [first, second] = session.beside ? [clusterIn(front), clusterIn(beside)] : [];
   const isPair = first && second;
@@ -37,7 +40,7 @@ function act(action: Action): void {
   actOn(beside, isPair ? translated(action, first, second) : action);
 }
 
-/** The actions of a run up to the instant that it shows. */
+/** Returns the actions of a run up to the instant that it shows. */
 export function pastActions({ state, frames }: RunStores): Action[] {
   const now = frames.current()?.at ?? 0;
   return state.getState().strip.actions.flatMap(({ at, action }) => (at <= now ? action : []));
@@ -49,7 +52,7 @@ function actOn(stores: RunStores, given: Action): void {
     sendAction({ type: 'act', action }, stores === front ? session.front : session.beside);
 }
 
-/** Any action, as it is. */
+/** Sends any action to the open run, and to the one that is compared with it. */
 export const perform = (action: Action): void => act(action);
 
 export const kill = (id: string): void => act({ type: 'kill', id });
@@ -57,25 +60,34 @@ export const cut = (from: readonly string[], to: readonly string[]): void =>
   act({ type: 'cut', from, to, oneWay: false });
 
 /**
- * Sends a command to a client (c1) or a node (n1). Arguments are bytes: splitText in transcript/words.ts makes them of a line.
+ * Sends a Redis command to a client (c1) or a node (n1). The arguments are byte strings, as `splitText` in
+ * transcript/words.ts returns them.
  */
 export const command = (id: string, argv: readonly string[]): void => act({ type: 'command', id, argv });
 
-/** The same from the terminal: while the run is paused, time passes until the reply has come. */
+/**
+ * Sends a Redis command that was typed in the terminal. If the run is paused, time advances until the reply
+ * has arrived.
+ */
 export function typeCommand(id: string, argv: readonly string[]): void {
   const message = { type: 'act', action: { type: 'command', id, argv }, isTyped: true } as const;
   sendAction(message);
   sendAction(message, session.beside);
 }
 
-/** Changes a packet of the bus that is under way; `by` is the length of a delay in µs. */
+/**
+ * Drops, delays or duplicates a cluster bus packet that is in flight. `by` is the length of a delay in µs.
+ */
 export const tamper = (message: number, how: 'drop' | 'delay' | 'duplicate', by: number): void =>
   act({ type: 'tamper', message, how, ...(how === 'delay' && { by: by as Duration }) });
 
-/** Types a line in a terminal (t1 …), as bytes; saves its editor's text; presses Ctrl-C there; closes its window. */
+/** Types a line, given as bytes, in a simulated terminal (t1 …). */
 export const type = (id: string, line: string): void => act({ type: 'type', id, line });
+/** Saves the text in a terminal's editor. */
 export const save = (id: string, text: string): void => act({ type: 'save', id, text });
+/** Presses Ctrl-C in a terminal. */
 export const interrupt = (id: string): void => act({ type: 'interrupt', id });
+/** Closes a terminal's window. */
 export const hangup = (id: string): void => act({ type: 'hangup', id });
 
 /** Runs `redis-cli --cluster` with these arguments, which may name nodes (n1). Its questions are answered with yes. */
@@ -84,7 +96,10 @@ export const operate = (argv: readonly string[]): void => act({ type: 'operate',
 export const workload = (change: { rate?: number; keys?: number; reads?: number }): void =>
   act({ type: 'workload', ...change });
 
-/** Asks a run a question: see engine/insight. Null when it has no answer, or when the run is not open any more. */
+/**
+ * Sends a query to a run (see engine/insight) and resolves with the answer. Resolves with null if there is no
+ * answer, or if the run has been closed.
+ */
 export async function look<Q extends Question>(stores: RunStores, question: Q): Promise<AnswerTo<Q> | null> {
   const asked = stores === front ? session.front : session.beside;
   if (!asked) return null;
@@ -93,7 +108,7 @@ export async function look<Q extends Question>(stores: RunStores, question: Q): 
   return (await answering) as AnswerTo<Q> | null;
 }
 
-/** What the run has cost its clients so far; null when it is not open any more. */
+/** Resolves with what the run has cost its clients so far, or with null if it has been closed. */
 export async function totals(): Promise<ClientTotals | null> {
   if (!session.front) return null;
   const answering = answerFrom(session.front.run);
@@ -101,7 +116,9 @@ export async function totals(): Promise<ClientTotals | null> {
   return (await answering) as ClientTotals | null;
 }
 
-/** A run as it can be shared; null when none is open. */
+/**
+ * Resolves with a run's config, seed, timeline and hash, for sharing. Resolves with null if no run is open.
+ */
 export function record(stores: RunStores = front): Promise<RunRecord | null> {
   const asked = stores === front ? session.front : session.beside;
   if (!asked) return Promise.resolve(null);

@@ -1,9 +1,10 @@
-// What a clicker's keys do in a figure with `present`. Boundary: embed/Clicker.tsx decides it; the element in the page hears the keys.
+// The handlers for the next and back keys of a presentation clicker, in a figure with `present`.
+// Boundary: embed/Clicker.tsx sets them; the element in the host page listens for the keys.
 import { createStore } from 'zustand';
 
 export type Beats = Readonly<Record<'next' | 'back', (() => void) | null>>;
 
 export const noBeats: Beats = { next: null, back: null };
 
-/** Null leaves the key to the deck. */
+/** The current handlers. A null handler leaves that key to the slide deck. */
 export const beats = createStore<Beats>(() => noBeats);

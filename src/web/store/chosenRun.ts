@@ -1,4 +1,4 @@
-// Which of two compared runs the story, the terminal and the timeline show.
+// The store for which of two compared runs the story, the terminal and the timeline show.
 import { create } from 'zustand';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';

@@ -1,4 +1,4 @@
-// Two runs side by side: another world, or another branch of the same run.
+// Starts and stops comparing two runs side by side: another world, or another branch of the same run.
 import { configAtStart, isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
@@ -9,7 +9,10 @@ import type { Opening } from './session';
 import { useStore } from './stores';
 import { play } from './time';
 
-/** Opens another world beside the present one. Both begin where the present one was opened. */
+/**
+ * Opens another world beside the current one, and plays both from the instant at which the current one was
+ * opened. Returns the error if the config is invalid.
+ */
 export function compareWith(opening: Opening): ConfigError | null {
   const config = checked(opening);
   if (isConfigError(config)) return config;
@@ -29,7 +32,10 @@ export function compare(first: Opening, other: Opening): void {
   openAt({ playing: true, speed, director }, first, other);
 }
 
-/** Shows another branch of the run, given by its actions, beside the current one. Both begin at an instant. */
+/**
+ * Opens another branch of the current run beside it, and plays both from the instant `from` (µs). `timeline`
+ * is the actions of that branch.
+ */
 export function compareBranch(id: number, timeline: readonly TimedAction[], from: number): void {
   const { run } = useStore.getState();
   if (!run) return;

@@ -1,4 +1,5 @@
-// Everything that a person can do on the page, as messages to the run. Boundary: computes no state; frames bring it.
+// Exports everything that a person can do on the page, mostly as messages to the worker.
+// Boundary: computes no run state; that arrives in frames.
 export * from './acting';
 export * from './comparing';
 export * from './following';

@@ -1,14 +1,21 @@
-// What the author of a figure has chosen. The embedded page or a lesson sets it; the sentence and the stage read it.
+// The store for the display options that a figure's author has chosen. The embedded page or a lesson sets it;
+// the headline and the stage read it.
 import { create } from 'zustand';
 
 interface Direction {
+  /** The processes that the figure is about, or null for all. */
   readonly only: readonly string[] | null;
   readonly isBare: boolean;
+  /** Whether the ring draws which nodes know each other. */
   readonly hasMesh: boolean;
+  /** Whether Shards marks the keys that sharding by a modulo would move. */
   readonly showsModulo: boolean;
-  /** The author's words for the present instant. */
+  /** The author's own headline for the current instant, or null. */
   readonly headline: string | null;
-  /** The headline that is shown, whoever wrote it. The sentence sets it. */
+  /**
+   * The headline that is on screen, whether generated or written by the author. The headline component sets
+   * it.
+   */
   readonly shown: string;
 }
 

@@ -1,9 +1,10 @@
-// Whether the panel is pulled up. It shows only on a phone, where the panel is a drawer.
+// The stores for the side panel's size: whether it is pulled up on a phone, where it is a drawer, and whether
+// it is wide.
 import { create } from 'zustand';
 
 export const useDrawer = create<boolean>()(() => false);
 
 export const setDrawer = (isOpen: boolean): void => useDrawer.setState(isOpen, true);
 
-/** Whether the panel covers the stage, on every screen. */
+/** Whether the panel is widened to cover the stage. This applies to every screen size. */
 export const useWide = create<boolean>()(() => false);

@@ -1,10 +1,13 @@
-// Whether a figure stands at its end. The embedded page sets it.
+// The store for whether an embedded figure has reached the end of its run. The embedded page sets it.
 import { createStore, useStore } from 'zustand';
 
 interface Ending {
-  /** The run is paused at the end, or beyond it. */
+  /** Whether the run is paused at or after its end. */
   readonly isEnd: boolean;
-  /** The run has left what the author wrote, or plays on beyond the end. Then there are both Play and Replay. */
+  /**
+   * Whether the run has diverged from the author's, or plays past its end. Both Play and Replay are offered
+   * then.
+   */
   readonly goesOn: boolean;
 }
 

@@ -1,4 +1,4 @@
-// Whether the page still has the run that it opened first.
+// A hook that returns whether the page still shows the first run that it opened.
 import { useStore } from './stores';
 
 const held: { first?: object } = {};

@@ -1,4 +1,5 @@
-// The followed key, and commands from the field on the stage. Boundary: following a key changes nothing in a run.
+// Follows one key through the run, and sends commands from the key field on the stage.
+// Boundary: following a key changes nothing in a run.
 import { senderOf } from '../../story/key/sender';
 import { readCommand } from '../../story/key/typed';
 import { sendAction } from './acting';
@@ -6,10 +7,13 @@ import { send, session } from './session';
 import type { Opened } from './session';
 import { beside, front, useStore } from './stores';
 
-/** Sends the read that still waits for its key's type, so that the next line does not overtake it. */
+/**
+ * Sends the read that is still waiting for its key's type, so that the next command does not overtake it.
+ * Null if no read is waiting.
+ */
 let sendRead: (() => void) | null = null;
 
-/** Follows a key, given as bytes, in this run and in those that are opened later; null stops. */
+/** Starts following a key, given as bytes, in this run and in runs opened later. Null stops following. */
 export function followKey(key: string | null): void {
   sendRead?.();
   if (key === useStore.getState().followed) return;
@@ -17,13 +21,16 @@ export function followKey(key: string | null): void {
   for (const opened of [session.front, session.beside]) send({ type: 'follow', key }, opened);
 }
 
-/** A run that has just been opened does not know the key yet. */
+/** Sends the followed key to a run that has just been opened. */
 export function tellFollowed(opened: Opened | null): void {
   const { followed: key } = useStore.getState();
   if (key !== null) send({ type: 'follow', key }, opened);
 }
 
-/** A step of a lesson names its key, or none. Then only a key that a lesson chose is dropped. */
+/**
+ * Follows the key that a lesson step names. With null, it stops following only if a lesson chose the current
+ * key.
+ */
 export function followForLesson(key: string | null): void {
   const { followed, isLessonKey } = useStore.getState();
   if (key === followed || (key === null && !isLessonKey)) return;
@@ -31,7 +38,10 @@ export function followForLesson(key: string | null): void {
   useStore.setState({ isLessonKey: key !== null });
 }
 
-/** While the run is paused, time passes until the reply has come and a replica has had time to follow. */
+/**
+ * Sends a command from the key field to `server`, or else to the field's usual client. If the run is paused,
+ * time advances until the reply has arrived and a replica has had time to catch up.
+ */
 export function tryCommand(argv: readonly string[], server?: string): void {
   sendRead?.();
   for (const [opened, { state, live }] of [
@@ -43,7 +53,10 @@ export function tryCommand(argv: readonly string[], server?: string): void {
   }
 }
 
-/** Follows a key and reads it. The command depends on its type, which the next frame tells. */
+/**
+ * Follows a key and reads its value. The read command depends on the key's type, so it may wait for the next
+ * frame. `onSent` gets the command that was sent.
+ */
 export function readKey(key: string, onSent: (argv: readonly string[]) => void): void {
   followKey(key);
   const stop = useStore.subscribe(readIfKnown);
@@ -65,7 +78,7 @@ export function readKey(key: string, onSent: (argv: readonly string[]) => void):
   readIfKnown();
 }
 
-/** Marks the keys of a line that has not been sent, in both worlds. */
+/** Highlights the keys of a command that is still being typed, in both compared runs. */
 export function markDraft(draftKeys: readonly string[]): void {
   if (JSON.stringify(draftKeys) === JSON.stringify(useStore.getState().draftKeys)) return;
   for (const { state } of [front, beside]) state.setState({ draftKeys });

@@ -1,4 +1,5 @@
-// The channel for what changes with every frame. It goes straight to the stage, past React.
+// Publishes each frame to its subscribers. What changes with every frame goes straight to the stage and
+// bypasses React.
 import type { StoreApi } from 'zustand';
 import type { Latest, State } from './state';
 
@@ -9,7 +10,7 @@ export interface Feed {
 
 export interface Frames {
   readonly frames: Feed;
-  /** Hands a frame to all listeners. */
+  /** Stores a frame as the current one, and passes it to all listeners. */
   show(latest: Latest): void;
 }
 
@@ -20,7 +21,8 @@ export function createFrames(store: StoreApi<State>): Frames {
     latest = next;
     for (const listener of listeners) listener(next);
   };
-  // A selection is drawn at once, also while the run is paused.
+  // Publish again when the selection, highlight or settings change, so that they are drawn at once even while
+  // paused.
   store.subscribe(({ selection, highlight, settings }) => {
     if (!latest) return;
     if (latest.selection === selection && latest.highlight === highlight && latest.settings === settings)

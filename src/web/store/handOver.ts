@@ -1,5 +1,6 @@
-// Takes the runs of the page across a reload that the page itself offers. They travel in the entry of the browser's history, which
-// works where storage is blocked or full. Boundary: app/resume.ts opens them.
+// Keeps the open runs across a reload that the page itself offers. They are saved in `history.state`, which
+// works even if storage is blocked or full.
+// Boundary: app/resume.ts reopens them.
 import { configAtStart } from '../../engine/config';
 import { authoredIn } from '../../runs/share/authored';
 import { printKept, readKept } from '../../runs/share/kept';
@@ -11,17 +12,20 @@ import type { RunStores } from './stores';
 export interface HandedOver {
   readonly first: KeptRun;
   readonly second: KeptRun | null;
-  /** The branch that the second run shows, if it is no world of its own. */
+  /** The branch that the second run shows, or null if it is a separate world. */
   readonly compared: number | null;
   readonly setUp: readonly number[] | undefined;
-  /** The person had left the step of a lesson to try something. */
+  /** Whether the person had left a lesson step to experiment. */
   readonly isFree: boolean;
   readonly playing?: boolean;
   readonly speed: number;
   readonly director: boolean;
 }
 
-/** Null for a run whose engine threw: it would throw again. Null for a served run, too: the servers keep it. */
+/**
+ * Returns a run in the form in which it is saved. Returns null if no run is open, if its engine threw (it
+ * would throw again), or if it is a run of `hashslot serve` (the servers keep it).
+ */
 export function keptRunOf(
   { run, branches, problem, opened, actedAt }: ReturnType<RunStores['state']['getState']>,
   frames: RunStores['frames'],
@@ -52,7 +56,7 @@ function textOf({ state, frames }: RunStores): string | null {
 
 export function reloadWithRun(): void {
   const { run, opened, verdict, comparing, compared, speed, director } = useStore.getState();
-  const first = verdict === null ? textOf(front) : null; // a verdict comes back by itself: yoursEntry.ts
+  const first = verdict === null ? textOf(front) : null; // yoursEntry.ts restores a verdict
   const second = comparing ? textOf(beside) : null;
   const isFree = opened?.world.lesson?.isFree;
   const handedOver = { first, second, compared, setUp: run?.setUp, isFree, speed, director };
@@ -63,7 +67,10 @@ export function reloadWithRun(): void {
   }
 }
 
-/** Only the first call after such a reload finds them. They may be from another version of the page. */
+/**
+ * Returns the runs that `reloadWithRun` saved and removes them, so a later call returns null. They are
+ * validated, because another version of the page may have saved them.
+ */
 export function takeHandedOver(): HandedOver | null {
   const { handedOver, ...rest } = (history.state ?? {}) as Record<string, unknown>;
   if (!handedOver) return null;

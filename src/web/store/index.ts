@@ -2,10 +2,10 @@
 // All of them act through `controls`. Boundary: no components.
 //
 //   useStore(select) / useStore.getState() / .subscribe  State: changes only when something happened
-//   useLive(select) / useLive.getState()                 Live: clock, totals, clients; at most five times a second
-//   frames.subscribe(listener) -> unsubscribe            Latest: once per frame, outside React
-//   frames.current() -> Latest | null
-//   front, beside                                        the stores of two compared runs; the names above are those of the front
+//   useLive(select) / useLive.getState()                 LiveValues: clock, totals, clients; at most five times a second
+//   frames.subscribe(listener) -> unsubscribe            LatestFrame: once per frame, outside React
+//   frames.current() -> LatestFrame | null
+//   front, beside                                        the stores of two compared runs; the names above are those of `front`
 //   controls                                             all that a person can do: see the files that controls.ts names
 export type {
   Belief,

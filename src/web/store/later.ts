@@ -1,5 +1,6 @@
-// Code and texts that are loaded when they are needed. What could not be loaded is asked for again at the next click, and when the
-// network is back: this is the one place that decides when. Boundary: ui/part.tsx shows what is missing.
+// Lazy loading of code and texts, with retries. A failed load is retried at the next click and when the
+// network is back; this is the one place that decides when.
+// Boundary: ui/part.tsx shows the error.
 import type { Piece, Problem } from './state';
 import { useStore } from './stores';
 
@@ -11,14 +12,15 @@ function tryAgain(): void {
   for (const attempt of attempts) attempt();
 }
 
+/** Calls `attempt` once, at the next click or when the browser comes back online. */
 export function atNextTry(attempt: () => void): void {
   waiting.add(attempt);
   for (const sign of ['click', 'online']) addEventListener(sign, tryAgain); // the same listener counts once
 }
 
 /**
- * Resolves when the piece is there, however long that takes. `failed` is called after each try without success, and returns
- * whether the piece is still wanted.
+ * Calls `load` until it succeeds, and resolves with its result; it never rejects. `onFailure` is called after
+ * each failed attempt, and returns whether to retry.
  */
 export const later = <T>(load: () => Promise<T>, failed: () => boolean = () => true): Promise<T> =>
   new Promise((arrived) => {
@@ -26,7 +28,10 @@ export const later = <T>(load: () => Promise<T>, failed: () => boolean = () => t
     attempt();
   });
 
-/** For a piece without a place of its own: the page says until the next try that something is missing. */
+/**
+ * Shows a "could not be loaded" banner until the next retry, for a module that has no place of its own for an
+ * error. Returns true, which makes `lazyImport` retry.
+ */
 export function sayMissing(piece?: Piece): true {
   const said: Problem = { kind: 'missing', piece };
   useStore.setState(({ problem }) => ({ problem: problem ?? said }));
@@ -34,5 +39,5 @@ export function sayMissing(piece?: Piece): true {
   return true;
 }
 
-/** As the second argument of `later`. */
+/** Returns an `onFailure` callback for `lazyImport` that shows the error banner for this module. */
 export const whenMissing = (piece: Piece) => (): true => sayMissing(piece);

@@ -1,20 +1,29 @@
-// Questions to a run, and the promises of their answers. Answers come in the order of the questions. Boundary: keeps no answers.
+// Matches the worker's answers to pending queries. Answers arrive in the order of the queries, so each run
+// has a queue of promises.
+// Boundary: caches no answers.
 import type { Answer } from '../../engine';
 import type { ClientTotals } from '../../engine/survey/view';
 import type { FromWorker, RunNumber } from '../../worker/protocol';
 
-/** A run as it can be shared: everything that computes it again up to the present instant, and its hash there. */
+/**
+ * A run in shareable form: everything needed to replay it up to the current instant, and its hash at that
+ * instant.
+ */
 export type RunRecord = Pick<Extract<FromWorker, { type: 'hash' }>, 'hash' | 'triple'>;
 type Answered = Answer | ClientTotals | RunRecord | null;
 type Settle = (answer: Answered) => void;
 
-/** The questions that wait for an answer, by run, in order. */
+/** The resolvers of the unanswered queries of each run, oldest first. */
 const waiting = new Map<RunNumber, Settle[]>();
 
-/** Resolves with null when the run is closed before it answers. */
+/**
+ * Returns a promise for the answer to the query that is sent next. It resolves with null if the run is closed
+ * first.
+ */
 export const answerFrom = (run: RunNumber): Promise<Answered> =>
   new Promise((resolve) => waiting.set(run, [...(waiting.get(run) ?? []), resolve]));
 
+/** Resolves a run's oldest pending query with the worker's answer. */
 export function answered(message: Extract<FromWorker, { type: 'seen' | 'hash' }>): void {
   const { run } = message;
   const [first, ...others] = waiting.get(run) ?? [];
@@ -22,7 +31,7 @@ export function answered(message: Extract<FromWorker, { type: 'seen' | 'hash' }>
   first?.(message.type === 'hash' ? message : (message.totals ?? message.answer));
 }
 
-/** Settles the questions to runs that are not open any more. */
+/** Resolves all pending queries with null, except those to the given runs. */
 export function forgetAllBut(runs: readonly (RunNumber | undefined)[]): void {
   for (const [run, settles] of waiting) {
     if (runs.includes(run)) continue;

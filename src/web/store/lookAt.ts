@@ -1,4 +1,5 @@
-// Selects a message on the stage. Most of those on the stage have arrived by then, so time goes back to before the arrival.
+// Pauses and selects a message that was clicked on the stage. It has usually arrived by then, so the run
+// rewinds to the middle of its flight.
 import { controls, front } from '.';
 import type { PickedMessage } from '../../story/state/picked';
 import { linkName, messageName } from '../../story/state/picked';

@@ -1,4 +1,5 @@
-// The author's marks of the run on the page. They are about the author's run, so they end where a person's differs from it.
+// The marks (labelled instants) that an author put on the open run. They describe the author's run, so they
+// stop applying where a person's run diverges from it.
 import { authoredUpTo } from '../../runs/share/authored';
 import type { Authored } from '../../runs/share/authored';
 import { currentOf, partingOf, revive } from '../../runs/timeline/branches';
@@ -10,21 +11,27 @@ import { front, useStore } from './stores';
 
 type Known = Pick<State, 'opened' | 'branches'>;
 
-/** The instant from which the present branch is not the run that was opened; Infinity if it is that run. */
+/**
+ * Returns the instant at which the current branch diverges from the run that was opened, or Infinity if it
+ * does not.
+ */
 function partingIn({ branches }: Known): number {
   if (branches.all.length === 0) return Infinity;
   const tree = revive(branches);
   return partingOf(tree.all[0]?.actions.slice(0, tree.given) ?? [], currentOf(tree).actions);
 }
 
-/** What a link or a file of the run takes along. */
+/** Returns what the author added to the run, up to the divergence, for a link or a file. */
 export const authoredNow = (state: Known = useStore.getState()): Authored =>
   authoredUpTo(state.opened?.world, partingIn(state));
 
 const none: readonly Mark[] = [];
 const last = { state: null as Known | null, parting: Infinity, marks: none };
 
-/** Every frame asks, so the answer is kept. */
+/**
+ * Returns the marks that still apply and the instant of divergence. The result is cached, because every frame
+ * needs it.
+ */
 function holding(state: Known): typeof last {
   if (last.state?.opened === state.opened && last.state.branches === state.branches) return last;
   const all = state.opened?.world.marks;
@@ -32,7 +39,10 @@ function holding(state: Known): typeof last {
   return Object.assign(last, { state, parting, marks: all?.filter(({ at }) => at < parting) ?? none });
 }
 
-/** The marks that are still true. The list is the same while they are. */
+/**
+ * Returns the author's marks that still apply. The array keeps its identity until the run or its branches
+ * change.
+ */
 export const marksNow = (state: Known = useStore.getState()): readonly Mark[] => holding(state).marks;
 
 function markedHeadline(at: number): string | null {
@@ -41,7 +51,10 @@ function markedHeadline(at: number): string | null {
   return at < parting && !state.comparing ? headlineAt(marks, at) : null;
 }
 
-/** Shows the headlines of marks, and `otherwise` where they have none. Returns how to stop. */
+/**
+ * Keeps the author's headline in step with the marks as time moves, and uses `fallback` where they have none.
+ * Returns a function that unsubscribes.
+ */
 export function followMarks(otherwise: string | null = null): () => void {
   return front.frames.subscribe(({ at }) => {
     const headline = markedHeadline(at) ?? otherwise;

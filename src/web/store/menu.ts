@@ -1,4 +1,4 @@
-// The open menu of a thing on the stage.
+// The store for the context menu that is open on the stage.
 import { create } from 'zustand';
 import type { Point } from '../../scene/diagram/geometry';
 import type { Target } from '../../story/state/targets';

@@ -1,4 +1,5 @@
-// Whether this tab's version is saved for offline use, and whether there is a later one. Boundary: web/offline finds that out.
+// The store for whether this tab's version is cached for offline use, and whether an update is available.
+// Boundary: web/offline talks to the service worker.
 import { create } from 'zustand';
 import { keepOffline } from '../offline/register';
 import type { Offline } from '../offline/register';
@@ -7,7 +8,7 @@ import { useStore } from './stores';
 
 export const useOffline = create<Offline>(() => ({ status: null, hasUpdate: false }));
 
-/** The download waits until the first run is on the screen. */
+/** Starts caching the site for offline use. The download waits until the first run is on screen. */
 export function startOffline(): void {
   const opened = new Promise<void>((resolve) => {
     const stop = useStore.subscribe(({ run }) => {

@@ -1,4 +1,5 @@
-// Opens runs: presets, configurations, saved and shared runs; and a second one beside the first.
+// Connects the page to the engine and opens runs: presets, configs, saved and shared runs, and a second run
+// for comparison.
 import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/config';
 import type { Config, ConfigError } from '../../engine/config';
 import { wrongInWorld } from '../../engine/directives';
@@ -25,7 +26,7 @@ import { scriptEndOf } from '../../story/state/guide';
 export interface Start {
   readonly remote: Remote;
   readonly opening: Opening | string;
-  /** The run that stands beside it from the start. */
+  /** A second run to compare with from the start. */
   readonly beside?: Opening | null;
   readonly playing?: boolean;
   readonly speed?: number;
@@ -47,7 +48,7 @@ export function start(given: Start): void {
   }
 }
 
-/** Messages go to this engine from now on, and its answers become state. */
+/** Sends all further messages to this engine, and routes its messages to the stores. */
 export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void {
   session.pump = createPump(remote, clock, (message) => {
     if (message.type === 'ready') return;
@@ -69,16 +70,25 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
   });
 }
 
-/** The last run that has reached its first instant, and who waits for the next one. */
+/**
+ * The number of the last run that reached its starting instant, and the callbacks that wait for the next one.
+ */
 const arrivals = { run: 0, waiting: [] as (() => void)[] };
 
-/** The run on the page, or the one that it has just replaced, has reached the instant at which it was opened. */
+/**
+ * Whether a run (by default the open one) has been computed up to the instant at which it was opened. Also
+ * true if no run is open.
+ */
 export const hasArrived = (run = session.front?.run): boolean => run === undefined || run === arrivals.run;
 
+/** Resolves when the open run has been computed up to its starting instant, or its engine has thrown. */
 export const arrival = (): Promise<void> =>
   hasArrived() ? Promise.resolve() : new Promise((resolve) => void arrivals.waiting.push(resolve));
 
-/** Opens a run. Returns what is wrong with its configuration or seed, or null; if something is, the run before it stays. */
+/**
+ * Opens a run in place of the current one, and returns null. If its config or seed is invalid, returns the
+ * error and keeps the current run.
+ */
 export function open(opening: Opening): ConfigError | null {
   const isSameScenario = session.front ? opening.preset === session.front.opening.preset : isReload();
   return openClosing(opening, isSameScenario ? ['compare'] : tools);
@@ -87,7 +97,10 @@ export function open(opening: Opening): ConfigError | null {
 const isReload = (): boolean =>
   performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
 
-/** `closed` are the tools that were about the run before it. */
+/**
+ * Opens a run like `openRun`. If one of `toolsToClose` is open, it is closed, because it was about the
+ * previous run.
+ */
 function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | null {
   const config = checked(opening);
   if (isConfigError(config)) return config;
@@ -142,6 +155,10 @@ export function openAt(
   if (other && !refused) openBeside(other);
 }
 
+/**
+ * Parses an opening's config and checks its seed. Returns the config, or the error, which is also shown on
+ * the page.
+ */
 export function checked({ config, seed }: Opening): Config | ConfigError {
   const parsed = checkSeed(seed) ?? parseConfig(onPage(config));
   const result = isConfigError(parsed) ? parsed : (wrongInWorld(parsed) ?? parsed);
@@ -149,18 +166,24 @@ export function checked({ config, seed }: Opening): Config | ConfigError {
   return result;
 }
 
-/** Allows commands that a real server forbids by default, so that people can try them: DEBUG SLEEP and SEGFAULT. */
+/**
+ * Returns the config with DEBUG enabled by default, so that people can try DEBUG SLEEP and SEGFAULT. A real
+ * server forbids them by default.
+ */
 function onPage(config: unknown): Readonly<Record<string, unknown>> {
-  // A world that is made from a running one begins with its present values.
+  // Drop `atStart`: a world that is made from a running one begins with its current values.
   const { atStart: _, ...given } = config as Readonly<Record<string, unknown>>;
   const parameters = given['parameters'] as object | undefined;
   return { ...given, parameters: { 'enable-debug-command': 'local', ...parameters } };
 }
 
-/** The person's version, from before a scenario that has one of its own. */
+/** The Redis version that the person had chosen before opening a scenario that prescribes its own. */
 let ownVersion: Version | undefined;
 
-/** The version that another world takes over from this one. */
+/**
+ * Returns the Redis version for the next world: the current one, or the person's earlier choice if a scenario
+ * prescribed the current one.
+ */
 export function nextVersion(): Version | undefined {
   const state = useStore.getState();
   const present = chosenVersion(state) ?? state.run?.config.version;
@@ -168,7 +191,10 @@ export function nextVersion(): Version | undefined {
   return isPrescribed ? (ownVersion ?? present) : present;
 }
 
-/** Opens a preset by name, on the present version unless it names one. False when there is none of that name. */
+/**
+ * Opens a preset by name, on the current Redis version unless the preset has its own. Returns false if there
+ * is no such preset.
+ */
 export function openPreset(name: string): boolean {
   const preset = presetNamed(name);
   if (!preset) return false;
@@ -183,15 +209,18 @@ export function openConfig(config: unknown, seed: number): ConfigError | null {
   return open({ config, seed, timeline: [], from: 0, preset: null });
 }
 
-/** The steps of a lesson stand still; a world of its own plays. */
+/** Turns playing back on when a lesson is left. Lesson steps are paused, but the next world should play. */
 function endLesson(): void {
   if (useStore.getState().opened?.world.lesson) useStore.setState({ playing: true });
 }
 
-/** The same world with the same seed, as it was opened. */
+/** Restarts the current world with the same seed, as it was opened. */
 export const again = (): void => restartAs((opening) => opening);
 
-/** The opening without a served run's servers, and without what a person did: branches, and actions repeated from another world. */
+/**
+ * Returns an opening for a fresh start: without the link to `hashslot serve`, and without what a person did
+ * (branches, and actions repeated from another world).
+ */
 const anew = ({
   branches: _,
   actedAt: _actedAt,
@@ -204,13 +233,19 @@ const anew = ({
     ? { ...opening, timeline: opening.timeline.filter((timed) => !repeated.includes(timed)) }
     : opening;
 
-/** The same world with another seed. Marks are about the old one. */
+/**
+ * Restarts the current world with a random seed. The lesson and marks are dropped, because they describe the
+ * old seed.
+ */
 export function newSeed(): void {
   const seed = Math.floor(Math.random() * (MAX_SEED + 1));
   restartAs(({ lesson: _, marks: _marks, ...opening }) => ({ ...opening, seed }));
 }
 
-/** The same world and seed, with that version for every server and sentinel. A world that it is compared with stays. */
+/**
+ * Reopens the current world and seed with another Redis version for every server and sentinel. A world that
+ * it is compared with stays open.
+ */
 export function openAs(version: Version): ConfigError | null {
   const present = opened();
   if (!present) return null;
@@ -225,7 +260,9 @@ export function openAs(version: Version): ConfigError | null {
   return refused;
 }
 
-/** The present run as it was opened. */
+/**
+ * Returns what reopens the current run from its start, without a person's actions. Null if no run is open.
+ */
 export const opened = (): Opening | null => session.front && anew(session.front.opening);
 
 function restartAs(change: (opening: Opening) => Opening): void {

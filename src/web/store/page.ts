@@ -1,4 +1,5 @@
-// What the page shows: the selection, a panel, settings. Boundary: changes nothing in the run.
+// Changes what the page shows: the selection, the open panel, the view and the settings.
+// Boundary: performs no action in the run.
 import { homeOf, withPanel } from './panel';
 import type { Panel } from './panel';
 import { saveSettings } from './settings';
@@ -10,10 +11,13 @@ import { pause, seek } from './time';
 export const select = (selection: string | null): void => useStore.setState({ selection });
 export const highlight = (chosen: Highlight | null, stores: RunStores = front): void =>
   stores.state.setState({ highlight: chosen });
-/** Draws the stage as one process believes it to be; null: as it is. */
+/** Shows the stage as the named process believes things to be. Null shows the true state. */
 export const seeAs = (as: string | null, stores: RunStores = front): void =>
   stores.state.setState({ as, belief: null });
-/** The beliefs to draw while the stage is shown as one process sees it. The panel that reads them calls this. */
+/**
+ * Sets what the stage draws while it shows the beliefs of one process. The panel that reads the beliefs calls
+ * this.
+ */
 export const believe = (
   change: Partial<Pick<State, 'belief' | 'disputed'>>,
   stores: RunStores = front,
@@ -22,15 +26,18 @@ export function dismissProblem(): void {
   for (const stores of [front, beside]) stores.state.setState({ problem: null });
 }
 
-/** Opens a panel beside the scene, in place of the present one. */
+/** Opens a panel beside the stage, in place of the current one. */
 export const show = (panel: Panel): void => set({ panels: withPanel(useStore.getState().settings, panel) });
 
-/** Closes a tool: the story comes back, or the step of a lesson. */
+/** Closes the open tool and shows the default panel: the story, or the lesson step. */
 export const goHome = (): void => show(homeOf(useStore.getState().opened?.world));
 
 export const showView = (view: State['view']): void => useStore.setState({ view });
 
-/** On a slide, a scenario waits for the first press. A script that has begun by itself starts again. */
+/**
+ * Turns presentation mode on or off. In that mode a scenario waits for the first key press, so one whose
+ * script was already playing is rewound.
+ */
 export function present(presenting: boolean): void {
   useStore.setState({ presenting });
   const { opened, strip, playing } = useStore.getState();

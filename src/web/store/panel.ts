@@ -1,13 +1,17 @@
-// The panel beside the scene: the story, the settings, the details of what is selected, or one tool. Pure.
+// Pure functions that read and set which panel is open beside the stage: the story, the settings, the details
+// of the selection, or a tool.
 import type { Opening } from './session';
 import type { Settings } from './state';
 
 export const tools = ['terminal', 'writes', 'figures', 'compare'] as const;
 export type Tool = (typeof tools)[number];
-/** `learn` is the list of lessons, `lesson` a step of one, `yours` a person's own cluster. */
+/**
+ * The name of a panel. `learn` is the list of lessons, `lesson` is a lesson step, and `yours` is the audit of
+ * a pasted cluster.
+ */
 export type Panel = 'story' | 'settings' | 'details' | 'learn' | 'lesson' | 'yours' | Tool;
 
-/** The names of panels in runs and settings of earlier releases. */
+/** Maps panel names that earlier releases stored in runs and settings to today's panels. */
 const formerNames: Readonly<Record<string, Panel>> = {
   steer: 'details',
   network: 'details',
@@ -24,16 +28,19 @@ export function panelOf({ panels }: Pick<Settings, 'panels'>): Panel {
   return open.map((name) => formerNames[name] ?? name).find(isPanel) ?? 'story';
 }
 
-/** The same settings with this panel open, and no other. */
+/** Returns the `panels` setting with this panel open and all others closed. */
 export function withPanel({ panels }: Pick<Settings, 'panels'>, panel: Panel): Settings['panels'] {
   const others = Object.entries(panels).filter(([name]) => !isPanel(formerNames[name] ?? name));
   return { ...Object.fromEntries(others), [panel]: true };
 }
 
-/** The settings for after a reload. The selection does not outlive the page, so neither do its details. */
+/**
+ * Returns the settings with the details panel replaced by the story. It is used after a reload, which loses
+ * the selection.
+ */
 export const withoutDetails = (settings: Settings): Settings =>
   panelOf(settings) === 'details' ? { ...settings, panels: withPanel(settings, 'story') } : settings;
 
-/** What is shown when a tool is closed. */
+/** Returns the panel to show when no tool is open: the lesson step during a lesson, or else the story. */
 export const homeOf = (opening: Pick<Opening, 'lesson'> | null | undefined): 'story' | 'lesson' =>
   opening?.lesson && !opening.lesson.isFree ? 'lesson' : 'story';

@@ -1,4 +1,5 @@
-// Where the suggested button lies on the stage, so that the picture can put its replies elsewhere.
+// The store for the bounds of the suggested-action button on the stage, so that the picture can place replies
+// elsewhere.
 import { createStore } from 'zustand';
 import type { Box } from '../../scene/diagram/geometry';
 

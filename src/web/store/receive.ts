@@ -1,4 +1,5 @@
-// Messages from the run become state: what happened goes to the store, what moves goes to the stage and the clock.
+// Turns the worker's messages into state. Events go to the store; what changes with every frame goes to the
+// stage and to the throttled `live` store.
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { Frame, FromWorker } from '../../worker/protocol';
@@ -9,7 +10,7 @@ import type { Live, State } from './state';
 import { beside, emptyRun, front } from './stores';
 import type { RunStores } from './stores';
 
-/** Text that moves all the time is renewed this often (wall milliseconds). */
+/** The throttle interval for text that changes all the time, such as the clock, in real milliseconds. */
 const LIVE_EVERY_MS = 200;
 const shownAt = new WeakMap<RunStores, number>();
 
@@ -91,7 +92,10 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
 
 const liveOf = ({ at, end, speed, totals, clients }: Live): Live => ({ at, end, speed, totals, clients });
 
-/** The stage draws piles at once, so the counters of the same writes must not wait. */
+/**
+ * Whether a frame changes the counts of lost or at-risk data. The stage draws their piles at once, so the
+ * counters must not be throttled.
+ */
 function havePilesChanged({ live }: RunStores, { totals }: Frame): boolean {
   const shown = live.getState().totals;
   return (['writesAtRisk', 'writesLost', 'keysLost'] as const).some(
@@ -99,7 +103,10 @@ function havePilesChanged({ live }: RunStores, { totals }: Frame): boolean {
   );
 }
 
-/** Two runs show the figures of the same instant. The frame of the run beside comes first, and waits for the other. */
+/**
+ * Updates the `live` store, at most every LIVE_EVERY_MS unless the frame is urgent. Two compared runs must
+ * show values of the same instant, so the second run's frame, which arrives first, waits for the main run's.
+ */
 function renewLive(stores: RunStores, frame: Frame): void {
   const now = performance.now();
   // When service returns, the headline states the cost, so the totals must be those of the same frame.
@@ -113,7 +120,7 @@ function renewLive(stores: RunStores, frame: Frame): void {
   if (other?.at === frame.at) beside.live.setState(liveOf(other));
 }
 
-/** Only the fields that differ, so that no reader of the store is woken for nothing. */
+/** Returns only the state fields that a frame changes, so that no subscriber is notified needlessly. */
 function changes(frame: Frame, state: State): Partial<State> {
   const changed: { -readonly [K in keyof State]?: State[K] } = {};
   if (frame.reset || frame.notes.length > 0)
@@ -121,7 +128,7 @@ function changes(frame: Frame, state: State): Partial<State> {
   if (frame.reset || frame.nodes.length > 0)
     changed.nodes = merged(frame.reset ? [] : state.nodes, frame.nodes);
   if (frame.config?.deployment === 'cluster')
-    // its sentinels have left
+    // A Sentinel deployment that became a cluster has no sentinels any more.
     changed.nodes = (changed.nodes ?? state.nodes).filter(({ role }) => role !== 'sentinel');
   if (frame.ring) changed.ring = frame.ring;
   if (frame.outlook) changed.outlook = frame.outlook;

@@ -1,11 +1,16 @@
-// Another timeline of the world that is open, such as the next step of a lesson: a jump in time, and not a new run.
+// Swaps the timeline of the open world, for example for the next lesson step. To the page this is a jump in
+// time, not a new run.
 import { openAt } from './opening';
 import { homeOf, withPanel } from './panel';
 import { send, session } from './session';
 import type { LessonPlace, Opening } from './session';
 import { useStore } from './stores';
 
-/** Goes to the instant of an opening, and plays to another one; null: stands still. Another world is opened first. */
+/**
+ * Switches to an opening's timeline at its starting instant, then plays to `until` (µs), or stays paused if
+ * that is null. If the world differs, it is opened first. `isBrief` makes the director keep it short, for a
+ * tour.
+ */
 export function replaceTimeline(opening: Opening, until: number | null = null, isBrief = false): void {
   const { front: first, beside } = session;
   const { config, seed } = first?.opening ?? {};
@@ -21,7 +26,7 @@ export function replaceTimeline(opening: Opening, until: number | null = null, i
   send({ type: 'replaceTimeline', timeline, at: from, until, isBrief });
 }
 
-/** Says which step of a lesson the run shows; in the run, nothing changes. */
+/** Records which lesson step the open run shows, and opens its panel. The run itself does not change. */
 export function nameLesson(lesson: LessonPlace): void {
   const { front: first } = session;
   if (!first) return;
@@ -31,7 +36,7 @@ export function nameLesson(lesson: LessonPlace): void {
   showHome(opening);
 }
 
-/** Not a choice of the person, so it is not saved. */
+/** Opens the default panel without saving that setting, because the person did not choose it. */
 const showHome = (opening: Opening): void =>
   useStore.setState(({ settings }) => ({
     settings: { ...settings, panels: withPanel(settings, homeOf(opening)) },

@@ -1,5 +1,6 @@
-// Computes a run once more on an engine of its own, out of sight, and answers the same questions as the run on the page.
-// Boundary: no DOM. The caller starts the engine, and closes it.
+// Replays a run in the background on a separate engine, to remove real names from it and to answer queries
+// about the result.
+// Boundary: no DOM. The caller starts and closes the engine.
 import type { Answer, Question } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import { hasNames, nameless } from '../../runs/share/nameless';
@@ -13,7 +14,7 @@ import { createRunStores, useStore } from './stores';
 import type { RunStores } from './stores';
 
 export interface Replay {
-  /** With the hash that it has come to. */
+  /** The replayed run, with the hash that the replay computed. */
   readonly run: SharedRun;
   readonly stores: RunStores;
   look(question: Question): Promise<Answer | null>;
@@ -22,7 +23,10 @@ export interface Replay {
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 type Reply<T> = Extract<FromWorker, { type: T }>;
 
-/** Opens the run, paused at an instant. Whatever ran on that engine before is closed. */
+/**
+ * Opens a run on an engine, paused at the instant `from`, and returns its stores and controls. This closes
+ * whatever ran on that engine before.
+ */
 async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRun, from: number) {
   const stores = createRunStores(useStore.getState().settings);
   const waiting: { type: string; resolve(message: FromWorker): void; reject(error: Error): void }[] = [];
@@ -55,7 +59,10 @@ async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRu
   };
 }
 
-/** The ids in the commands of a run that its own nodes had at some time. It is run only as far as it takes to find them all. */
+/**
+ * Returns node ids that the run's own nodes had at some time. It replays only until it has seen all ids that
+ * occur in the run's commands.
+ */
 async function ownIdsIn(run: SharedRun, engine: () => Promise<Remote>): Promise<readonly string[]> {
   const typed: string[] = [];
   nameless({ ...run, beside: undefined }, { has: (id) => typed.push(id) > 0 });
@@ -71,13 +78,17 @@ async function ownIdsIn(run: SharedRun, engine: () => Promise<Remote>): Promise<
   return [...ids];
 }
 
-/** Without a hash. Most runs need no engine for this. */
+/**
+ * Returns an anonymized copy of a run, without a hash, or the run itself if it has no real names. Most runs
+ * need no engine for this.
+ */
 export async function withoutNames(run: SharedRun, engine: () => Promise<Remote>): Promise<SharedRun> {
   if (!hasNames(run)) return run;
   const ids = [...(await ownIdsIn(run, engine)), ...(run.beside ? await ownIdsIn(run.beside, engine) : [])];
   return nameless(run, new Set(ids));
 }
 
+/** Anonymizes a run and replays it, to compute its new hash and to answer queries about it. */
 export async function replayWithoutNames(named: SharedRun, engine: Remote): Promise<Replay> {
   const { beside: other, ...run } = await withoutNames(named, () => Promise.resolve(engine));
   async function hashed(one: SharedRun) {
@@ -95,7 +106,7 @@ export async function replayWithoutNames(named: SharedRun, engine: Remote): Prom
   };
 }
 
-/** What a stage would show of it. */
+/** Returns the input with which a stage draws the latest frame of a replay. */
 export function stageInputOfReplay(
   { run, stores }: { run: Pick<SharedRun, 'config'>; stores: RunStores },
   words: Catalogue,

@@ -1,5 +1,6 @@
-// The text of a bug report when the engine throws: the error, and the run as a transcript that can be run again.
-// Boundary: loaded only when it is needed; nothing in here may fail a second time.
+// Builds the text of a bug report when the engine throws: the error, and the run as a transcript that
+// reproduces it.
+// Boundary: loaded only when it is needed; nothing in here may throw again.
 import { copyRun } from '../../runs/transcript/copy';
 import type { FromWorker } from '../../worker/protocol';
 

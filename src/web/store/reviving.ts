@@ -1,5 +1,7 @@
-// When the engine's worker is gone, another one opens the same runs at the instant that the page shows, with all their branches.
-// Runs keep their numbers, so what is sent meanwhile counts, too. Boundary: worker/page/life.ts tells that the worker is gone.
+// Recovers from a crashed worker: starts a new one and reopens the same runs, with all their branches, at the
+// instant that the page shows.
+// Runs keep their numbers, so messages sent in the meantime still apply.
+// Boundary: worker/page/life.ts detects that the worker is gone.
 import { configAtStart, isConfigError } from '../../engine/config';
 import { watchLife } from '../../worker/page/life';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
@@ -12,7 +14,10 @@ import type { Problem } from './state';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
 
-/** So many workers are started for one run when each ends soon after its start. Then a person decides. */
+/**
+ * The number of automatic restarts for one run, if each worker dies soon after it starts. After that, the
+ * person decides.
+ */
 const MOST_IN_A_ROW = 3;
 const SOON_MS = 5 * 60_000;
 
@@ -22,26 +27,29 @@ type Lost = Extract<Problem, { kind: 'lost' }>['now'];
 interface Reviving {
   readonly first: Remote;
   readonly startEngine: () => Promise<Remote>;
-  /** Ends the present worker, if it still runs, and stops watching it. */
+  /** Terminates the current worker, if it still runs, and stops watching it. */
   leave: () => void;
   startedAt: number;
-  /** The run whose workers ended soon after their start, and how many did. */
+  /** The run whose workers died soon after starting. `crashCount` is how many did in a row. */
   run: number;
   ended: number;
-  /** What the present worker was told to open, as long as it has not got there. */
+  /** The `open` messages of the current worker, until it has caught up with their instant. */
   underWay: readonly Opening[];
 }
 
 const watched: { engine: Reviving | null } = { engine: null };
 
-/** Watches the engine that the page began with, and those that take its place. It may be called again with the same one. */
+/**
+ * Watches the page's first engine, and each replacement, and restarts it when its worker dies. A second call
+ * with the same engine does nothing.
+ */
 export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>): void {
   if (watched.engine?.first === first) return;
   watched.engine = { first, startEngine, leave() {}, startedAt: 0, run: 0, ended: 0, underWay: [] };
   watch(watched.engine, first);
 }
 
-/** Starts another worker because a person asks for it. */
+/** Starts a new worker at the person's request, and resets the crash count. */
 export function revive(): void {
   const { engine } = watched;
   if (!engine) return;
@@ -77,7 +85,10 @@ async function onEnd(engine: Reviving): Promise<void> {
   if (from !== null && session.front?.run === run) say('goesOn', from);
 }
 
-/** The page stays as it is, without an engine, until a person asks for one, presses Play or opens another run. */
+/**
+ * Stops restarting and shows why. The page stays as it is, without an engine, until the person asks for one,
+ * presses Play or opens another run.
+ */
 function rest(engine: Reviving, why: Lost): void {
   engine.underWay = whatIsOpen(engine);
   engine.leave();
@@ -94,7 +105,10 @@ function rest(engine: Reviving, why: Lost): void {
   say(why);
 }
 
-/** Returns the instant from which the run goes on, or null when there is none. */
+/**
+ * Starts a new worker and reopens the runs in it. Returns the instant from which the run continues, or null
+ * if no run is open or no worker starts.
+ */
 async function replace(engine: Reviving): Promise<number | null> {
   const openings = whatIsOpen(engine).map(withServed);
   const { playing, isLive, speed, director: on, selection, as, followed: key } = useStore.getState();
@@ -129,7 +143,10 @@ async function replace(engine: Reviving): Promise<number | null> {
   return first?.from ?? null;
 }
 
-/** A served run has grown, also while there was no worker. */
+/**
+ * Adds the latest actions of `hashslot serve` to an `open` message, since a served run also grows while there
+ * is no worker.
+ */
 function withServed(opening: Opening): Opening {
   const served = session.front?.opening.served;
   return served ? { ...opening, timeline: [...served.actions], servedUntil: served.until } : opening;
@@ -140,7 +157,9 @@ const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>
   message.run === first?.run &&
   (message.frame.at >= first.from || !message.frame.behind);
 
-/** What opens the runs of the page at the instant that they show; the first one first. */
+/**
+ * Returns the `open` messages that restore the page's runs at the instant that they show, the main run first.
+ */
 function whatIsOpen({ underWay }: Reviving): readonly Opening[] {
   const { front: first, beside: second } = session;
   const openingIn = (stores: RunStores, opened: Opened | null): Opening | null =>

@@ -1,17 +1,18 @@
-// The ring that each stage would have by itself, so that two compared worlds can both take the smaller one.
+// The store for the ring size that each stage would choose alone, so that two compared worlds can both use
+// the smaller one.
 import { createStore } from 'zustand';
 import type { Deployment } from '../../scene/diagram/stage';
 import type { RunStores } from '.';
 
 interface Fit {
   readonly deployment: Deployment;
-  /** Its radius, px. */
+  /** The ring's radius in px. */
   readonly ring: number;
 }
 
 export const rings = createStore<ReadonlyMap<RunStores, Fit>>()(() => new Map());
 
-/** Null: the stage has gone. */
+/** Records the ring size that a stage would choose. Null removes it, when the stage unmounts. */
 export function setRing(stores: RunStores, fit: Fit | null): void {
   if (JSON.stringify(fit) === JSON.stringify(rings.getState().get(stores) ?? null)) return;
   const all = new Map(rings.getState());
@@ -20,7 +21,10 @@ export function setRing(stores: RunStores, fit: Fit | null): void {
   rings.setState(all, true);
 }
 
-/** The ring of the other world. Another deployment has another picture, and keeps its own size. */
+/**
+ * Returns the ring radius of the other compared world, in px. Returns Infinity (no limit) if there is none
+ * with the same deployment, since other deployments have other pictures.
+ */
 export const ringBeside = (stores: RunStores, deployment: Deployment): number =>
   [...rings.getState()].find(([other, fit]) => other !== stores && fit.deployment === deployment)?.[1].ring ??
   Infinity;

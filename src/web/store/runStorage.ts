@@ -1,10 +1,14 @@
-// Where the browser keeps a run. Each tab has its own, in the storage of the tab: a reload finds it again, a duplicated tab begins
-// with a copy, and the browser removes it with the tab. The latest run, in which a person acted last, is also kept for a new tab.
-// Boundary: texts in and out. Storage that is full or forbidden keeps nothing and throws nothing.
+// Autosaves runs in browser storage. Each tab's run is in sessionStorage: a reload finds it, a duplicated tab
+// starts with a copy, and closing the tab removes it. The latest run (the one in which a person acted last)
+// is also in localStorage, for new tabs.
+// Boundary: takes and returns strings. If storage is full or forbidden, nothing is saved and nothing throws.
 
 const KEY = 'hashslot.run';
 
-/** What a tab has instead of a run when its offer was discarded, so that it is not offered the latest one at the next reload. */
+/**
+ * The value stored for a tab whose saved run was discarded, so that the next reload does not offer the latest
+ * run instead.
+ */
 const NOTHING = '';
 
 type Place = 'sessionStorage' | 'localStorage';
@@ -17,7 +21,7 @@ function read(place: Place, key = KEY): string | null {
   }
 }
 
-/** False when it could not be written. */
+/** Writes an item, or removes it if `text` is null. Returns false if the browser refused. */
 function write(place: Place, text: string | null, key = KEY): boolean {
   try {
     if (text === null) globalThis[place].removeItem(key);
@@ -28,7 +32,7 @@ function write(place: Place, text: string | null, key = KEY): boolean {
   }
 }
 
-/** What may be offered to this tab, best first. */
+/** Returns the saved runs that this tab may offer to resume: its own first, then the latest of any tab. */
 export function keptTexts(): readonly string[] {
   const own = read('sessionStorage');
   return own === NOTHING ? [] : [own, read('localStorage')].filter((text) => text !== null);
@@ -41,7 +45,10 @@ const actionTimeOf = (text: string | null): number =>
 /** The time to record for a new action. It is after the latest run's, even if the clock was set back. */
 export const nextActionTime = (): number => Math.max(Date.now(), actionTimeOf(read('localStorage')) + 1);
 
-/** A run replaces the latest one if it has a later action. Without one, it only updates itself or fills an empty place. */
+/**
+ * Whether a run should replace the latest one in localStorage. It does if it has a later action. Otherwise a
+ * changed run only updates its own copy, or fills empty storage.
+ */
 function replacesLatest(text: string, hasChanged: boolean): boolean {
   const latest = read('localStorage');
   if (latest === null) return hasChanged;
@@ -50,7 +57,7 @@ function replacesLatest(text: string, hasChanged: boolean): boolean {
   return own > other || (hasChanged && own > 0 && own === other);
 }
 
-/** Keeps the run of this tab. Returns false if the browser refused to keep it for a later visit. */
+/** Saves this tab's run. Returns false if the browser refused to save it for a later visit. */
 export function keepText(text: string): boolean {
   const hasChanged = text !== read('sessionStorage');
   const isOwn = !hasChanged || write('sessionStorage', text);
@@ -64,17 +71,20 @@ export function discardLatest(isDiscarded: (text: string) => boolean): void {
   if (isDiscarded(read('localStorage') ?? '')) write('localStorage', null);
 }
 
-/** Removes the run of this tab, which is then offered none after a reload. */
+/** Removes this tab's saved run. After a reload, no run is offered. */
 export function discardOwn(): void {
   if (!write('sessionStorage', NOTHING)) write('sessionStorage', null);
 }
 
 const SHOWN_AT = 'hashslot.shownAt';
 
-/** The address at which this tab shows its kept run, or null while it shows another. */
+/**
+ * Saves the URL at which this tab shows its saved run. Pass null while it shows another run. Returns false if
+ * the browser refused.
+ */
 export const keepAddress = (address: string | null): boolean => write('sessionStorage', address, SHOWN_AT);
 
-/** The run that this tab showed at that address when it was left. */
+/** Returns this tab's saved run if the tab last showed it at that URL, or else null. */
 export const textShownAt = (address: string): string | null =>
   read('sessionStorage', SHOWN_AT) === address ? read('sessionStorage') : null;
 

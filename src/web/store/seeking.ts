@@ -1,13 +1,14 @@
-// Dragging over the timeline asks for instants faster than they can be shown. Each waits until the one before is there, and only
-// the last of those that wait is sent. Boundary: sends nothing by itself.
+// Throttles seeks. Dragging over the timeline requests instants faster than they can be shown, so only one
+// seek is in flight at a time, and only the newest waiting one is sent after it.
+// Boundary: the caller supplies the function that sends.
 
 interface Seeking {
   want(at: number): void;
-  /** A frame has come with the instant that was asked for. */
+  /** Reports that the frame for the seek in flight has arrived, and sends the waiting seek. */
   onArrival(): void;
-  /** Sends the instant that waits, because another message is to follow. */
+  /** Sends the waiting seek now, so that the next message does not overtake it. */
   hurry(): void;
-  /** Another run is shown. */
+  /** Drops all seeks, because another run has been opened. */
   forget(): void;
   isUnderWay(): boolean;
 }

@@ -1,4 +1,4 @@
-// Small questions that several panels ask of the state. Pure.
+// Pure selectors that several panels use to look things up in the state.
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { State } from './state';

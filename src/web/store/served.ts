@@ -1,5 +1,7 @@
-// Follows the run of `hashslot serve`: reads its stream into the engine, and sends a person's actions to the servers.
-// Boundary: loaded on demand. An action shows only when it comes back in the stream; worker/served.ts replays it.
+// Follows the run of `hashslot serve`: reads its HTTP stream into the engine, and posts a person's actions to
+// the servers.
+// Boundary: lazily loaded. An action shows only when it comes back in the stream; worker/served.ts replays
+// it.
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { Action } from '../../engine/record';
 import { PARTS_META } from '../../runs/share/siteFiles';
@@ -13,10 +15,13 @@ import { BEHIND_US, send, session } from './session';
 import type { Opening, ServedRun } from './session';
 import { frames, useStore } from './stores';
 
-/** The run that this tab has followed last. Once the servers have ended, it exists nowhere else. */
+/** The served run that this tab followed last. Once the servers have stopped, this is its only copy. */
 const last: { opening: Opening | null; over: Following['over'] } = { opening: null, over: null };
 
-/** With so many actions still to be replayed, reading waits. So a paused or hidden tab takes nothing more from the servers. */
+/**
+ * Backpressure: reading pauses while this many actions are still to be replayed, so a paused or hidden tab
+ * takes nothing more from the servers.
+ */
 const MOST_AHEAD = 20_000;
 const WAIT_MS = 50;
 
@@ -32,20 +37,25 @@ async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLi
       for (const line of lines) yield JSON.parse(line) as FeedLine;
     }
   } catch {
-    // The servers were killed, or this is some other page than the stream. Either is its end.
+    // The servers were killed, or the response is not the stream. Either way, the stream ends here.
   } finally {
     reader.cancel().catch(() => null);
   }
 }
 
-/** The page's files end with the servers, so all are fetched now. None runs before it is needed. */
+/**
+ * Preloads all lazy modules without running them, because they can no longer be fetched once the servers
+ * stop.
+ */
 function fetchParts(): void {
   if (document.querySelector('link[rel="modulepreload"]')) return;
   for (const href of metaContent(PARTS_META)?.split(' ') ?? [])
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
 }
 
-/** The last run once more, as far as this tab has read it. */
+/**
+ * Returns an opening that replays the last served run as far as this tab read it, or null if there was none.
+ */
 function keptOpening(over: Following['over']): Opening | null {
   const { opening } = last;
   useFollowing.setState({ ...atFirst, over: opening ? over : 'absent' });
@@ -58,7 +68,11 @@ function keptOpening(over: Following['over']): Opening | null {
   return { ...opening, served: { ...opening.served, now: until, isOver: true, begin } };
 }
 
-/** Null when no servers run here, and none have. Reading begins once the run is open, and ends when another one is. */
+/**
+ * Connects to the stream of `hashslot serve` and returns the opening for its run. If the servers are gone, it
+ * returns the last run that was followed, or null. Reading starts once the run is open, and stops when
+ * another run is opened.
+ */
 export async function servedOpening(): Promise<Opening | null> {
   if (last.over === 'ended') return keptOpening('ended');
   const response = await fetch(LIVE).catch(() => null);
@@ -88,7 +102,7 @@ export async function servedOpening(): Promise<Opening | null> {
   return last.opening;
 }
 
-/** The latest frame of this run. */
+/** Returns the latest frame if it belongs to the open run, or else null. */
 function shown() {
   const latest = frames.current();
   return latest?.run === session.front?.run ? latest : null;
@@ -128,7 +142,10 @@ function say({ isBehind }: Pick<Following, 'isBehind'>): void {
   if (isBehind !== useFollowing.getState().isBehind) useFollowing.setState({ isBehind });
 }
 
-/** The actions of an offer, and typed lines, must arrive in their order. */
+/**
+ * Returns a function that posts actions to the servers one at a time, because an offer's actions and typed
+ * lines must arrive in order. It records why an action was not sent.
+ */
 function inTurn(): ServedRun['act'] {
   let sent = Promise.resolve();
   return (action, isLive) => {

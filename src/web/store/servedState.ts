@@ -1,14 +1,21 @@
-// How the page stands to the servers of `hashslot serve`. Boundary: served.ts, which is loaded on demand, keeps it true.
+// The store for the state of the page's connection to `hashslot serve`.
+// Boundary: served.ts, which is lazily loaded, updates it.
 import { create } from 'zustand';
 
 export interface Following {
-  /** Why nothing more will come. `missed`: the servers ended while the page showed another run. */
+  /**
+   * Why the stream is over, or null while it runs. `missed`: the servers stopped while the page showed
+   * another run. `absent`: no servers were found.
+   */
   readonly over: 'ended' | 'missed' | 'tooLong' | 'absent' | null;
-  /** The picture is seconds older than the servers. */
+  /** Whether the picture lags seconds behind the servers. */
   readonly isBehind: boolean;
   /** Why the latest action was not sent. */
   readonly notSent: 'past' | 'behind' | 'over' | null;
-  /** The master at which the latest action has pointed the clients. Real programs do not follow. */
+  /**
+   * The master to which the latest action redirected the simulated clients, or null. Real programs do not
+   * follow.
+   */
   readonly repointed: string | null;
 }
 

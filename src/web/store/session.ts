@@ -1,4 +1,4 @@
-// The connection to the engine: which runs are open, and how a message reaches one of them.
+// The connection to the engine: records which runs are open, and sends messages to them.
 import type { Action, TimedAction } from '../../engine/record';
 import type { Authored } from '../../runs/share/authored';
 import type { ToWorker } from '../../worker/protocol';
@@ -7,75 +7,87 @@ import type { Pump } from '../../worker/page/pump';
 import { createSleeper } from '../../worker/page/sleep';
 import { createSeeking } from './seeking';
 
-/** What opens a run: configuration, seed and timeline, and the instant (µs) to show first. */
+/** Everything needed to open a run: config, seed, timeline, and the instant (µs) to show first. */
 export interface Opening extends Authored {
-  /** Anything: the engine checks it with its own table. */
+  /** The config, not yet validated. The engine's parser checks it. */
   readonly config: unknown;
   readonly seed: number;
   readonly timeline: readonly TimedAction[];
   readonly from: number;
-  /** The actions of `timeline` that a person did in the world beside it. When both start again, neither has them. */
+  /**
+   * The actions of `timeline` that were copied from what a person did in the compared world. A restart drops
+   * them from both worlds.
+   */
   readonly repeated?: readonly TimedAction[];
-  /** A person's commands do not drop its actions. */
+  /** If set, a person's commands do not drop the actions of `timeline` that still lie ahead. */
   readonly isScheduled?: true;
   readonly preset: string | null;
   /** The rules number of the link or file from which the run was opened. It decides the default view. */
   readonly storedRules?: number;
-  /** Instants of the actions that only bring about a pasted state. Nobody did them. */
+  /** The instants of the actions that only recreate a pasted state, and that no person performed. */
   readonly setUp?: readonly number[];
-  /** Only in a world that still lacks some of its damage: what was asked of it, and waits for the whole world. */
+  /**
+   * The messages that are held back until the full world opens. Set only for an interim world that still
+   * lacks some of its faults.
+   */
   readonly postponed?: Message[];
-  /** All branches of a run that goes on. They replace `timeline`. */
+  /** All branches of a resumed run. They replace `timeline`. */
   readonly branches?: Kept;
   /** When a person last acted in those branches: see `State`. */
   readonly actedAt?: number;
   /** The step of a lesson that the run shows. */
   readonly lesson?: LessonPlace;
-  /** It is the run of `hashslot serve`, which grows. */
+  /** Set if this is the growing run of `hashslot serve`. */
   readonly served?: ServedRun;
-  /** The address asked for that run, but no servers run there. */
+  /** Set if this run is a fallback: the URL asked for a served run, but no servers were found. */
   readonly isStandIn?: true;
 }
 
-/** A picture that is so much older than the servers is not their present, µs. */
+/** The lag (µs) beyond which the picture no longer counts as showing the servers' present. */
 export const BEHIND_US = 3_000_000;
 
-/** served.ts fills it. */
+/** The run of `hashslot serve` as far as the page has read it. served.ts updates it. */
 export interface ServedRun {
-  /** All actions so far, also those of real programs. No later one is before `until`. */
+  /**
+   * All actions so far, including those of real programs. No action that is still to come is earlier than
+   * `until`.
+   */
   readonly actions: TimedAction[];
   until: number;
-  /** Where the servers were when they last told. */
+  /** The servers' virtual time (µs) at their last report. */
   now: number;
   isOver: boolean;
-  /** The run has been opened. */
+  /** Starts reading the stream. It is called once the run is open. */
   begin(): void;
-  /** A person has acted, in the present or in the past. */
+  /** Sends a person's action to the servers. `isLive` is false if the page was showing the past. */
   act(action: Action, isLive: boolean): void;
 }
 
 export interface LessonPlace {
-  /** The name of a lesson of the page, or the link that contains somebody's own: `l1:…`. */
+  /** The name of a built-in lesson, or the link (`l1:…`) that contains a custom one. */
   readonly id: string;
-  /** From 1. */
+  /** The step's number, starting at 1. */
   readonly step: number;
-  /** What an address calls the step, so that it leads there in later versions of the lesson, too. */
+  /** The step's name in a URL, which also leads to it in later versions of the lesson. */
   readonly stored?: number | string;
-  /** Replaces the seed in the lesson. */
+  /** A seed that overrides the lesson's own, or null. */
   readonly seed: number | null;
-  /** The person has left the step to try something, and may come back. */
+  /** Whether the person has left the step to experiment. They may come back to it. */
   readonly isFree: boolean;
 }
 
 type Kept = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;
 
-/** The last run that was opened on one side of the page, and its number. */
+/** A run that is open on one side of the page: its number, and what it was opened with. */
 export interface Opened {
   readonly run: number;
   readonly opening: Opening;
 }
 
-/** For src/web/store only: the connection to the engine, how many runs were opened, and which are open. */
+/**
+ * The connection to the engine, the count of runs opened so far, and the open runs. Use it only inside
+ * src/web/store.
+ */
 export const session: { pump: Pump | null; runs: number; front: Opened | null; beside: Opened | null } = {
   pump: null,
   runs: 0,
@@ -87,7 +99,7 @@ type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 
 export type Message = Unnumbered<ToWorker>;
 
-/** These neither move time nor change a world. */
+/** Worker messages that neither advance time nor change the world. */
 const passive: ReadonlySet<Message['type']> = new Set([
   'open',
   'close',
@@ -99,6 +111,10 @@ const passive: ReadonlySet<Message['type']> = new Set([
   'want',
 ] as const);
 
+/**
+ * Sends a message to an open run, by default the main one. While the run has `postponed`, messages that would
+ * move or change it are queued there.
+ */
 export function send(message: Message, to = session.front): void {
   if (message.type !== 'seek') seeking.hurry();
   if (to?.opening.postponed && !passive.has(message.type)) {
@@ -108,8 +124,8 @@ export function send(message: Message, to = session.front): void {
   if (to) session.pump?.send({ ...message, run: to.run });
 }
 
-/** Sends only as many instants as can be shown. */
+/** Throttles seeks to as many as can be shown. */
 export const seeking = createSeeking((at) => send({ type: 'seek', at }));
 
-/** The clock of the page. While it sleeps, time stands still. */
+/** The page's clock, which can be suspended. While it sleeps, virtual time does not advance. */
 export const sleeper = createSleeper(pageClock);

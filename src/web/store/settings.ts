@@ -1,4 +1,5 @@
-// Settings that outlive the page. Storage throws inside a sandbox and may hold anything; both count as "nothing saved".
+// Loads and saves the settings in localStorage. Storage throws inside a sandbox and may hold anything; both
+// count as "nothing saved".
 import type { Settings } from './state';
 import { languageCodes } from '../../runs/share/languages';
 
@@ -12,7 +13,7 @@ const oneOf =
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The valid values of each setting. An invalid one counts as not saved. */
+/** A validator for each setting. An invalid value counts as not saved. */
 const allowed: { readonly [K in keyof Settings]: (value: unknown) => boolean } = {
   theme: oneOf('auto', 'light', 'dark', 'projector'),
   lang: oneOf('auto', ...languageCodes),

@@ -1,4 +1,5 @@
-// The input of the stage, from the latest frame and the store. Boundary: no DOM; the panel knows language and media queries.
+// Builds the stage's input from the latest frame and the store.
+// Boundary: no DOM; the panel passes in the language and the results of media queries.
 import type { StageInput } from '../../scene/diagram/stage';
 import { viewSwitchBox } from '../firstScreen/viewSwitchBox';
 import type { Latest, State } from './state';
@@ -25,7 +26,8 @@ export function stageInputOf(
     disputed,
     draftKeys: state.draftKeys,
     viewSwitch: viewSwitchBox,
-    // No process sees the data of the others, and that of a pasted deployment is not known.
+    // Hide the data in a belief, since no process sees another's data, and for a pasted deployment, whose
+    // data is unknown.
     data: belief || verdict ? null : latest.data,
     requests: belief || verdict ? undefined : latest.requests,
     clientDetails: belief || verdict ? undefined : latest.clientDetails,

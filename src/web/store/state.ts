@@ -1,5 +1,6 @@
-// What the page knows of the run, and what the person has chosen on the page. Types first; no logic.
-// Boundary: what changes with every frame (clock, offsets, messages) is in Latest and Live, not here.
+// The types and defaults of the page's state: what it knows of the run, and what the person has chosen.
+// Boundary: no logic. What changes with every frame (clock, offsets, messages) is in `LatestFrame` and
+// `LiveValues`, not in `State`.
 import type { ShownClient } from '../../worker/messages/wording';
 import type { Labels } from '../../i18n/labels';
 import type { ActionRefusal } from '../../engine/actions/refusals';
@@ -21,24 +22,26 @@ import type { KeyView } from '../../worker/key/keyView';
 
 export type { RunInfo };
 
-/** What is loaded on demand, by the name that the page has for it. */
+/** The name of a lazily loaded module, which selects its label in an error message. */
 export type Piece = keyof Labels['pieces'];
 
+/** An error that the page reports to the person. */
 export type Problem =
   | { readonly kind: 'config'; readonly error: ConfigError }
   /** The engine refused an action. */
   | { readonly kind: 'action'; readonly error: ActionRefusal }
   /** The engine threw; `report` is text to copy. The page stays usable: another run can be opened. */
   | { readonly kind: 'panic'; readonly report: string }
-  /** A file that could not be opened, by its name. */
+  /** The file with this name could not be opened. */
   | { readonly kind: 'file'; readonly name: string; readonly refusal: ShareRefusal }
   /** Code or texts that could not be loaded. */
   | { readonly kind: 'missing'; readonly piece?: Piece }
   /** The engine could not be started. */
   | { readonly kind: 'engine'; readonly text: string }
   /**
-   * The engine's worker ended by itself. The run goes on from an instant (µs) in another one, or the page has stopped trying, or no
-   * other one could be started. Or the worker is silent: it may be busy or gone.
+   * The engine's worker died or does not answer. `now` is what happened next: `goesOn`, the run continues
+   * from `at` (µs) in a new worker; `stopped`, the page has given up restarting; `failed`, no new worker
+   * could be started; `silent`, the worker may be busy or gone.
    */
   | {
       readonly kind: 'lost';
@@ -60,39 +63,43 @@ export interface Settings {
   readonly shortcuts: boolean;
 }
 
-/** The processes of the note at which the person points. */
+/** The note that the person is pointing at, and the processes to highlight for it. */
 export interface Highlight {
-  /** Number of the note, and when it was made (µs). */
+  /** The note's number. `at` is when it was made (µs). */
   readonly note: number;
   readonly at: number;
   readonly processes: readonly string[];
 }
 
-/** What is known of a run that was shared. */
+/** Information about a run that was opened from a link, a file or a transcript. */
 export interface Shared {
-  /** It was shared from a person's own cluster, without the verdict. */
+  /** Whether it was shared from the audit of a pasted cluster. The verdict is not shared. */
   readonly isPasted?: boolean;
   readonly from: 'link' | 'file' | 'transcript';
-  /** While the transcript of a served run is carried out: how much of it is done. */
+  /** The progress in percent, while the transcript of a served run is being executed. */
   readonly percent?: number;
-  /** What the commands of a transcript contain that its writer hardly meant. */
+  /** Warnings about commands in a transcript that are probably not what its writer meant. */
   readonly hints?: readonly LineHint[];
-  /** An action of a file that names no process. */
+  /** An action in the file that matches no process, if there is one. */
   readonly idle?: Idle | null;
-  /** The rules under which it was made: see share/rules.ts. */
+  /** The version of the simulation rules under which it was made: see share/rules.ts. */
   readonly rules: number;
   /** Whether the run has the same hash as when it was shared. */
   readonly verdict: 'pending' | 'same' | 'other' | 'unknown';
 }
 
 /**
- * What one process believes of a scene; it is drawn in place of the true one. The panel that reads beliefs sets it. Immutable.
+ * A function that returns the state as one process believes it to be, which is drawn in place of the true
+ * state. The panel that reads beliefs sets it. Immutable.
  */
 export type Belief = (
   latest: Latest,
 ) => Pick<Latest, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'cuts'>;
 
-/** What the stage says and marks while a pasted deployment stands still. The store of that deployment sets it. */
+/**
+ * A function that returns the headline and the marks for the stage while it shows the audit of a pasted
+ * deployment. The audit's store sets it.
+ */
 export type StageVerdict = (words: Catalogue) => {
   readonly headline: string;
   readonly line: string;
@@ -100,57 +107,72 @@ export type StageVerdict = (words: Catalogue) => {
 };
 
 export interface State extends RunView {
-  /** Null once the person plays, and in every other run. */
+  /** The audit's verdict on a pasted deployment. Null once the person plays it, and in every other run. */
   readonly verdict: StageVerdict | null;
-  /** What this run leaves out of a person's own cluster, from the moment when they play it. */
+  /**
+   * Returns the text that says what this run leaves out of a pasted cluster. It is set once the person plays
+   * that cluster.
+   */
   readonly unsimulated: ((words: Catalogue) => string) | null;
   readonly run: RunInfo | null;
-  /** The run as it was opened, and the one beside it. The address of the page names them. */
+  /** What the run and the compared run were opened with. The page's URL is built from them. */
   readonly opened: { readonly world: Opening; readonly other: Opening | null } | null;
   readonly branches: BranchList;
   readonly playing: boolean;
-  /** It stays with the present of `hashslot serve`. */
+  /** Whether the run keeps up with the present of `hashslot serve`. */
   readonly isLive: boolean;
-  /** It does not play, but is being computed up to a later instant. */
+  /** Whether the run is being computed up to a later instant, instead of playing. */
   readonly isJumping: boolean;
-  /** The speed that the person chose. Live.speed is the one that the director makes of it. */
+  /**
+   * The speed that the person chose. The `speed` in the `live` store is the actual one, after the director
+   * has adjusted it.
+   */
   readonly speed: number;
   readonly director: boolean;
-  /** Number of the note at which the director holds the picture, or 0. */
+  /** The number of the note at which the director is holding the picture, or 0. */
   readonly holding: number;
-  /** A turning point of the run is coming without an action. */
+  /** Whether a turning point will come without any further action. */
   readonly coming: boolean;
-  /** That, or the end of a copy or an operation. */
+  /** Whether a turning point, or the end of a copy or an operation, is still to come. */
   readonly isWaiting: boolean;
   readonly selection: string | null;
   readonly highlight: Highlight | null;
-  /** The followed key, as bytes; whether a lesson chose it; and what the run says of it. */
+  /**
+   * The followed key, as bytes. `isLessonKey` is whether a lesson chose it, and `keyView` is its state in the
+   * run.
+   */
   readonly followed: string | null;
   readonly isLessonKey: boolean;
   readonly keyView: KeyView | null;
   /** The keys of what is being typed in the key field, as bytes. */
   readonly draftKeys: readonly string[];
-  /** The process through whose eyes the stage is drawn, or null; then what it believes. */
+  /** The process whose beliefs the stage shows, or null for the true state. `belief` computes them. */
   readonly as: string | null;
   readonly belief: Belief | null;
-  /** Names of the nodes on which running processes disagree; read only while a panel shows them. */
+  /**
+   * The names of the nodes about which running processes disagree. They are queried only while a panel shows
+   * them.
+   */
   readonly disputed: readonly string[];
   readonly settings: Settings;
   /** When a person last acted in this run, in Unix milliseconds, or 0. Playing, rewinding and undoing do not count. */
   readonly actedAt: number;
   readonly problem: Problem | null;
   readonly shared: Shared | null;
-  /** What stands on the stage. Null: the usual view of the deployment. */
+  /** The view on the stage, or null for the default view. */
   readonly view: StageViewName | 'sequence' | null;
-  /** The page is a slide: only sentence, scene and track. */
+  /** Whether the page is in presentation mode, with only the headline, the stage and the timeline. */
   readonly presenting: boolean;
-  /** Another run stands beside this one. */
+  /** Whether another run is shown beside this one. */
   readonly comparing: boolean;
-  /** The branch that stands beside this run, if it is one of the same run. */
+  /** The branch of this run that is shown beside it. Null if nothing, or another world, is compared. */
   readonly compared: number | null;
 }
 
-/** What changes all the time, for texts: updated at most five times a second. Times are virtual µs. */
+/**
+ * The values for texts that change all the time, such as the clock. They are updated at most five times a
+ * second. Times are virtual µs.
+ */
 export interface Live {
   readonly at: number;
   /** Latest instant that this run has reached. */
@@ -164,7 +186,7 @@ export interface Live {
 /** Everything that the stage draws, once per frame. Arrays are replaced, never changed. */
 export interface Latest extends Live {
   readonly run: number;
-  /** See protocol.ts. */
+  /** The hash of the run at this instant, if the frame has one: see protocol.ts. */
   readonly hash: string | null;
   /** True for the first frame of a run and after every jump in time: moving messages must be dropped. */
   readonly reset: boolean;
@@ -178,10 +200,10 @@ export interface Latest extends Live {
   readonly clientDetails?: readonly ShownClient[];
   /** New notes that the page shows. */
   readonly fresh: readonly Note[];
-  /** See protocol.ts: METRIC_STRIDE numbers per process. */
+  /** The metrics of all processes, METRIC_STRIDE numbers each: see protocol.ts. */
   readonly metrics: Float64Array;
   readonly data: DataView | null;
-  /** See protocol.ts: FLIGHT_STRIDE numbers per message. */
+  /** The messages in flight, FLIGHT_STRIDE numbers each: see protocol.ts. */
   readonly flights: Float64Array;
   /** The workload's latest requests: see worker/frames/requests.ts. */
   readonly requests?: Float64Array;

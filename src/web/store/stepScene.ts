@@ -1,15 +1,18 @@
-// What the step of a lesson wants of the page around it. The lesson sets it; the sentence and the stage read it.
+// The store for what a lesson step asks of the headline and the stage. The lesson sets it.
 import { create } from 'zustand';
 
 export interface StepScene {
   readonly headline: string | null;
-  /** The servers that it names belong to the subject. */
+  /** The text of the step's question. The servers that it names are part of the subject. */
   readonly question: string;
-  /** The run stands at the instant for which the headline was written. Otherwise news comes first. */
+  /**
+   * Whether the run is at the instant for which the headline was written. If not, a headline about a new
+   * event takes priority.
+   */
   readonly isFixed: boolean;
-  /** A question is open, so the scene must not give the answer away. */
+  /** Whether a question is open. The scene must not give the answer away then. */
   readonly isAsking: boolean;
-  /** The student is to find the cause, so nothing explains it. */
+  /** Whether explanations are hidden, because the student is to find the cause. */
   readonly isStoryHidden: boolean;
 }
 

@@ -30,7 +30,10 @@ export const emptyRun = {
   keyView: null,
 } satisfies Partial<State>;
 
-/** What the page knows of one run: what happened, what moves all the time, and what is drawn. */
+/**
+ * The stores of one run: `state` for events and choices, `live` for throttled values, and `frames` for
+ * drawing.
+ */
 export interface RunStores extends Frames {
   readonly state: UseBoundStore<StoreApi<State>>;
   readonly live: UseBoundStore<StoreApi<Live>>;
@@ -61,9 +64,9 @@ export const createRunStores = (settings: Settings): RunStores => {
   return { state, live, ...createFrames(state) };
 };
 
-/** The page's main run. */
+/** The stores of the page's main run. */
 export const front: RunStores = createRunStores(withoutDetails({ ...defaultSettings, ...loadSettings() }));
-/** The run that is compared with it; empty while there is none. */
+/** The stores of the run that is compared with the main one. They are empty until there is one. */
 export const beside: RunStores = createRunStores(front.state.getState().settings);
 export const { state: useStore, live: useLive, frames } = front;
 
@@ -72,7 +75,7 @@ export const useStateOf = <T>(stores: RunStores, select: (state: State) => T): T
 export const useLiveOf = <T>(stores: RunStores, select: (live: Live) => T): T =>
   useZustand(stores.live, select);
 
-// Selection and settings hold for both.
+// Both runs share the selection and the settings.
 useStore.subscribe(({ settings, selection }) => {
   const other = beside.state.getState();
   if (other.settings !== settings || other.selection !== selection)

@@ -1,4 +1,5 @@
-// What the terminal is to do when it opens: type a line that the key field cannot send, or open the window of a client.
+// Hands work from the key field to the terminal: a line that the field cannot send, or a client whose window
+// should open.
 import type { Action } from '../../engine/record';
 import { create } from 'zustand';
 import { show } from './page';
@@ -12,10 +13,13 @@ export function continueInTerminal(request: TerminalRequest): void {
   show('terminal');
 }
 
-/** The window in which the field has begun a transaction. */
+/** The id of the terminal window in which the key field has begun a transaction, or null. */
 export const useFieldWindow = create<string | null>()(() => null);
 
-/** Whether that window has an open MULTI, or only a WATCH. Null once the transaction is over or undone. */
+/**
+ * Returns whether the key field's terminal window has an open MULTI or only a WATCH, judging by the actions
+ * so far. Returns null once the transaction is over or undone.
+ */
 export function fieldTransaction(past: readonly Action[]): 'multi' | 'watch' | null {
   const window = useFieldWindow.getState();
   const words = past.flatMap((action) => {

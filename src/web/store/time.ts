@@ -1,4 +1,4 @@
-// Time: play, speed, steps, and branches.
+// Playback controls: play, pause, speed, steps, seeking, undo and branches.
 import { presetNamed } from '../../runs/share/presets';
 import type { StepBy } from '../../worker/protocol';
 import { session, send, seeking, sleeper } from './session';
@@ -6,13 +6,13 @@ import { useStore } from './stores';
 
 export const play = (): void => send({ type: 'play' });
 export const pause = (): void => send({ type: 'pause' });
-/** Goes to the present of a served run, and stays with it. */
+/** Jumps to the present of a served run, and keeps up with it. */
 export const goLive = (): void => send({ type: 'goLive' });
-/** Play pauses once, exactly at that instant. */
+/** Makes playback pause once, exactly at that instant (µs). */
 export const pauseAt = (at: number): void => send({ type: 'pauseAt', at });
 export const toggle = (): void => (useStore.getState().playing ? pause() : play());
 
-/** Virtual seconds per wall second, 0.001 … 100. A chosen speed turns the director off. */
+/** Sets the playback speed, in virtual seconds per real second (0.001 to 100), and turns the director off. */
 export function speed(perSecond: number): void {
   useStore.setState({ speed: perSecond });
   director(false);
@@ -22,19 +22,22 @@ export function speed(perSecond: number): void {
 export const director = (on: boolean): void => send({ type: 'director', on });
 /** Goes to the next or the previous turning point, note, message or cron tick, and pauses there. */
 export const step = (by: StepBy, back = false): void => send({ type: 'step', by, back });
-/** Plays to the next rest of a clicker, or goes back to the one before. */
+/** Plays to the next stop of a presentation clicker, or goes back to the previous one. */
 export const skip = (back = false): void => send({ type: 'skip', back });
-/** Shows an instant. While a person drags, only as many are sent as can be shown. */
+/** Jumps to an instant (µs). Calls are throttled, so it is safe to call while a person drags. */
 export const seek = (at: number): void => seeking.want(at);
-/** Whether the instant that was asked for last is not shown yet. */
+/** Whether the instant of the latest seek is not on screen yet. */
 export const isSeeking = (): boolean => seeking.isUnderWay();
-/** While the page sleeps, time stands still and nothing is drawn. The run is not paused. */
+/**
+ * Suspends or resumes the page's clock. While it is suspended, time does not advance and nothing is drawn,
+ * but the run does not count as paused.
+ */
 export const sleep = (on: boolean): void => sleeper.sleep(on);
 export const undo = (): void => send({ type: 'undo' });
 export const redo = (): void => send({ type: 'redo' });
 export const switchTo = (branch: number): void => send({ type: 'switchTo', branch });
 export const nameBranch = (branch: number, name: string): void => send({ type: 'nameBranch', branch, name });
-/** Starts the same world from its beginning. The actions of before stay on their branch. */
+/** Starts the same world from its beginning. The earlier actions stay on their own branch. */
 export function startOver(): void {
   const { run, compared } = useStore.getState();
   const at = presetNamed(run?.preset ?? '')?.from ?? 0;

@@ -1,4 +1,5 @@
-// The version that the world's menu has checked, and the same world on another one. Pure.
+// Pure functions that find a world's Redis version for the version menu, and convert a run to another
+// version.
 import { isConfigError, parseConfig, versionedIn } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { versionsAmong } from '../../engine/versions';
@@ -10,7 +11,10 @@ import type { Cluster } from '../../story/offers/translation';
 import type { Opening } from './session';
 import type { State } from './state';
 
-/** The version that all servers have now, or to which the scenario upgrades them. Null in a mixed world. */
+/**
+ * Returns the version that all servers have now, or to which the scenario upgrades them. Returns null if
+ * versions are mixed.
+ */
 export function chosenVersion({ opened, nodes }: Pick<State, 'opened' | 'nodes'>): Version | null {
   if (!opened) return null;
   const { world } = opened;
@@ -22,7 +26,10 @@ export function chosenVersion({ opened, nodes }: Pick<State, 'opened' | 'nodes'>
   return second ? null : first;
 }
 
-/** Its actions are in the words of that version. `own` is the running cluster, if the world is one. */
+/**
+ * Returns an opening converted to another Redis version, with its actions translated to that version's
+ * commands. `running` is the running cluster, or null for another deployment.
+ */
 export function openingOn(opening: Opening, version: Version, own: Cluster | null): Opening {
   const world = onVersion(opening, version);
   if (!own) return world;
@@ -34,7 +41,10 @@ export function openingOn(opening: Opening, version: Version, own: Cluster | nul
   return { ...world, timeline };
 }
 
-/** How many actions differ. Those of a scenario do not count: it has a script for each version. */
+/**
+ * Counts the actions that a conversion to another version has changed. A scenario's own actions do not count,
+ * since it has a script for each version.
+ */
 export function changedActions(before: Opening, after: Opening): number {
   const script = versionsOfPreset(before).length > 0 ? presetNamed(before.preset ?? '')?.timeline : null;
   return before.timeline.filter(

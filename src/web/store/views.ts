@@ -1,4 +1,4 @@
-// Which view of a run the page shows.
+// Decides which view of a run the page shows.
 import type { State } from './state';
 import type { StageViewName } from '../../runs/share/query';
 import { defaultView } from '../../runs/share/defaultView';
@@ -8,7 +8,10 @@ type View = NonNullable<State['view']>;
 export const usualView = ({ run, opened }: Pick<State, 'run' | 'opened'>): StageViewName =>
   defaultView({ config: run?.config, scenario: run?.preset, storedRules: opened?.world.storedRules });
 
-/** Two compared clusters are drawn alike. `first` is the usual view of the page's own world. */
+/**
+ * Returns the view of the compared world. Two clusters are drawn alike, so it takes `mainView`, the main
+ * world's default, unless either world uses Flow.
+ */
 export const viewBeside = (first: StageViewName, own: StageViewName): StageViewName =>
   first === 'flow' || own === 'flow' ? own : first;
 

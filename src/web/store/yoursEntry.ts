@@ -1,9 +1,13 @@
-// Where the browser's history shows a person's own cluster. The cluster itself is in panels/yourCluster, which is loaded on demand.
+// Tracks which entries of the browser's history show the audit of a pasted cluster. The cluster itself is in
+// panels/yourCluster, which is lazily loaded.
 // Boundary: storage may be full or forbidden, and may hold anything.
 
 const ADDRESS = 'hashslot.yours.address';
 
-/** False if it was refused. What was there before is gone in any case. */
+/**
+ * Writes an item to sessionStorage, or removes it if `value` is null. Returns false if the browser refused;
+ * the old value is removed first in any case.
+ */
 export function write(key: string, value: string | null): boolean {
   try {
     sessionStorage.removeItem(key);
@@ -22,13 +26,16 @@ export function read(key: string): unknown {
   }
 }
 
-/** The state of an entry in the browser's history that shows such a cluster: its verdict, or one of its runs. */
+/**
+ * The `history.state` of an entry that shows a pasted cluster: its verdict, or one of its runs if `isRun` is
+ * set.
+ */
 export interface YoursEntry {
   readonly yours: string;
   readonly isRun: boolean;
 }
 
-/** By the timeline of each run that was opened for such a cluster. */
+/** The history entry of each run that was opened for a pasted cluster, keyed by the run's timeline. */
 export const yoursEntries = new WeakMap<object, YoursEntry>();
 
 export function presentEntry(): YoursEntry | null {
@@ -41,5 +48,5 @@ const address = (): string => location.search + location.hash;
 export const keepAddress = (isYours: boolean): boolean =>
   write(ADDRESS, isYours ? JSON.stringify(address()) : null);
 
-/** Whether the tab showed that cluster when it left this address. */
+/** Whether the tab was showing a pasted cluster when it last left the current URL. */
 export const wasYours = (): boolean => read(ADDRESS) === address();
