@@ -46,9 +46,9 @@ export function pastActions({ state, frames }: RunStores): Action[] {
   return state.getState().strip.actions.flatMap(({ at, action }) => (at <= now ? action : []));
 }
 
-function actOn(stores: RunStores, given: Action): void {
+function actOn(stores: RunStores, requested: Action): void {
   const group = stores.state.getState().run?.config.masterName ?? 'mymaster';
-  for (const action of withStandingSettings(given, pastActions(stores), group))
+  for (const action of withStandingSettings(requested, pastActions(stores), group))
     sendAction({ type: 'act', action }, stores === front ? session.front : session.beside);
 }
 
@@ -101,28 +101,28 @@ export const workload = (change: { rate?: number; keys?: number; reads?: number 
  * answer, or if the run has been closed.
  */
 export async function look<Q extends Question>(stores: RunStores, question: Q): Promise<AnswerTo<Q> | null> {
-  const asked = stores === front ? session.front : session.beside;
-  if (!asked) return null;
-  const answering = answerFrom(asked.run);
-  send({ type: 'look', question }, asked);
-  return (await answering) as AnswerTo<Q> | null;
+  const openRun = stores === front ? session.front : session.beside;
+  if (!openRun) return null;
+  const answer = answerFrom(openRun.run);
+  send({ type: 'look', question }, openRun);
+  return (await answer) as AnswerTo<Q> | null;
 }
 
 /** Resolves with what the run has cost its clients so far, or with null if it has been closed. */
 export async function totals(): Promise<ClientTotals | null> {
   if (!session.front) return null;
-  const answering = answerFrom(session.front.run);
+  const answer = answerFrom(session.front.run);
   send({ type: 'look', question: { kind: 'totals' } });
-  return (await answering) as ClientTotals | null;
+  return (await answer) as ClientTotals | null;
 }
 
 /**
  * Resolves with a run's config, seed, timeline and hash, for sharing. Resolves with null if no run is open.
  */
 export function record(stores: RunStores = front): Promise<RunRecord | null> {
-  const asked = stores === front ? session.front : session.beside;
-  if (!asked) return Promise.resolve(null);
-  const answer = answerFrom(asked.run);
-  send({ type: 'hash' }, asked);
+  const openRun = stores === front ? session.front : session.beside;
+  if (!openRun) return Promise.resolve(null);
+  const answer = answerFrom(openRun.run);
+  send({ type: 'hash' }, openRun);
   return answer as Promise<RunRecord | null>;
 }

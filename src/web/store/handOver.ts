@@ -76,14 +76,14 @@ export function takeHandedOver(): HandedOver | null {
   if (!handedOver) return null;
   history.replaceState(rest, '');
   const { first, second, compared, setUp, isFree, speed, director } = handedOver as Record<string, unknown>;
-  const [one, other = null] = [first, second].map((text) =>
+  const [firstRun, secondRun = null] = [first, second].map((text) =>
     typeof text === 'string' ? readKept(text) : null,
   );
-  if (!one) return null;
+  if (!firstRun) return null;
   return {
-    first: one,
-    second: other,
-    compared: other && typeof compared === 'number' ? compared : null,
+    first: firstRun,
+    second: secondRun,
+    compared: secondRun && typeof compared === 'number' ? compared : null,
     setUp: Array.isArray(setUp) ? setUp.filter((at) => typeof at === 'number') : undefined,
     isFree: isFree === true,
     speed: typeof speed === 'number' && speed > 0 ? speed : 1,

@@ -15,16 +15,16 @@ function tryAgain(): void {
 /** Calls `attempt` once, at the next click or when the browser comes back online. */
 export function atNextTry(attempt: () => void): void {
   waiting.add(attempt);
-  for (const sign of ['click', 'online']) addEventListener(sign, tryAgain); // the same listener counts once
+  for (const eventType of ['click', 'online']) addEventListener(eventType, tryAgain); // the same listener counts once
 }
 
 /**
  * Calls `load` until it succeeds, and resolves with its result; it never rejects. `onFailure` is called after
  * each failed attempt, and returns whether to retry.
  */
-export const later = <T>(load: () => Promise<T>, failed: () => boolean = () => true): Promise<T> =>
-  new Promise((arrived) => {
-    const attempt = (): void => void load().then(arrived, () => failed() && atNextTry(attempt));
+export const later = <T>(load: () => Promise<T>, onFailure: () => boolean = () => true): Promise<T> =>
+  new Promise((resolve) => {
+    const attempt = (): void => void load().then(resolve, () => onFailure() && atNextTry(attempt));
     attempt();
   });
 
@@ -33,9 +33,9 @@ export const later = <T>(load: () => Promise<T>, failed: () => boolean = () => t
  * error. Returns true, which makes `lazyImport` retry.
  */
 export function sayMissing(piece?: Piece): true {
-  const said: Problem = { kind: 'missing', piece };
-  useStore.setState(({ problem }) => ({ problem: problem ?? said }));
-  atNextTry(() => useStore.setState(({ problem }) => ({ problem: problem === said ? null : problem })));
+  const failure: Problem = { kind: 'missing', piece };
+  useStore.setState(({ problem }) => ({ problem: problem ?? failure }));
+  atNextTry(() => useStore.setState(({ problem }) => ({ problem: problem === failure ? null : problem })));
   return true;
 }
 

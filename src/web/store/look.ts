@@ -33,9 +33,9 @@ export function answered(message: Extract<FromWorker, { type: 'seen' | 'hash' }>
 
 /** Resolves all pending queries with null, except those to the given runs. */
 export function forgetAllBut(runs: readonly (RunNumber | undefined)[]): void {
-  for (const [run, settles] of waiting) {
+  for (const [run, resolvers] of waiting) {
     if (runs.includes(run)) continue;
     waiting.delete(run);
-    for (const settle of settles) settle(null);
+    for (const resolve of resolvers) resolve(null);
   }
 }

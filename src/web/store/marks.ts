@@ -55,9 +55,9 @@ function markedHeadline(at: number): string | null {
  * Keeps the author's headline in step with the marks as time moves, and uses `fallback` where they have none.
  * Returns a function that unsubscribes.
  */
-export function followMarks(otherwise: string | null = null): () => void {
+export function followMarks(fallback: string | null = null): () => void {
   return front.frames.subscribe(({ at }) => {
-    const headline = markedHeadline(at) ?? otherwise;
+    const headline = markedHeadline(at) ?? fallback;
     const isNew = headline !== useDirection.getState().headline;
     if (isNew && !useStore.getState().isJumping) useDirection.setState({ headline });
   });

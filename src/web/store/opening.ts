@@ -35,15 +35,15 @@ export interface Start {
 }
 
 /** Connects the page to an engine and opens the first run. main.tsx calls it once. */
-export function start(given: Start): void {
-  const { remote, opening, beside: other, playing, speed: chosen, director: on, clock } = given;
+export function start(options: Start): void {
+  const { remote, opening, beside: other, playing, speed: chosenSpeed, director: isDirectorOn, clock } = options;
   connect(remote, clock);
-  const { speed: usual, director: directed } = useStore.getState();
-  const pace = { playing: playing ?? true, speed: chosen ?? usual, director: on ?? directed };
+  const { speed: defaultSpeed, director: defaultDirector } = useStore.getState();
+  const playback = { playing: playing ?? true, speed: chosenSpeed ?? defaultSpeed, director: isDirectorOn ?? defaultDirector };
   if (typeof opening !== 'string') {
-    openAt(pace, opening, other);
+    openAt(playback, opening, other);
   } else {
-    useStore.setState(pace);
+    useStore.setState(playback);
     openPreset(opening);
   }
 }
@@ -63,8 +63,8 @@ export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void 
       receive(front, message, first?.opening.preset ?? null, first?.opening.setUp);
     else if (message.run === second?.run)
       receive(beside, message, second.opening.preset, second.opening.setUp);
-    const isThere = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
-    if (message.run !== first?.run || !(isThere || message.type === 'panic')) return;
+    const hasLoaded = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
+    if (message.run !== first?.run || !(hasLoaded || message.type === 'panic')) return;
     arrivals.run = first.run;
     for (const resolve of arrivals.waiting.splice(0)) resolve();
   });
@@ -101,18 +101,18 @@ const isReload = (): boolean =>
  * Opens a run like `openRun`. If one of `toolsToClose` is open, it is closed, because it was about the
  * previous run.
  */
-function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | null {
+function openClosing(opening: Opening, toolsToClose: readonly Tool[]): ConfigError | null {
   const config = checked(opening);
   if (isConfigError(config)) return config;
   session.beside = null;
   session.front = { run: ++session.runs, opening };
   forgetAllBut([session.front.run]);
-  const { playing, speed: chosen, director: on, settings } = useStore.getState();
+  const { playing, speed, director: on, settings } = useStore.getState();
   const home = config.lab && homeOf(opening) === 'story' ? 'terminal' : homeOf(opening);
-  const isElsewhere = home !== 'story' || ['learn', 'lesson', ...closed].includes(panelOf(settings));
+  const switchesPanel = home !== 'story' || ['learn', 'lesson', ...toolsToClose].includes(panelOf(settings));
   useStore.setState({
     ...emptyRun,
-    ...(isElsewhere && { settings: { ...settings, panels: withPanel(settings, home) } }),
+    ...(switchesPanel && { settings: { ...settings, panels: withPanel(settings, home) } }),
     run: null,
     opened: { world: opening, other: null },
     actedAt: opening.actedAt ?? 0,
@@ -122,7 +122,7 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
     shared: null,
   });
   const { seed, timeline, from, branches, isScheduled, served } = opening;
-  seeking.forget();
+  seeking.reset();
   send({
     type: 'open',
     scriptEnd: opening.lesson || timeline.length === 0 ? 0 : scriptEndOf(opening.preset),
@@ -137,7 +137,7 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
   if (!opening.lesson) followForLesson(null);
   tellFollowed(session.front);
   tellWanted(front);
-  send({ type: 'speed', speed: chosen });
+  send({ type: 'speed', speed });
   send({ type: 'director', on });
   send({ type: served ? 'goLive' : playing ? 'play' : 'pause' });
   served?.begin();
@@ -146,13 +146,13 @@ function openClosing(opening: Opening, closed: readonly Tool[]): ConfigError | n
 
 /** Opens a run, or two that are compared, and sets whether they play and how fast. */
 export function openAt(
-  pace: Pick<State, 'playing' | 'speed' | 'director'>,
+  playback: Pick<State, 'playing' | 'speed' | 'director'>,
   opening: Opening,
   other?: Opening | null,
 ): void {
-  useStore.setState(pace);
-  const refused = other ? openClosing(opening, []) : open(opening);
-  if (other && !refused) openBeside(other);
+  useStore.setState(playback);
+  const error = other ? openClosing(opening, []) : open(opening);
+  if (other && !error) openBeside(other);
 }
 
 /**
@@ -186,9 +186,9 @@ let ownVersion: Version | undefined;
  */
 export function nextVersion(): Version | undefined {
   const state = useStore.getState();
-  const present = chosenVersion(state) ?? state.run?.config.version;
-  const isPrescribed = present === presetNamed(state.run?.preset ?? '')?.config.version;
-  return isPrescribed ? (ownVersion ?? present) : present;
+  const current = chosenVersion(state) ?? state.run?.config.version;
+  const isPrescribed = current === presetNamed(state.run?.preset ?? '')?.config.version;
+  return isPrescribed ? (ownVersion ?? current) : current;
 }
 
 /**
@@ -247,17 +247,17 @@ export function newSeed(): void {
  * it is compared with stays open.
  */
 export function openAs(version: Version): ConfigError | null {
-  const present = opened();
-  if (!present) return null;
-  const { lesson: _, marks: _marks, ...opening } = present;
+  const current = opened();
+  if (!current) return null;
+  const { lesson: _, marks: _marks, ...opening } = current;
   endLesson();
   const world = openingOn(opening, version, clusterIn(front));
   const entry = yoursEntries.get(opening.timeline);
   if (entry) yoursEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
   const other = useStore.getState().compared === null ? session.beside?.opening : null;
-  const refused = openClosing(world, []);
-  if (other && !refused) openBeside({ ...anew(other), from: world.from });
-  return refused;
+  const error = openClosing(world, []);
+  if (other && !error) openBeside({ ...anew(other), from: world.from });
+  return error;
 }
 
 /**
@@ -268,10 +268,10 @@ export const opened = (): Opening | null => session.front && anew(session.front.
 function restartAs(change: (opening: Opening) => Opening): void {
   const { front: first, beside: second } = session;
   if (!first) return;
-  const isOwn = useStore.getState().compared !== null;
+  const comparesBranch = useStore.getState().compared !== null;
   useStore.setState({ playing: true });
   openClosing(change(anew(first.opening)), []);
-  if (second && !isOwn) openBeside(change(anew(second.opening)));
+  if (second && !comparesBranch) openBeside(change(anew(second.opening)));
 }
 
 export function openBeside(opening: Opening): void {

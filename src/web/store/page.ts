@@ -43,9 +43,9 @@ export function present(presenting: boolean): void {
   const { opened, strip, playing } = useStore.getState();
   if (!presenting || !opened?.world.preset) return;
   const { timeline, from } = opened.world;
-  const hasRunAway =
+  const isScriptPlaying =
     playing && timeline.some(({ at }) => at > from) && strip.actions.length === timeline.length;
-  if (hasRunAway) seek(from);
+  if (isScriptPlaying) seek(from);
   pause();
 }
 

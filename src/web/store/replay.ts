@@ -30,32 +30,32 @@ type Reply<T> = Extract<FromWorker, { type: T }>;
 async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRun, from: number) {
   const stores = createRunStores(useStore.getState().settings);
   const waiting: { type: string; resolve(message: FromWorker): void; reject(error: Error): void }[] = [];
-  const held = { failure: null as Error | null, isOpen: true };
+  const status = { failure: null as Error | null, isOpen: true };
   engine.listen((message) => {
-    if (!held.isOpen) return;
-    if (message.type === 'panic') held.failure = new Error(message.error);
+    if (!status.isOpen) return;
+    if (message.type === 'panic') status.failure = new Error(message.error);
     else receive(stores, message, null, view.setUp);
-    if (held.failure) for (const asked of waiting.splice(0)) asked.reject(held.failure);
+    if (status.failure) for (const request of waiting.splice(0)) request.reject(status.failure);
     if (waiting[0]?.type === message.type) waiting.shift()?.resolve(message);
   });
   const ask = <T extends FromWorker['type']>(message: Unnumbered<ToWorker>, type: T): Promise<Reply<T>> =>
     new Promise((resolve, reject) => {
-      if (held.failure) return reject(held.failure);
+      if (status.failure) return reject(status.failure);
       waiting.push({ type, reject, resolve: (reply) => resolve(reply as Reply<T>) });
       engine.send({ ...message, run: 1 });
     });
-  async function arrive(message: Unnumbered<ToWorker>): Promise<void> {
+  async function sendAndCatchUp(message: Unnumbered<ToWorker>): Promise<void> {
     engine.send({ ...message, run: 1 });
     engine.send({ type: 'pause', run: 1 });
     while ((await ask({ type: 'tick', elapsed: 100 }, 'frame')).frame.behind)
       if (engine.place === 'page') await new Promise((resume) => setTimeout(resume)); // the page draws meanwhile
   }
-  await arrive({ type: 'open', config, seed, timeline, from });
+  await sendAndCatchUp({ type: 'open', config, seed, timeline, from });
   return {
     stores,
     ask,
-    seek: (at: number) => arrive({ type: 'seek', at }),
-    leave: () => (held.isOpen = false),
+    seek: (at: number) => sendAndCatchUp({ type: 'seek', at }),
+    leave: () => (status.isOpen = false),
   };
 }
 
@@ -64,15 +64,15 @@ async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRu
  * occur in the run's commands.
  */
 async function ownIdsIn(run: SharedRun, engine: () => Promise<Remote>): Promise<readonly string[]> {
-  const typed: string[] = [];
-  nameless({ ...run, beside: undefined }, { has: (id) => typed.push(id) > 0 });
-  if (typed.length === 0) return [];
+  const idsInCommands: string[] = [];
+  nameless({ ...run, beside: undefined }, { has: (id) => idsInCommands.push(id) > 0 });
+  if (idsInCommands.length === 0) return [];
   const { stores, seek, leave } = await openAt(await engine(), run, 0);
   const ids = new Set<string>();
   for (const at of new Set([0, ...run.timeline.map((timed) => timed.at)])) {
     await seek(at);
     for (const { id } of stores.state.getState().nodes) ids.add(id);
-    if (typed.every((id) => ids.has(id))) break;
+    if (idsInCommands.every((id) => ids.has(id))) break;
   }
   leave();
   return [...ids];
@@ -91,14 +91,14 @@ export async function withoutNames(run: SharedRun, engine: () => Promise<Remote>
 /** Anonymizes a run and replays it, to compute its new hash and to answer queries about it. */
 export async function replayWithoutNames(named: SharedRun, engine: Remote): Promise<Replay> {
   const { beside: other, ...run } = await withoutNames(named, () => Promise.resolve(engine));
-  async function hashed(one: SharedRun) {
+  async function replayAndHash(one: SharedRun) {
     const opened = await openAt(engine, one, one.at);
     const { hash } = await opened.ask({ type: 'hash' }, 'hash');
     return { ...opened, run: { ...one, hash } };
   }
-  const beside = other && (await hashed(other));
+  const beside = other && (await replayAndHash(other));
   beside?.leave();
-  const { stores, ask, run: front } = await hashed(run);
+  const { stores, ask, run: front } = await replayAndHash(run);
   return {
     run: { ...front, ...(beside && { beside: beside.run }) },
     stores,

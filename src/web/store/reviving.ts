@@ -28,13 +28,13 @@ interface Reviving {
   readonly first: Remote;
   readonly startEngine: () => Promise<Remote>;
   /** Terminates the current worker, if it still runs, and stops watching it. */
-  leave: () => void;
+  stopWorker: () => void;
   startedAt: number;
   /** The run whose workers died soon after starting. `crashCount` is how many did in a row. */
   run: number;
-  ended: number;
+  crashCount: number;
   /** The `open` messages of the current worker, until it has caught up with their instant. */
-  underWay: readonly Opening[];
+  pendingOpens: readonly Opening[];
 }
 
 const watched: { engine: Reviving | null } = { engine: null };
@@ -45,7 +45,7 @@ const watched: { engine: Reviving | null } = { engine: null };
  */
 export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>): void {
   if (watched.engine?.first === first) return;
-  watched.engine = { first, startEngine, leave() {}, startedAt: 0, run: 0, ended: 0, underWay: [] };
+  watched.engine = { first, startEngine, stopWorker() {}, startedAt: 0, run: 0, crashCount: 0, pendingOpens: [] };
   watch(watched.engine, first);
 }
 
@@ -53,7 +53,7 @@ export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>
 export function revive(): void {
   const { engine } = watched;
   if (!engine) return;
-  engine.ended = 0;
+  engine.crashCount = 0;
   useStore.setState({ problem: null });
   void replace(engine);
 }
@@ -64,7 +64,7 @@ function watch(engine: Reviving, remote: Remote): void {
   engine.startedAt = performance.now();
   if (remote.place === 'page') return;
   const stop = watchLife(remote, { onEnd: () => void onEnd(engine), onSilence });
-  engine.leave = () => {
+  engine.stopWorker = () => {
     stop();
     remote.close();
   };
@@ -77,10 +77,10 @@ function onSilence(isSilent: boolean): void {
 
 async function onEnd(engine: Reviving): Promise<void> {
   const run = session.front?.run ?? 0;
-  const isAgain = run === engine.run && performance.now() - engine.startedAt < SOON_MS;
-  engine.ended = isAgain ? engine.ended + 1 : 1;
+  const isRepeatCrash = run === engine.run && performance.now() - engine.startedAt < SOON_MS;
+  engine.crashCount = isRepeatCrash ? engine.crashCount + 1 : 1;
   engine.run = run;
-  if (engine.ended > MOST_IN_A_ROW) return rest(engine, 'stopped');
+  if (engine.crashCount > MOST_IN_A_ROW) return rest(engine, 'stopped');
   const from = await replace(engine);
   if (from !== null && session.front?.run === run) say('goesOn', from);
 }
@@ -90,14 +90,14 @@ async function onEnd(engine: Reviving): Promise<void> {
  * presses Play or opens another run.
  */
 function rest(engine: Reviving, why: Lost): void {
-  engine.underWay = whatIsOpen(engine);
-  engine.leave();
+  engine.pendingOpens = whatIsOpen(engine);
+  engine.stopWorker();
   forgetAllBut([]);
   session.pump = {
     send(message) {
       const { type } = message;
       if (type === 'open' || type === 'play') revive();
-      else forgetAllBut([]); // a question that nothing can answer
+      else forgetAllBut([]); // there is no worker to answer queries
       if (type === 'play') session.pump?.send(message);
     },
   };
@@ -112,12 +112,12 @@ function rest(engine: Reviving, why: Lost): void {
 async function replace(engine: Reviving): Promise<number | null> {
   const openings = whatIsOpen(engine).map(withServed);
   const { playing, isLive, speed, director: on, selection, as, followed: key } = useStore.getState();
-  engine.underWay = openings;
-  engine.leave();
-  const meanwhile: ToWorker[] = [];
-  session.pump = { send: (message) => void meanwhile.push(message) };
+  engine.pendingOpens = openings;
+  engine.stopWorker();
+  const queued: ToWorker[] = [];
+  session.pump = { send: (message) => void queued.push(message) };
   forgetAllBut([]);
-  seeking.forget();
+  seeking.reset();
   const remote = await engine.startEngine().catch(() => null);
   if (!remote) {
     rest(engine, 'failed');
@@ -126,19 +126,19 @@ async function replace(engine: Reviving): Promise<number | null> {
   connect(remote);
   const [first] = openings;
   remote.listen((message) => {
-    if (message.type === 'opened' && message.run === first?.run) useStore.setState({ selection, as }); // an opened run has none
-    if (hasArrived(message, first)) engine.underWay = [];
+    if (message.type === 'opened' && message.run === first?.run) useStore.setState({ selection, as }); // opening a run clears both
+    if (hasArrived(message, first)) engine.pendingOpens = [];
   });
   const run = first?.run ?? 0;
-  const pace: readonly ToWorker[] = [
+  const playback: readonly ToWorker[] = [
     ...(key === null ? [] : openings.map((one) => ({ type: 'follow', run: one.run, key }) as const)),
     { type: 'speed', run, speed },
     { type: 'director', run, on },
     { type: isLive ? 'goLive' : playing ? 'play' : 'pause', run },
   ];
   if (session.front?.opening.served?.isOver)
-    meanwhile.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
-  for (const message of [...openings, ...pace, ...meanwhile]) session.pump.send(message);
+    queued.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
+  for (const message of [...openings, ...playback, ...queued]) session.pump.send(message);
   watch(engine, remote);
   return first?.from ?? null;
 }
@@ -160,10 +160,10 @@ const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>
 /**
  * Returns the `open` messages that restore the page's runs at the instant that they show, the main run first.
  */
-function whatIsOpen({ underWay }: Reviving): readonly Opening[] {
+function whatIsOpen({ pendingOpens }: Reviving): readonly Opening[] {
   const { front: first, beside: second } = session;
   const openingIn = (stores: RunStores, opened: Opened | null): Opening | null =>
-    opened && (underWay.find(({ run }) => run === opened.run) ?? openingOf(stores, opened));
+    opened && (pendingOpens.find(({ run }) => run === opened.run) ?? openingOf(stores, opened));
   const other = openingIn(beside, second);
   return [openingIn(front, first), other && first && { ...other, beside: first.run }].filter(
     (opening) => opening !== null,
@@ -171,12 +171,12 @@ function whatIsOpen({ underWay }: Reviving): readonly Opening[] {
 }
 
 function openingOf({ state, frames }: RunStores, { run, opening }: Opened): Opening | null {
-  const { run: known, branches } = state.getState();
+  const { run: runInfo, branches } = state.getState();
   const latest = frames.current();
   const scheduled = opening.isScheduled && { isScheduled: opening.isScheduled };
-  if (known?.number === run && latest?.run === run && branches.all.length > 0) {
-    const { seed } = known;
-    const config = configAtStart(known.config);
+  if (runInfo?.number === run && latest?.run === run && branches.all.length > 0) {
+    const { seed } = runInfo;
+    const config = configAtStart(runInfo.config);
     const { current, given, all } = branches;
     const tree = { current, given, all };
     return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree, ...scheduled };

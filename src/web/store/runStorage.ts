@@ -13,19 +13,19 @@ const NOTHING = '';
 
 type Place = 'sessionStorage' | 'localStorage';
 
-function read(place: Place, key = KEY): string | null {
+function read(storage: Place, key = KEY): string | null {
   try {
-    return globalThis[place].getItem(key);
+    return globalThis[storage].getItem(key);
   } catch {
     return null;
   }
 }
 
 /** Writes an item, or removes it if `text` is null. Returns false if the browser refused. */
-function write(place: Place, text: string | null, key = KEY): boolean {
+function write(storage: Place, text: string | null, key = KEY): boolean {
   try {
-    if (text === null) globalThis[place].removeItem(key);
-    else globalThis[place].setItem(key, text);
+    if (text === null) globalThis[storage].removeItem(key);
+    else globalThis[storage].setItem(key, text);
     return true;
   } catch {
     return false;
@@ -34,8 +34,8 @@ function write(place: Place, text: string | null, key = KEY): boolean {
 
 /** Returns the saved runs that this tab may offer to resume: its own first, then the latest of any tab. */
 export function keptTexts(): readonly string[] {
-  const own = read('sessionStorage');
-  return own === NOTHING ? [] : [own, read('localStorage')].filter((text) => text !== null);
+  const tabRun = read('sessionStorage');
+  return tabRun === NOTHING ? [] : [tabRun, read('localStorage')].filter((text) => text !== null);
 }
 
 /** Reads `actedAt` from a stored run without parsing all its actions. It is 0 if the run has none. */
@@ -52,17 +52,17 @@ export const nextActionTime = (): number => Math.max(Date.now(), actionTimeOf(re
 function replacesLatest(text: string, hasChanged: boolean): boolean {
   const latest = read('localStorage');
   if (latest === null) return hasChanged;
-  const own = actionTimeOf(text);
-  const other = actionTimeOf(latest);
-  return own > other || (hasChanged && own > 0 && own === other);
+  const actedAt = actionTimeOf(text);
+  const latestActedAt = actionTimeOf(latest);
+  return actedAt > latestActedAt || (hasChanged && actedAt > 0 && actedAt === latestActedAt);
 }
 
 /** Saves this tab's run. Returns false if the browser refused to save it for a later visit. */
 export function keepText(text: string): boolean {
   const hasChanged = text !== read('sessionStorage');
-  const isOwn = !hasChanged || write('sessionStorage', text);
+  const isSavedInTab = !hasChanged || write('sessionStorage', text);
   const isRefused = replacesLatest(text, hasChanged) && !write('localStorage', text);
-  if (!isOwn && !isRefused) write('sessionStorage', null); // what the tab kept before is out of date
+  if (!isSavedInTab && !isRefused) write('sessionStorage', null); // the tab's older run is out of date
   return !isRefused;
 }
 

@@ -3,38 +3,38 @@
 // Boundary: the caller supplies the function that sends.
 
 interface Seeking {
-  want(at: number): void;
+  request(at: number): void;
   /** Reports that the frame for the seek in flight has arrived, and sends the waiting seek. */
   onArrival(): void;
   /** Sends the waiting seek now, so that the next message does not overtake it. */
-  hurry(): void;
+  flush(): void;
   /** Drops all seeks, because another run has been opened. */
-  forget(): void;
-  isUnderWay(): boolean;
+  reset(): void;
+  isPending(): boolean;
 }
 
-export function createSeeking(ask: (at: number) => void): Seeking {
-  let isAsked = false;
-  let wanted: number | null = null;
-  function hurry(): void {
-    if (wanted !== null) ask(wanted);
-    wanted = null;
+export function createSeeking(sendSeek: (at: number) => void): Seeking {
+  let isInFlight = false;
+  let waitingAt: number | null = null;
+  function flush(): void {
+    if (waitingAt !== null) sendSeek(waitingAt);
+    waitingAt = null;
   }
   return {
-    want(at) {
-      if (isAsked) wanted = at;
-      else ask(at);
-      isAsked = true;
+    request(at) {
+      if (isInFlight) waitingAt = at;
+      else sendSeek(at);
+      isInFlight = true;
     },
     onArrival() {
-      isAsked = wanted !== null;
-      hurry();
+      isInFlight = waitingAt !== null;
+      flush();
     },
-    hurry,
-    forget() {
-      isAsked = false;
-      wanted = null;
+    flush,
+    reset() {
+      isInFlight = false;
+      waitingAt = null;
     },
-    isUnderWay: () => isAsked,
+    isPending: () => isInFlight,
   };
 }

@@ -28,12 +28,12 @@ const WAIT_MS = 50;
 async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLine, undefined> {
   const reader = body.getReader();
   const decoder = new TextDecoder();
-  let begun = '';
+  let partialLine = '';
   try {
     for (let read = await reader.read(); !read.done; read = await reader.read()) {
       const [first = '', ...others] = decoder.decode(read.value, { stream: true }).split('\n');
-      const lines = [begun + first, ...others];
-      begun = lines.pop() ?? '';
+      const lines = [partialLine + first, ...others];
+      partialLine = lines.pop() ?? '';
       for (const line of lines) yield JSON.parse(line) as FeedLine;
     }
   } catch {
@@ -110,7 +110,7 @@ function shown() {
 
 async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<void> {
   const isOpen = (): boolean => session.front?.opening.served === served;
-  const tell = (actions: ServedRun['actions']): void => {
+  const sendToWorker = (actions: ServedRun['actions']): void => {
     const { until, isOver } = served;
     if (isOpen()) session.pump?.send({ type: 'grow', run: session.front?.run ?? 0, actions, until, isOver });
   };
@@ -122,17 +122,17 @@ async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<
     for (const timed of line.actions) served.actions.push(timed);
     served.until = Math.max(served.until, line.until);
     served.now = line.now;
-    tell([...line.actions]);
+    sendToWorker([...line.actions]);
     const isFull = (): boolean => (served.actions.at(-MOST_AHEAD)?.at ?? 0) > (shown()?.end ?? 0);
     say({ isBehind: isFull() || line.now - (shown()?.at ?? 0) > BEHIND_US });
-    const toldAt = performance.now();
+    const receivedAt = performance.now();
     while (isFull() && isOpen()) {
       await new Promise((done) => setTimeout(done, WAIT_MS));
-      served.now = line.now + Math.round((performance.now() - toldAt) * 1000); // the servers do not wait
+      served.now = line.now + Math.round((performance.now() - receivedAt) * 1000); // the servers do not wait
     }
   }
   served.isOver = true;
-  tell([]);
+  sendToWorker([]);
   if (!isOpen()) return;
   last.over = over;
   useFollowing.setState({ over, isBehind: false });

@@ -116,7 +116,7 @@ const passive: ReadonlySet<Message['type']> = new Set([
  * move or change it are queued there.
  */
 export function send(message: Message, to = session.front): void {
-  if (message.type !== 'seek') seeking.hurry();
+  if (message.type !== 'seek') seeking.flush();
   if (to?.opening.postponed && !passive.has(message.type)) {
     to.opening.postponed.push(message);
     if (message.type !== 'pause') return;

@@ -26,10 +26,10 @@ const allowed: { readonly [K in keyof Settings]: (value: unknown) => boolean } =
 
 export function loadSettings(): Partial<Settings> {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
-    if (!isObject(kept)) return {};
-    const valid = Object.entries(allowed).filter(([name, isAllowed]) => isAllowed(kept[name]));
-    return Object.fromEntries(valid.map(([name]) => [name, kept[name]]));
+    const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    if (!isObject(saved)) return {};
+    const valid = Object.entries(allowed).filter(([name, isAllowed]) => isAllowed(saved[name]));
+    return Object.fromEntries(valid.map(([name]) => [name, saved[name]]));
   } catch {
     return {};
   }

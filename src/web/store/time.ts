@@ -25,9 +25,9 @@ export const step = (by: StepBy, back = false): void => send({ type: 'step', by,
 /** Plays to the next stop of a presentation clicker, or goes back to the previous one. */
 export const skip = (back = false): void => send({ type: 'skip', back });
 /** Jumps to an instant (µs). Calls are throttled, so it is safe to call while a person drags. */
-export const seek = (at: number): void => seeking.want(at);
+export const seek = (at: number): void => seeking.request(at);
 /** Whether the instant of the latest seek is not on screen yet. */
-export const isSeeking = (): boolean => seeking.isUnderWay();
+export const isSeeking = (): boolean => seeking.isPending();
 /**
  * Suspends or resumes the page's clock. While it is suspended, time does not advance and nothing is drawn,
  * but the run does not count as paused.

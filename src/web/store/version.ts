@@ -30,13 +30,13 @@ export function chosenVersion({ opened, nodes }: Pick<State, 'opened' | 'nodes'>
  * Returns an opening converted to another Redis version, with its actions translated to that version's
  * commands. `running` is the running cluster, or null for another deployment.
  */
-export function openingOn(opening: Opening, version: Version, own: Cluster | null): Opening {
+export function openingOn(opening: Opening, version: Version, running: Cluster | null): Opening {
   const world = onVersion(opening, version);
-  if (!own) return world;
-  const other = { version, servers: own.servers.map((node) => ({ ...node, version })), notes: [] };
+  if (!running) return world;
+  const other = { version, servers: running.servers.map((node) => ({ ...node, version })), notes: [] };
   const timeline = world.timeline.map((timed) => ({
     ...timed,
-    action: translated(timed.action, own, other, timed.at),
+    action: translated(timed.action, running, other, timed.at),
   }));
   return { ...world, timeline };
 }

@@ -12,8 +12,8 @@ export const usualView = ({ run, opened }: Pick<State, 'run' | 'opened'>): Stage
  * Returns the view of the compared world. Two clusters are drawn alike, so it takes `mainView`, the main
  * world's default, unless either world uses Flow.
  */
-export const viewBeside = (first: StageViewName, own: StageViewName): StageViewName =>
-  first === 'flow' || own === 'flow' ? own : first;
+export const viewBeside = (mainView: StageViewName, ownView: StageViewName): StageViewName =>
+  mainView === 'flow' || ownView === 'flow' ? ownView : mainView;
 
 export const shownView = (state: Pick<State, 'run' | 'opened' | 'view'>): View =>
   state.view ?? usualView(state);
