@@ -1,4 +1,5 @@
-// Where Flow writes a redirect, an error, or the question to a sentinel. What has no room is left out. Pure.
+// Places Flow's callout: the pill that shows a redirect, an error, or a client's query to a sentinel. A
+// callout without room is left out. Pure.
 import type { Callout } from '../clients/arrows';
 import { stepBadge, toneOf } from '../diagram/exchange';
 import { pillBox } from '../diagram/gaps';
@@ -8,7 +9,10 @@ import type { PillShape, RayShape } from '../diagram/shapes';
 import type { SceneRequest } from '../stage/view';
 import type { FlowLayout } from './places';
 
-/** Below or above the clients, clear of the nodes and of the rays of a redirect. Failing that, in the line above all rows. */
+/**
+ * Returns the pill for a callout, or an empty list if there is no room. It goes below or above the clients'
+ * `box`, clear of the nodes and of a redirect's arrows, or else in the line above all rows.
+ */
 export function calloutPill(
   { ray, wordings }: Callout,
   rays: readonly RayShape[],
@@ -27,7 +31,7 @@ export function calloutPill(
     at.top >= (island?.top ?? 0) - type.line / 2 &&
     at.bottom <= (island?.bottom ?? layout.height) &&
     ![...badges, ...shafts].some((circle) => touchesCircle(at, circle));
-  const sides = (layout.seats.get(ray.server)?.y ?? Infinity) < box.top ? [-1, 1] : [1, -1]; // first that of the server that answers
+  const sides = (layout.seats.get(ray.server)?.y ?? Infinity) < box.top ? [-1, 1] : [1, -1]; // the answering server's side first
   const sized = wordings.map((lines) => ({
     key: ray.key,
     tone: toneOf[ray.kind],

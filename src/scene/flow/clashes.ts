@@ -1,4 +1,4 @@
-// The room that the shapes of Flow take, and which notes are left out because another text has their place. Pure.
+// Removes the notes of Flow that would overlap other text, and lists the boxes that its shapes occupy. Pure.
 import { boxesOf, pillBox, textBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
@@ -10,7 +10,10 @@ const fixedIn = ({ nodes, chips }: FlowScene, letters: Letters): Box[] => [
   ...chips.map(({ box }) => box),
 ];
 
-/** Its texts besides labels and values. */
+/**
+ * Returns the boxes of Flow's client cards, notes and tiles with text. Node labels and value chips are not
+ * included.
+ */
 export const boxesIn = (scene: FlowScene, letters: Letters): Box[] => [
   ...scene.clients.map(({ box }) => box),
   ...scene.texts.map((text) => textBox(text, letters)),
@@ -21,7 +24,10 @@ export const boxesIn = (scene: FlowScene, letters: Letters): Box[] => [
   ),
 ];
 
-/** Labels, values and replies come first, then the notes in their order. */
+/**
+ * Returns the scene without the notes that overlap something or leave the stage. Nodes, labels, values and
+ * replies have priority, and then the notes in their order.
+ */
 export function withoutClashes(letters: Letters, scene: FlowScene): FlowScene {
   const taken = [...fixedIn(scene, letters), ...scene.pills.map(pillBox)];
   const texts = scene.texts.filter((text) => {

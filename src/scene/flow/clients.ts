@@ -1,5 +1,6 @@
-// The clients of Flow: one box on each island that has some, with an arrow to each master that they write to. A request is drawn
-// only if it says more than that arrow: a person's command, a redirect, an error, a read from a replica. Pure.
+// Computes Flow's clients: one box on each island (side of a partition) that has some, with a steady arrow to
+// each master that they write to. A single request is drawn only if it says more than that arrow: a person's
+// command, a redirect, an error, or a read from a replica. Pure.
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
 import { calloutOf, raysOf } from '../clients/arrows';
 import { fitCard, placeCard } from '../clients/card';
@@ -28,7 +29,10 @@ export type FlowRequest = SceneRequest<FlowLayout>;
 const isWritten = ({ relations: { writers } }: ServerView): boolean =>
   writers === 'all' || writers === 'some';
 
-/** Those that get writes. If none does, those that should, or the replica at which clients are refused. */
+/**
+ * Returns the servers at which the clients' arrows point: those that get writes. If none does, it returns the
+ * replica that refuses the clients, or the servers that should get writes.
+ */
 function mastersAmong(servers: readonly ServerView[], { deployment, ring }: StageInput): ServerView[] {
   if (deployment === 'cluster')
     return servers.filter(
@@ -43,6 +47,7 @@ function mastersAmong(servers: readonly ServerView[], { deployment, ring }: Stag
   return choices.find(({ length }) => length > 0) ?? [];
 }
 
+/** Returns a box for the clients of each island that has some, level with the masters that they write to. */
 export function clientsOn(
   islands: readonly PlacedIsland[],
   sizes: Sizes,
@@ -77,7 +82,7 @@ export function clientsOn(
   });
 }
 
-/** From the clients to the left edge of a node. */
+/** Returns the two ends of the arrow from the clients' box to the left edge of a node. */
 export function lineTo({ right, top, bottom }: Box, seat: Seat): readonly [Point, Point] {
   const from = { x: right + 5, y: Math.max(top + 6, Math.min(bottom - 6, seat.y)) };
   const isLevel = seat.y > top && seat.y < bottom;
@@ -107,7 +112,10 @@ function steadyKind(
   return deployment === 'cluster' && names.some(isTrafficName) ? 'again' : 'request';
 }
 
-/** A workload's request that a master serves or that concerns no row; or a plain OK to a command without a key. */
+/**
+ * Whether a request is too ordinary to draw: a workload request that a master serves or that concerns no row,
+ * or a plain OK to a command without a key.
+ */
 function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowRequest): boolean {
   if (client === CLIENTS) return false;
   if (!isTrafficName(client)) return key === null && hops.at(-1)?.answer === 'OK';
@@ -125,7 +133,10 @@ function lineOf(server: string, { box }: Pick<PlacedClients, 'box'>, { seats, si
   return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
 }
 
-/** Along the arrow from the clients of the server's island. */
+/**
+ * Returns the course of the animated requests to a server, along the arrow from the clients of its island.
+ * Null if the island has no workload clients.
+ */
 export function streamTo(
   server: string,
   { layout }: { readonly layout: FlowLayout },
@@ -178,7 +189,10 @@ function steadyRays(
   });
 }
 
-/** Sentinels stand beyond the rows, so the way to one leads over them. */
+/**
+ * Returns the points of a client's arrow to a sentinel, or none for any other node. Sentinels are to the
+ * right of the rows, so the arrow passes above them.
+ */
 function wayToSentinel(name: string, box: Box, { layout, type }: FlowRequest): Point[] {
   const seat = layout.seats.get(name);
   const island = layout.islands.find(({ sentinels }) => sentinels.includes(name));
@@ -207,7 +221,10 @@ function raysFrom(
   });
 }
 
-/** Across a partition, only the sender is drawn apart. Clients that reach both sides are drawn on both. */
+/**
+ * Returns the contents of the client cards on one island. In a partition, only the sender of the request gets
+ * its own card, and clients that reach both sides are drawn on both.
+ */
 function contentsOn(
   placed: PlacedClients,
   exchange: Exchange | null,
@@ -229,7 +246,10 @@ function contentsOn(
   return [{ ...crowd(name, ...labels), isSender: true }];
 }
 
-/** The first card has the place from which the streams begin, and the others stand below it. */
+/**
+ * Places the client cards of one island. The first card is where the request streams begin, and the others go
+ * below it.
+ */
 function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: FlowRequest) {
   const { layout, type } = request;
   const { left, right, top, bottom } = placed.box;
@@ -264,34 +284,35 @@ function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: Flow
   });
 }
 
+/** Returns the cards, arrows and reply pills of all clients, and the node that the shown request `asked`. */
 export function clientShapes(request: FlowRequest) {
   const { input, layout, exchange, quiet } = request;
   const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
   const parts = layout.clients.map((placed) => {
     const shown = exchange && placed === sender && !quiet && !isRoutine(exchange, request) ? exchange : null;
-    const isTold = shown !== null && !isMuted(shown, input);
+    const showsRequest = shown !== null && !isMuted(shown, input);
     const cards = cardsOn(placed, shown, request).map(({ content, shape }) => {
       const own = raysFrom(shape.box, content, shown, request);
-      return { shape, own, callout: isTold ? calloutOf(content, shape, own, input) : null };
+      return { shape, own, callout: showsRequest ? calloutOf(content, shape, own, input) : null };
     });
-    const rays = cards.flatMap(({ own }) => (isTold ? own : own.map(({ step: _, ...ray }) => ray)));
+    const rays = cards.flatMap(({ own }) => (showsRequest ? own : own.map(({ step: _, ...ray }) => ray)));
     const clients = cards.map(({ shape }) => shape);
     const box = clients[0]?.box ?? placed.box;
     const column = { ...box, bottom: clients.at(-1)?.box.bottom ?? box.bottom };
     const pills = cards.flatMap(({ callout }) =>
       callout ? calloutPill(callout, rays, column, request) : [],
     );
-    // From the card of one client, the standing arrows would pass for its requests.
-    const isPersonal = (isTold || cards.length > 1) && !isTrafficName(clients[0]?.name ?? '');
+    // If the card shows one person's client, the steady arrows would be mistaken for its requests.
+    const isPersonal = (showsRequest || cards.length > 1) && !isTrafficName(clients[0]?.name ?? '');
     const steady =
       isPersonal || rays.some(({ rest }) => rest) ? [] : steadyRays({ ...placed, box }, rays, request);
-    return { clients, isTold, rays: [...steady, ...rays], pills };
+    return { clients, showsRequest, rays: [...steady, ...rays], pills };
   });
   return {
     clients: parts.flatMap(({ clients }) => clients),
     rays: parts.flatMap(({ rays }) => rays),
     pills: parts.flatMap(({ pills }) => pills),
-    asked: parts.some(({ isTold }) => isTold) ? asked : null,
+    asked: parts.some(({ showsRequest }) => showsRequest) ? asked : null,
   };
 }

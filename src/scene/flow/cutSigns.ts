@@ -1,4 +1,5 @@
-// Where on a cut link its sign stands: clear of other signs, the clients' arrows and the nodes, and if possible where no other link runs. Pure.
+// Chooses where on each cut link its sign goes, by the lowest cost: clear of other signs, the clients' arrows
+// and the nodes, and if possible where no other link runs. Pure.
 import { between, distance, gapTo } from '../diagram/geometry';
 import type { Circle, Point } from '../diagram/geometry';
 import { lengthOf, pointAt } from '../diagram/paths';
@@ -9,10 +10,13 @@ import type { FlowRequest } from './clients';
 
 const SHARES = Array.from({ length: 49 }, (_, step) => step / 48);
 
-/** What each px of overlap costs. */
+/** The cost of each px by which a sign overlaps each kind of shape. */
 const costs = { sign: 40, arrow: 40, node: 6, row: 2, link: 1 };
 
-/** Only the steady arrows, so that a sign does not move with each request. */
+/**
+ * Returns rows of dots along the clients' steady arrows. Single requests do not count, so that a sign does
+ * not move with each one.
+ */
 const clientArrows = ({ layout }: FlowRequest): Circle[] =>
   layout.clients.flatMap(({ box, masters }) =>
     masters
@@ -20,7 +24,10 @@ const clientArrows = ({ layout }: FlowRequest): Circle[] =>
       .flatMap((seat) => SHARES.map((share) => ({ ...between(...lineTo(box, seat), share), r: 5 }))),
   );
 
-/** For each path, a share of its length. A short one has the least choice, so it chooses first. */
+/**
+ * Returns the position of each path's sign, as a share of its length from 0 to 1. A short path has the least
+ * choice, so it chooses first.
+ */
 export function placeSigns(
   paths: readonly Path[],
   links: readonly LinkShape[],

@@ -1,4 +1,5 @@
-// Cuts in Flow: a line between two islands, and a crossed line for a cut link that is no replication arrow. Pure.
+// Computes the shapes (walls) that show network cuts in Flow: a line between two sides of a partition, and a
+// crossed line for a cut link that is not a replication arrow. Pure.
 import { cutTest, divisionOf } from '../../story/state/cuts';
 import { rounded } from '../diagram/geometry';
 import { lengthOf } from '../diagram/paths';
@@ -46,7 +47,7 @@ function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape
   const paths = lines.flatMap(({ path, watcher }) => (watcher ? [] : path));
   const shares = placeSigns(paths, arrows, request);
   return lines.map(({ a, b, path, watcher, end }, at) => {
-    // The lines of sentinels join, so each has one sign, at its own end.
+    // The lines of sentinels merge, so each sentinel gets one sign, at its own end.
     const isSigned = watcher && lines.slice(0, at).some((line) => line.watcher === watcher);
     const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / lengthOf(path));
     return { ...cutLinkShape([a, b], path, share, input.cuts), ...(isSigned && { signs: [] }) };

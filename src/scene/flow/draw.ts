@@ -1,4 +1,5 @@
-// Draws Flow into the layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as in every view.
+// Draws Flow into the SVG layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as
+// in every view.
 import { rounded } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { rectOf, setAll, setAttribute } from '../draw/brush';

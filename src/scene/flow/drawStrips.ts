@@ -1,5 +1,6 @@
-// Draws strips of tiles as SVG. A new tile travels from the clients to its master, or from the master's strip to a replica's.
-// Boundary: draws shapes as they come.
+// Draws and animates Flow's strips of tiles (a server's latest writes) as SVG. A new tile travels from the
+// clients to its master, or from the master's strip to a replica's.
+// Boundary: only draws the given shapes.
 import type { Selection } from 'd3';
 import { between, rounded } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
@@ -10,10 +11,13 @@ import { arriving, stopTween, tween } from '../draw/tween';
 import type { StripShape, TileShape } from './shapes';
 import { isLost, writesOf } from './stretches';
 
-/** Wall ms. */
+/** The duration of a tile's animation, in real milliseconds. */
 const TRAVEL = 320;
 const RESYNC = 1200;
-/** On its way from the clients, a tile has this share of its size. It is at the node after this share of the time. */
+/**
+ * A tile's scale on its way from the clients. The next constant is the share of the animation after which it
+ * reaches the node.
+ */
 const SMALL = 0.34;
 const AT_NODE = 0.7;
 
@@ -69,7 +73,10 @@ function slide(element: Element, from: Point, to: Point): void {
   );
 }
 
-/** A copy grows on its way from the strip at `top`, so that it does not merge with the original. */
+/**
+ * Animates a tile being replicated from the strip at `top`. The copy grows on its way, so that it does not
+ * merge with the original.
+ */
 function copy(element: Element, top: number, tile: TileShape, delay: number): void {
   put(element, tile, 0);
   tween(element, 'move', { delay, duration: TRAVEL, ease: arriving }, (share) => {
@@ -80,7 +87,10 @@ function copy(element: Element, top: number, tile: TileShape, delay: number): vo
   });
 }
 
-/** Small along the clients' arrow. Then it grows in its place, since a way through the label would hide the words. */
+/**
+ * Animates a new write: the tile travels small along the clients' arrow, and then grows in its place. Moving
+ * through the label would hide the text.
+ */
 function arrive(element: Element, [from, to]: readonly [Point, Point], tile: TileShape): void {
   const around = ({ x, y }: Point, scale: number): void =>
     put(element, { x: x - (tile.width * scale) / 2, y: y - (tile.height * scale) / 2 }, scale);
@@ -94,7 +104,7 @@ function arrive(element: Element, [from, to]: readonly [Point, Point], tile: Til
 interface Moving {
   readonly strip: StripShape;
   readonly strips: readonly StripShape[];
-  /** The tiles that were not there before. */
+  /** The tiles that are new in this drawing. */
   readonly fresh: ReadonlySet<TileShape>;
   /** The strips whose resync has ended since the last drawing. */
   readonly resynced: ReadonlySet<StripShape>;
@@ -102,7 +112,10 @@ interface Moving {
 
 const isHeld = ({ state }: TileShape): boolean => ['copied', 'only-here', 'at-risk'].includes(state);
 
-/** After a jump in time, many tiles are new, and none of them has travelled. */
+/**
+ * Shows a new tile, with an animation if it has just been written or replicated. After a jump in time many
+ * tiles are new, and none is animated.
+ */
 function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Moving): void {
   const isAdded = (of: StripShape): boolean => of.tiles.filter((each) => fresh.has(each)).length <= 2;
   const source = strips.find(({ key }) => key === strip.source);
@@ -113,7 +126,10 @@ function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Movi
   else put(element, tile);
 }
 
-/** Among many writes no tile is new for long, so a small one travels to each strip that has grown, one at a time. */
+/**
+ * Animates a small square travelling to a strip that has grown, one at a time. It replaces the tile animation
+ * when there are many writes, since no tile is new for long.
+ */
 function sendParcel(group: Counted, strip: StripShape, strips: readonly StripShape[], still: boolean): void {
   const held = strip.tiles.filter(isHeld);
   const before = group.hsHeld ?? Infinity;
@@ -138,7 +154,10 @@ function sendParcel(group: Counted, strip: StripShape, strips: readonly StripSha
   tween(parcel, 'move', { duration: TRAVEL }, draw, () => parcel.remove());
 }
 
-/** What a resync has sent comes down from the master together, at full size. The strip may move on meanwhile. */
+/**
+ * Animates a tile that a resync has sent, coming down from the master's strip at full size. It follows the
+ * strip if that moves meanwhile.
+ */
 function descend(element: Placed, top: number, tile: TileShape): void {
   function draw(share: number): void {
     const to = element.hsAt ?? tile;
@@ -149,7 +168,10 @@ function descend(element: Placed, top: number, tile: TileShape): void {
   tween(element, 'move', { duration: RESYNC }, draw);
 }
 
-/** A tile that changes its width does not slide, since it would cover its neighbours. */
+/**
+ * Moves a tile to its new position, with the animation that fits. A tile that changes its width does not
+ * slide, since it would cover its neighbours.
+ */
 function move(element: Placed, tile: TileShape, moving: Moving, still: boolean): void {
   const before = element.hsAt;
   const source = moving.strips.find(({ key }) => key === moving.strip.source);

@@ -11,7 +11,7 @@ import { MOST_SERVERS } from './rows';
 import { flowScene } from './scene';
 import type { FlowScene } from './shapes';
 
-/** px. */
+/** The heights in px that add up to the height of a small figure. */
 const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
 
 export const flow: StageView<FlowLayout, FlowScene> = {

@@ -1,4 +1,5 @@
-// The nodes of Flow with their labels, fitted to the lines that a row or a sentinel has. Pure.
+// Builds Flow's node shapes with their labels, choosing the fullest wording that fits the lines of a row or a
+// sentinel. Pure.
 import { boxesOf } from '../diagram/gaps';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
 import type { LabelWording } from '../diagram/labelWordings';

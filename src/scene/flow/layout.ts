@@ -1,4 +1,5 @@
-// The place of everything in Flow: islands, rows, nodes, labels and strips. Pure.
+// Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
+// strips. Pure.
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
@@ -19,12 +20,15 @@ import type { Sizes } from './sizes';
 import { stack, weightOf } from './stack';
 import type { StackedIsland } from './stack';
 
-/** From one node of a shared row to the next, in radii. */
+/** The distance from one node of a shared row to the next, in node radii. */
 const SPACING = 2.4;
-/** How many keys a click on a tile names. */
+/** The number of keys that a click on a tile lists. */
 const NAMED_KEYS = 3;
 
-/** The radius at which each has room for its name. A long name stands in the label. */
+/**
+ * Returns the node radius (px) at which each of these nodes has room for its name. Long names do not count;
+ * they go in the label.
+ */
 const radiusOf = (nodes: readonly NodeView[], { facts, least }: TypeScale): number =>
   Math.max(
     0,
@@ -36,7 +40,7 @@ const radiusOf = (nodes: readonly NodeView[], { facts, least }: TypeScale): numb
 export const isFront = (node: NodeView): boolean =>
   hasSlots(node) || (node.role === 'master' && node.process !== 'dead');
 
-/** Nodes that share a row leave room for its label, which stands to their right. */
+/** Positions the nodes of one row. Nodes that share a row leave room for its label on their right. */
 function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
   const isShared = row.kind === 'others';
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
@@ -78,7 +82,10 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
   return { placed, seats };
 }
 
-/** On an island that has no sentinels, and none of their lines, labels may use their column. */
+/**
+ * Places the rows of one island. If it has no sentinels and none of their lines, labels may extend into the
+ * sentinels' column.
+ */
 function placeRows(bands: StackedIsland['bands'], sizes: Sizes, request: Arranging) {
   const rows = bands.flatMap((band) =>
     band.rows.flatMap(({ row, y }) => (row.kind === 'disk' ? [] : placeRow(row, y, sizes, request))),
@@ -94,7 +101,10 @@ function placeRows(bands: StackedIsland['bands'], sizes: Sizes, request: Arrangi
   }));
 }
 
-/** A label has two lines. In a low row, they are joined into one. */
+/**
+ * Returns the label area of each server row, by server name. A label has two lines; in a low row, they are
+ * joined into one.
+ */
 export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label])[] =>
   rows
     .filter(({ kind }) => kind === 'server')
@@ -104,11 +114,17 @@ export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label]
       return [name, { anchor: 'start', beside: false, x, y, extent: box.right - x, lines: 2, box }];
     });
 
-/** Where a row has no room below its label, the value of the followed key stands at the end of its strip. */
+/**
+ * Returns the width (px) to reserve after the strips for the followed key's value. It is 0 unless rows are
+ * too low to show the value below the label.
+ */
 const chipRoom = ({ input, type }: Arranging, sizes: Sizes, pitch: number): number =>
   input.key?.chips.length && sizes.isWide && pitch < type.line * 4.6 ? type.mono * 9 : 0;
 
-/** What buttons and the words of messages should leave in sight: strips with their notes, other rows' labels, and the arrows. */
+/**
+ * Returns the boxes that buttons and message texts should not cover: strips with their notes, the labels of
+ * shared rows, and the replication arrows.
+ */
 function takenBy(rows: readonly PlacedRow[], sizes: Sizes, { type }: Arranging): Box[] {
   const { hasNotes, isWide, node, master } = sizes;
   const levels = rows.flatMap(({ kind, y }) => (kind === 'server' ? y : []));
@@ -120,7 +136,10 @@ function takenBy(rows: readonly PlacedRow[], sizes: Sizes, { type }: Arranging):
   ];
 }
 
-/** A box begins left of the replication arrows. The clients are in no zone. */
+/**
+ * Returns the left and right edges of a zone's box. It begins left of the replication arrows, and leaves out
+ * the clients, which are in no zone.
+ */
 const frameOf = ({ node, master, outer, left, client, isWide }: Sizes) => ({
   left: Math.max(left + client + (client > 0 ? 4 : -2), node - master * 1.35 - 20),
   right: outer[1] - (isWide ? 6 : 2),
@@ -154,7 +173,7 @@ function measured(request: Arranging, before: FlowLayout | null) {
     hasSentinels: sentinels.length > 0,
     hasRedirects: input.deployment === 'cluster',
   });
-  // A text counts the tiles of a bare figure, so a phone gets as many as a laptop.
+  // A document's text may count the tiles of a small figure, so a phone must show as many as a laptop.
   const sizes = input.isBare && !usual.isWide ? { ...usual, tile: Math.min(usual.tile, 20), gap: 3 } : usual;
   const bands = stacked.flatMap((island) => island.bands);
   const radii = [least, Math.min(sizes.replica, type.facts * 1.6)] as const;

@@ -1,4 +1,5 @@
-// The layout of Flow as data. Boundary: types only.
+// The types of Flow's layout.
+// Boundary: types only.
 import type { Border } from '../../story/state/cuts';
 import type { Box } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
@@ -23,27 +24,27 @@ export interface PlacedIsland {
   readonly sentinels: readonly string[];
 }
 
-/** The clients of one island. */
+/** The clients of one island, and the box in which they are drawn. */
 export interface PlacedClients {
   readonly names: readonly string[];
-  /** The servers that they write to, and all nodes of the island. */
+  /** The servers that these clients write to. `nodes` is all nodes of the island. */
   readonly masters: readonly string[];
   readonly nodes: readonly string[];
   readonly box: Box;
 }
 
 export interface FlowLayout extends Layout {
-  /** The tiles that it has room for. */
+  /** The servers that have a strip, and how many keys a tile lists. The worker sends tiles for these. */
   readonly tiles: TilesWanted;
   readonly sizes: Sizes;
   readonly islands: readonly PlacedIsland[];
   readonly zones: readonly (Zone & { readonly box: Box })[];
   readonly more: PlacedSentinels['more'];
   readonly clients: readonly PlacedClients[];
-  /** Of a single server: the room for its files, and for the arrows above them. */
+  /** The area for a single server's files and the arrows above them. Absent for other deployments. */
   readonly disk?: Box;
-  /** The room for tiles, each with its gap, px. */
+  /** The length available for tiles, including their gaps, in px. */
   readonly stripLength: number;
-  /** The values of the followed key stand after the strips. */
+  /** Whether the followed key's values go in a column after the strips. */
   readonly hasChipColumn: boolean;
 }

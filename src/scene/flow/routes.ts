@@ -1,4 +1,5 @@
-// The lines between two nodes of Flow, for arrows and for messages. Boundary: points only.
+// Computes the paths between two nodes of Flow, for arrows and messages.
+// Boundary: points only.
 import type { Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
 import { bowThrough, measured, pathBetween } from '../diagram/paths';
@@ -6,27 +7,33 @@ import type { Path } from '../diagram/paths';
 import type { FlowLayout } from './places';
 
 const STEPS = 10;
-/** A shorter arrow could not be read, px. */
+/** The length of the shortest arrow that is still readable, in px. */
 const SHORTEST = 14;
 
 const curve = (from: Point, by: Point, to: Point): Point[] => bowThrough(from, by, to, STEPS);
 
 const isSentinel = ({ shard }: Seat): boolean => shard < 0;
 
-/** Where the lines of sentinels meet a server's row. From there they run above its tiles and its label. */
+/**
+ * Returns the point where the lines of sentinels enter a server's row. From there they run above its tiles
+ * and its label.
+ */
 function portOf({ name, y, r }: Seat, { sizes, labels }: FlowLayout): Point {
   const top = Math.min(labels.get(name)?.box.top ?? y, y - r, y - sizes.tile / 2);
   return { x: sizes.right + 2, y: top - (sizes.isWide ? sizes.tile * 0.45 : 3) };
 }
 
-/** From the rim of a server to its port. */
+/** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
 function toPort(seat: Seat, port: Point): Point[] {
   const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 0.95 };
   const corner = { x: rim.x + Math.min(seat.r * 0.5, rim.y - port.y), y: port.y };
   return curve(rim, corner, { x: corner.x + seat.r * 0.8, y: port.y });
 }
 
-/** Across, along the vertical line at `x`, and across again, with round corners. */
+/**
+ * Returns an elbow connector with round corners: horizontally from `from`, along the vertical line at `x`,
+ * and horizontally to `to`.
+ */
 function elbow(from: Point, x: number, to: Point): Point[] {
   const bend = Math.sign(to.y - from.y) * Math.min(12, Math.abs(to.y - from.y) / 2);
   const near = (end: Point): Point => ({ x: x + Math.max(-12, Math.min(12, end.x - x)), y: end.y });
@@ -38,13 +45,19 @@ function elbow(from: Point, x: number, to: Point): Point[] {
   ];
 }
 
-/** Packed sentinels share the line of their row. */
+/**
+ * Returns the point where lines attach to a sentinel. Sentinels without a label are packed in rows, and share
+ * their row's point.
+ */
 const edgeOf = ({ name, x, y, r }: Seat, { labels, sizes }: FlowLayout): Point => ({
   x: labels.has(name) ? x - r - 4 : sizes.watch.left,
   y,
 });
 
-/** The lines of all sentinels form a comb. That of a cut link runs beside it, so that its cross is on no other. */
+/**
+ * Routes a line between a sentinel and a server. All such lines share one vertical trunk; a cut link runs
+ * beside it, so that its cross is on no other line.
+ */
 function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean): Path {
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
   const port = portOf(server, layout);
@@ -57,7 +70,7 @@ function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean):
   return measured(server === from ? points : points.toReversed());
 }
 
-/** It leaves and enters beside the lines to the master. */
+/** Routes a message between two sentinels, clear of their lines to the master. */
 function amongSentinels(from: Seat, to: Seat, layout: FlowLayout): Point[] {
   const { isBeside, left } = layout.sizes.watch;
   const aside = Math.sign(to.y - from.y) * from.r * 0.45;
@@ -76,11 +89,17 @@ export function route(from: Seat, to: Seat, layout: FlowLayout): Path {
   return acrossGutter(from, to, layout, false);
 }
 
-/** An arrow between a sentinel and a server takes the line on which it watches. */
+/**
+ * Returns the path for an arrow from a labelled sentinel to a server, which follows the sentinel's watch
+ * line. Null for any other pair.
+ */
 export const lane = (from: Seat, to: Seat, layout: FlowLayout): Path | null =>
   isSentinel(from) && !isSentinel(to) && layout.labels.has(from.name) ? route(from, to, layout) : null;
 
-/** Straight to the next row. To any other, past the left of the nodes between them. Within a row, in an arc above it. */
+/**
+ * Routes an arrow between two servers: straight to the next row, around the left of the nodes to any other
+ * row, and in an arc within one row.
+ */
 function amongServers(from: Seat, to: Seat): Path {
   const clear = (seat: Seat, other: Seat) => ({
     ...seat,
@@ -105,7 +124,10 @@ function amongServers(from: Seat, to: Seat): Path {
   return pathBetween({ ...from, r: from.r + 3 }, points, { ...to, r: to.r + 3 });
 }
 
-/** A cut link enters a shared row from above or below, so that it passes through no other node there, and has a part of its own. */
+/**
+ * Routes the line of a cut link. It enters a shared row from above or below, so that it passes through no
+ * other node there, and has a stretch of its own.
+ */
 export function cutRoute(from: Seat, to: Seat, layout: FlowLayout): Path {
   if (isSentinel(from) !== isSentinel(to)) return acrossGutter(from, to, layout, true);
   if (from.y === to.y || from.x === to.x || isSentinel(from)) return route(from, to, layout);

@@ -1,4 +1,6 @@
-// Who stands in which row of Flow, in which box and on which island. Servers keep their order, so a promotion moves nothing. Boundary: no pixels.
+// Decides which servers get a row in Flow, and groups the rows into bands (zones) and islands (sides of a
+// partition). Servers keep their order, so a promotion moves nothing.
+// Boundary: no pixels.
 import { divisionOf } from '../../story/state/cuts';
 import type { Border } from '../../story/state/cuts';
 import { conditionOf, isSentinel, isServer } from '../../story/state/servers';
@@ -7,22 +9,26 @@ import type { NodeView, ServerView, StageInput } from '../diagram/stage';
 import { isStanding } from '../diagram/status';
 import type { Zone } from '../diagram/zones';
 
-/** A server has a strip of tiles; a single one has its keys there, and a row for its disk. Servers that have no room for a row share one. */
+/**
+ * One row of Flow. A `server` row has a strip of tiles, or a single server's keys; that server also gets a
+ * `disk` row. Servers without room for a row of their own share an `others` row.
+ */
 export type Row =
   | { readonly kind: 'server' | 'disk'; readonly nodes: readonly [ServerView] }
   | { readonly kind: 'others'; readonly nodes: readonly NodeView[] };
 
-/** Rows, and the sentinels to their right. */
+/** A group of rows, with the sentinels to their right. */
 export interface Band {
-  /** It has a box around it. */
+  /** The zone whose box surrounds the band, or null. */
   readonly zone: Zone | null;
   readonly rows: readonly Row[];
   readonly sentinels: readonly NodeView[];
 }
 
+/** One side of a network partition, or the whole world if there is none. */
 export interface Island {
   readonly bands: readonly Band[];
-  /** The partition between it and the island above. */
+  /** The partition between this island and the one above, or null for the first. */
   readonly border: Border | null;
 }
 
@@ -31,7 +37,7 @@ export const MOST_SERVERS = 8;
 export const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
   subject?.nodes.slice(0, LABELLED).includes(name) ?? false;
 
-/** The higher, the more reason there is to show it. */
+/** Returns how important it is to show a node. Higher is more important. */
 const weightOf = (node: NodeView, input: StageInput): number =>
   (isSubject(node, input) ? 32 : 0) +
   (input.selection === node.name ? 16 : 0) +
@@ -39,7 +45,7 @@ const weightOf = (node: NodeView, input: StageInput): number =>
   (node.process !== 'up' || node.state !== 'up' || conditionOf(node) ? 4 : 0) +
   (input.key?.master === node.name ? 2 : 0);
 
-/** So many of the most important ones, in their own order. */
+/** Returns the `maxCount` most important nodes, in their original order. */
 export function foremost<N extends NodeView>(nodes: readonly N[], most: number, input: StageInput): N[] {
   const rank = (node: N): number => weightOf(node, input) + (node.role === 'master' ? 1 : 0);
   const chosen = new Set(nodes.toSorted((a, b) => rank(b) - rank(a)).slice(0, most));
@@ -47,8 +53,9 @@ export function foremost<N extends NodeView>(nodes: readonly N[], most: number, 
 }
 
 /**
- * Those that an author names, or all servers if there is room. Otherwise the headline's, and one shard: the selected one, that where
- * something happens, or the one that was shown before. Of equals, a server that has a row keeps it.
+ * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. Otherwise
+ * it returns the headline's servers and one shard: the selected one, one where something happens, or the one
+ * shown before. In a tie, a server in `previouslyShown` keeps its row.
  */
 export function shownServers(input: StageInput, room: number, before: readonly string[]): ServerView[] {
   const isCluster = input.deployment === 'cluster';
@@ -71,8 +78,10 @@ export function shownServers(input: StageInput, room: number, before: readonly s
   return near.filter((node) => chosen.includes(node));
 }
 
+/** Whether a border cuts its nodes off from all others, with no link left open. */
 export const isPartition = ({ against, open }: Border): boolean => against === null && open.length === 0;
 
+/** Groups the rows and sentinels by side of a partition, and within each side by zone. */
 export function islandsOf(input: StageInput, shown: readonly ServerView[], zones: readonly Zone[]): Island[] {
   const { nodes, cuts, deployment, data } = input;
   const borders = divisionOf(cuts, nodes).borders.filter(isPartition);

@@ -1,31 +1,35 @@
-// The scale of Flow's strips. A strip's length depends only on how many writes it shows, and grows with them.
+// The scale of Flow's strips, which maps a number of writes to a length. A strip's length depends only on how
+// many writes it shows, and grows with them.
 // Boundary: numbers only. Lengths are px, and include the gap after the last tile.
 import type { TilesView } from '../../story/state/run';
 
 export interface Ruler extends Pick<TilesView, 'pace' | 'isPartial'> {
   /** The length of a full strip. */
   readonly room: number;
-  /** The length of a tile in a bar, of one with a key, and of one that says how many older writes it stands for. */
+  /**
+   * The length of a tile in a bar of many writes. `named` is that of a tile with a key, and `fold` that of
+   * the tile that counts older writes.
+   */
   readonly cell: number;
   readonly named: number;
   readonly fold: number;
 }
 
 export interface Scale {
-  /** Where the strip's first so many writes end. */
+  /** Returns where the strip's first `writes` writes end. */
   at(writes: number): number;
-  /** So many of its oldest writes have no tile of their own. */
+  /** The number of oldest writes that have no tile of their own. */
   readonly bundled: number;
 }
 
-/** So many writes fill this share of a strip evenly. Later ones approach its end. */
+/** The linear part of the scale: this many writes fill this share of a strip. Later ones approach its end. */
 const EVEN = { writes: 500, share: 0.62 };
-/** About so many first writes get this share besides, so that a small amount can be seen. */
+/** An extra share for roughly the first few writes, so that a small number is visible. */
 const FIRST = { writes: 15, share: 0.08 };
-/** However long a run lasts, its latest writes are as wide as if they had followed so many. */
+/** However long a run lasts, its latest writes are drawn as wide as if only this many had come before. */
 const YOUNG = 240;
 
-/** The share of a strip that so many writes fill, in every run. */
+/** Returns the share of a strip that a number of writes fills. It is the same in every run. */
 function shareOf(writes: number): number {
   const even = (writes / EVEN.writes) * EVEN.share;
   const rest = 1 - EVEN.share;
@@ -33,7 +37,10 @@ function shareOf(writes: number): number {
   return (1 - FIRST.share) * main + (FIRST.share * writes) / (writes + FIRST.writes);
 }
 
-/** The oldest writes make room for the latest. */
+/**
+ * Returns the share of a strip that the first `writes` of `total` writes fill. The oldest are compressed to
+ * make room for the latest.
+ */
 const shareWithin = (total: number, writes: number): number =>
   Math.min(shareOf(writes), shareOf(total) - shareOf(YOUNG + total - writes) + shareOf(YOUNG));
 
@@ -46,7 +53,10 @@ function scaleOfMany({ pace, isPartial, room, cell, named }: Ruler, total: numbe
   return { at, bundled: total };
 }
 
-/** `news` of the strip's `total` writes, the latest, have to be seen. A full strip of few writes folds the others into one tile. */
+/**
+ * Returns the scale for a strip of `total` writes, of which the latest `minVisible` must be visible. When a
+ * strip of few writes is full, the older ones are folded into one tile.
+ */
 export function scaleOf(ruler: Ruler, total: number, news: number): Scale {
   const { pace, room, named, fold } = ruler;
   if (pace !== 'few') return scaleOfMany(ruler, total);

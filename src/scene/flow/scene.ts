@@ -1,4 +1,5 @@
-// Flow as data: nodes, arrows and chips in rows, with strips of tiles. Pure.
+// Builds Flow's scene: all shapes of one instant as plain data, with nodes, arrows and chips in rows, and
+// strips of tiles. Pure.
 import { textBox } from '../diagram/gaps';
 import { distance, rounded } from '../diagram/geometry';
 import { linkShapes, threadOf } from '../diagram/links';
@@ -21,7 +22,10 @@ import { watchLines } from './watching';
 import { absences, labelAt } from './words';
 import { zoneShapes } from './zones';
 
-/** The value of the followed key: below the label, after the strip, or on a narrow stage after the label. */
+/**
+ * Returns the chip with the followed key's value for a row, if it has one. It goes below the label, after the
+ * strip, or on a narrow stage after the label.
+ */
 function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, request: FlowRequest): ChipShape[] {
   const { input, layout, type, measure } = request;
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
@@ -46,7 +50,7 @@ function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, reques
   ];
 }
 
-/** A hairline between two shards of a cluster, and above the other masters. */
+/** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters. */
 function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
   if (input.deployment !== 'cluster' || layout.zones.length > 0) return [];
   const { label, right, isWide } = layout.sizes;
@@ -61,7 +65,10 @@ function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
   );
 }
 
-/** Without slots, a replaced master is a master until it is told. So a split brain has two crowns. A low row has no room for one. */
+/**
+ * Decides whether a node wears a crown. Outside a cluster, a replaced master acts as one until it is
+ * reconfigured, so a split brain has two crowns. A crown that would touch the node above is left out.
+ */
 function withCrown(node: NodeShape, { input, layout }: FlowRequest): NodeShape {
   const isActing = node.crowned || (input.deployment !== 'cluster' && node.look === 'master');
   const top = { x: node.x, y: node.y - node.r * 1.55 };

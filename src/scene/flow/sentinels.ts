@@ -1,5 +1,5 @@
-// The places of the sentinels of one band: a column to the right of its rows, each with a label.
-// If the column is too low, the most important ones keep their labels, and the others are packed below them. Pure.
+// Places the sentinels of one band of Flow, in a column to the right of its rows, each with a label. If the
+// column is too low, the most important ones keep their labels, and the others are packed below them. Pure.
 import type { Box, Point } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
 import type { Seat } from '../diagram/layout';
@@ -13,20 +13,25 @@ import type { WatchColumn } from './sizes';
 export interface PlacedSentinels {
   readonly seats: readonly Seat[];
   readonly labels: readonly (readonly [string, Label])[];
-  /** The number of those without a place. */
+  /** The position and count of the "+n" note for sentinels that have no room. */
   readonly more: readonly (Point & { readonly count: number })[];
 }
 
 interface Column extends WatchColumn, Box {
-  /** The least and the greatest radius, px. */
+  /** The smallest and the largest radius of a sentinel, in px. */
   readonly radii: readonly [number, number];
 }
 
-/** The height of a hexagon with some air, and of one with ballots below it, in radii. */
+/**
+ * The height of a sentinel's hexagon with padding, in radii. The next constant includes the ballots below it.
+ */
 const PACKED = 2.35;
 const WITH_BALLOTS = 3.3;
 
-/** The least height of so many sentinels, of which `labelled` have labels. The others get one line. */
+/**
+ * Returns the minimum height (px) of a column of `count` sentinels, of which `labelled` have labels. The
+ * others share one line.
+ */
 export const columnHeight = (
   count: number,
   labelled: number,

@@ -1,35 +1,44 @@
-// What Flow draws besides the shapes that it shares with the ring. Boundary: types only.
+// The types of Flow's scene, beyond the shapes that it shares with the ring.
+// Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
 import type { Scene, TextShape, Tone } from '../diagram/shapes';
 import type { Tie } from '../diagram/ties';
 import type { TileRow, WriteState } from '../../story/state/run';
 import type { FlowLayout } from './places';
 
+/** A rectangle in a strip, which shows one write or a share of many. */
 export interface TileShape extends Point {
-  /** It stays the same while the tile moves, and while other servers get its writes. */
+  /**
+   * The tile's identity for animation. It stays the same while the tile moves, and while other servers get
+   * its writes.
+   */
   readonly key: string;
-  /** The tiles of one bundle share its writes evenly, and a click picks them together. */
+  /**
+   * The id of the bundle that the tile belongs to. The tiles of a bundle share its writes evenly, and a click
+   * selects them together.
+   */
   readonly bundle: string;
   readonly width: number;
   readonly height: number;
   readonly state: WriteState;
   readonly writes: number;
-  /** The place of its column in the history; -1 for the initial keys. */
+  /** The position of its writes in the history of writes, or -1 for the initial keys. */
   readonly place: number;
-  /** Its key, or a sign. */
+  /** The text on the tile: its key, or a symbol. */
   readonly text: string;
-  /** Its text is the value of the followed key on this server. */
+  /** The name of the server, if the tile's text is the followed key's value there. */
   readonly valueOn?: string;
-  /** It is one write, and moves as one. */
+  /** Whether the tile is a single write, which is animated on its own. */
   readonly isSingle: boolean;
-  /** A resync has just brought it. */
+  /** Whether a resync has just sent it. */
   readonly isSent: boolean;
   readonly hasDot: boolean;
   readonly isPicked: boolean;
-  /** What a click says: how many writes, and their keys. */
+  /** The lines of the tooltip that a click shows: how many writes, and their keys. */
   readonly told: readonly string[];
 }
 
+/** The row of tiles that shows the writes of one server. */
 export interface StripShape {
   readonly key: string;
   readonly server: string;
@@ -38,31 +47,42 @@ export interface StripShape {
   readonly spoken: string;
   readonly box: Box;
   readonly tiles: readonly TileShape[];
-  /** Where the scale of its writes ends. Lost writes may stand beyond it. */
+  /** The x at which the scale of its writes ends. Lost writes may be drawn beyond it. */
   readonly end: number;
-  /** The frame around the writes in its backlog, while one of its replicas catches up. */
+  /**
+   * The outline around the writes in the replication backlog, while one of the server's replicas catches up.
+   */
   readonly backlog: Box | null;
   readonly catchUp: NonNullable<TileRow['catchUp']>['kind'] | null;
-  /** New tiles come from the strip of that server, or along this line from the clients. */
+  /**
+   * The server from whose strip new tiles come. For a master it is null, and they come along `inlet`, the
+   * arrow from the clients.
+   */
   readonly source: string | null;
   readonly inlet: readonly [Point, Point] | null;
 }
 
-/** A bracket below tiles, the frame of a backlog, the box of a zone, the line between two shards, or an arrow between memory and disk. */
+/**
+ * A decorative line: a bracket below tiles, the outline of a backlog or of a zone, the separator between two
+ * shards, or an arrow between memory and disk.
+ */
 export interface StrokeShape {
   readonly kind: 'bracket' | 'backlog' | 'frame' | 'rule' | 'disk';
   readonly path: string;
   readonly tone: Tone;
 }
 
-/** A line from a sentinel to a server. */
+/** The line from a sentinel to a server that it watches. */
 export interface WatchLine extends Tie {
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;
 }
 
-/** A single server's memory, its disk, a file, the unsynced end of one, or a key. */
+/**
+ * A box in the picture of a single server's storage: its memory, its disk, a file, the unsynced end of a
+ * file, or a key.
+ */
 export interface StorageBox {
   readonly kind:
     | 'memory'
@@ -77,15 +97,18 @@ export interface StorageBox {
     | 'lost';
   readonly box: Box;
   readonly text?: string;
-  /** Of a key in memory. */
+  /** The key and its server, if this box is a key in memory. */
   readonly held?: { readonly key: string; readonly on: string };
 }
 
 export interface FlowScene extends Scene<FlowLayout> {
-  /** Empty unless the network is partitioned. */
+  /** The background box of each side of a network partition. Empty if there is no partition. */
   readonly islands: readonly Box[];
   readonly strips: readonly StripShape[];
-  /** A paused run shows a person's own writes arrive, but not the bundles that a jump brings. */
+  /**
+   * Whether new tiles are animated. A paused run animates a person's own writes, but not the bundles that a
+   * jump in time brings.
+   */
   readonly tilesTravel: boolean;
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];

@@ -1,46 +1,51 @@
-// The columns of Flow from left to right (clients, nodes, labels, tiles, sentinels), and the sizes that follow from the height of a row.
-// Boundary: numbers only. All follow from the size of the letters, so nothing shrinks below reading size.
+// Computes Flow's columns from left to right (clients, nodes, labels, tiles, sentinels), and the sizes that
+// follow from the height of a row.
+// Boundary: numbers only. All derive from the font size, so nothing shrinks below reading size.
 import type { TypeScale } from '../diagram/type';
 
+/** The positions of Flow's columns, and the sizes of what is in them, in px. */
 export interface Sizes {
-  /** Labels stand between node and strip. On a narrow stage they stand above the strip. */
+  /** Whether labels go between node and strip. On a narrow stage they go above the strip. */
   readonly isWide: boolean;
-  /** The edges of an island, and of its clients and rows. */
+  /** The left and right edges of an island. `left` and `right` are those of its clients and rows. */
   readonly outer: readonly [left: number, right: number];
   readonly left: number;
   readonly right: number;
   /** The width of a client; 0 if there is no room for one. */
   readonly client: number;
-  /** The middle of the nodes, and the radii of a master and of any other node. */
+  /** The x of the nodes' middle. `master` and `replica` are the radii of a master and of any other node. */
   readonly node: number;
   readonly master: number;
   readonly replica: number;
-  /** Where labels begin, and how many lines they have. */
+  /** The x at which labels begin. `lines` is how many lines they have. */
   readonly label: number;
   readonly lines: number;
-  /** Where strips begin, the side of a tile, and the gap between two. */
+  /** The x at which strips begin. `tile` is the side of a tile, and `gap` the gap between two. */
   readonly strip: number;
   readonly tile: number;
   readonly gap: number;
-  /** Between a strip and the label above it. */
+  /** The gap between a strip and the label above it. */
   readonly lift: number;
-  /** Words fit below a strip. */
+  /** Whether a note fits below a strip. */
   readonly hasNotes: boolean;
   readonly watch: WatchColumn;
 }
 
-/** The column of the sentinels. */
+/** The horizontal extent of the sentinels' column. */
 export interface WatchColumn {
-  /** Labels stand to the right of the sentinels. On a narrow stage they stand below them. */
+  /** Whether labels go to the right of the sentinels. On a narrow stage they go below them. */
   readonly isBeside: boolean;
-  /** Their lines run between the rows and `left`. */
+  /** The column's left edge. The sentinels' lines run between the rows and this edge. */
   readonly left: number;
   readonly right: number;
 }
 
-/** What the columns must hold. */
+/** What Flow's columns must have room for. */
 export interface Contents {
-  /** The width of the word in a client, and the radius of a node that has room for the longest name, px. */
+  /**
+   * The width of the word in a client's box, in px. `radius` is that of a node with room for the longest
+   * name.
+   */
   readonly word: number;
   readonly radius: number;
   readonly hasSentinels: boolean;
@@ -49,13 +54,13 @@ export interface Contents {
 
 const within = (least: number, value: number, most: number): number => Math.max(least, Math.min(value, most));
 
-/** In sizes of the letters. */
+/** The breakpoints of the stage's width, in em. `most` is the widest that the picture gets. */
 const widths = { client: 24, beside: 42, wide: 46, watched: 56, roomy: 64, most: 84 };
 
 const isWide = (width: number, { facts }: TypeScale, { hasSentinels, hasRedirects }: Contents): boolean =>
   width >= (hasSentinels || hasRedirects ? widths.watched : widths.wide) * facts;
 
-/** The least and the greatest height of a row, px. */
+/** Returns the smallest and the largest height of a row, in px. */
 export const pitchesOf = ({ facts }: TypeScale): readonly [number, number] => [facts * 2.7, facts * 8.6];
 
 const marginOn = (width: number, em: number): number =>
@@ -71,7 +76,10 @@ export function watchColumnOn(width: number, { facts: em }: TypeScale): WatchCol
   return { isBeside, left: right - length * em, right };
 }
 
-/** The width of a client, and of its arrows. Without room for its word, a client is drawn only where it can be redirected. */
+/**
+ * Returns the widths (px) of the clients' box and of its arrows. Without room for its word, the box is drawn
+ * only where clients can be redirected.
+ */
 function clientColumn(width: number, em: number, { word, hasSentinels, hasRedirects }: Contents) {
   if (width < (widths.client + (hasSentinels ? 4.5 : 0)) * em)
     return hasRedirects ? { client: em * 2.3, arrow: em * 2.8 } : { client: 0, arrow: em * 0.65 };
@@ -105,7 +113,8 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, contents:
   const watch = watchColumnOn(width, type);
   const gutter = em * (isRoomy ? 5 : watch.isBeside ? 3 : client > 0 ? 1 : 0.4);
   const right = hasSentinels ? watch.left - gutter : width - left - (wide ? 0 : 3);
-  // Where a role and a state cannot share a line, a second line comes before large tiles, and in the end before the notes.
+  // If a role and a state cannot share a line, a second line has priority over large tiles, and finally over
+  // the notes.
   const isSlim = right - label < em * 10 && pitch >= 2 * line + 20;
   const isTall = pitch >= 3 * line + 12 + em * (right - label < em * 16 ? 1.5 : 2.4);
   const lines = (wide ? pitch >= 2 * line + 4 : isSlim || isTall) ? 2 : 1;

@@ -1,4 +1,5 @@
-// Flow from top to bottom: the line of the scale, then islands, their bands and their rows. It shows as much as the height allows. Pure.
+// Computes Flow's vertical layout: a line for the caption, then the islands with their bands and rows. It
+// tries plans from the richest down, and shows as much as the height allows. Pure.
 import { hasCorner } from '../diagram/corner';
 import { addButtonOn } from '../diagram/layout';
 import type { Arranging } from '../stage/view';
@@ -8,12 +9,12 @@ import type { Band, Island, Row } from './rows';
 import { columnHeight } from './sentinels';
 import { pitchesOf, watchColumnOn } from './sizes';
 
-/** The key field covers so much of the bottom left corner, px. A low stage cannot spare it. */
+/** The height that the key field covers in the bottom left corner, in px. A low stage cannot spare it. */
 const FIELD = 58;
 const LOW = 400;
-/** A shared row, and a sentinel with room to spare, are so much lower than a server's row. */
+/** The height of a shared row, and of a sentinel with room to spare, relative to a server's row. */
 const SHORT = 0.85;
-/** How many sentinels of a band get room for a label, the best first. */
+/** The numbers of labelled sentinels per band to try, best first. */
 const LABELS = [Infinity, 3, 2, 1, 0];
 const LEAST_PITCH = 12;
 
@@ -24,14 +25,14 @@ export const weightOf = ({ kind }: Pick<Row, 'kind'>): number =>
 interface Plan {
   readonly islands: readonly Island[];
   readonly labelled: number;
-  /** The least radius of a sentinel, px. */
+  /** The smallest radius of a sentinel, in px. */
   readonly radius: number;
 }
 
 const floorOf = ({ size, input }: Arranging): number =>
   size.height - (input.hasField && hasCorner(size) && size.height >= LOW ? FIELD + 6 : 4);
 
-/** Sentinels stay above the page's "+". */
+/** Returns the lowest y that sentinels may reach, which is above the page's "+" button. */
 function columnFloorOf(request: Arranging): number {
   const { y, r } = addButtonOn(request.size);
   return Math.min(floorOf(request), request.input.isBare || request.type.least ? Infinity : y - r);
@@ -83,7 +84,10 @@ function stackAt({ islands, labelled, radius }: Plan, pitch: number, start: numb
 
 export type StackedIsland = ReturnType<typeof stackAt>['stacked'][number];
 
-/** The richest first. What gives way: the labels of sentinels, then the boxes, then rows. */
+/**
+ * Yields the layout plans to try, richest first. The labels of sentinels are dropped first, then the zones'
+ * boxes, then rows.
+ */
 function* plansOf(request: Arranging, before: readonly string[], radius: number) {
   const { input } = request;
   const zones = zonesOf(input);
@@ -96,7 +100,11 @@ function* plansOf(request: Arranging, before: readonly string[], radius: number)
   }
 }
 
-/** `before` are the servers that had rows. */
+/**
+ * Picks the richest plan and the tallest rows that fit the stage. Returns the servers with rows, the row
+ * height (`pitch`), and the islands with their y positions. `previouslyShown` is the servers that had rows
+ * before.
+ */
 export function stack(request: Arranging, before: readonly string[], radius: number) {
   const [least, most] = pitchesOf(request.type);
   const spareAt = (plan: Plan, pitch: number): number => stackAt(plan, pitch, 0, request).spare;

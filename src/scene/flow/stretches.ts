@@ -1,11 +1,13 @@
-// Lays the columns of one strip along its scale, and joins neighbours that look alike. Pure.
+// Lays the writes of one strip out along its scale, and merges neighbours that look alike into stretches.
+// Pure.
 // Boundary: lengths are px from the strip's first write. strips.ts cuts the stretches into tiles.
 import type { Places, Tile, TileRow } from '../../story/state/run';
 import { scaleOf } from './scale';
 import type { Ruler } from './scale';
 
+/** A section of a strip whose writes look alike. */
 export interface Stretch {
-  /** One for each state. */
+  /** The stretch's writes, as one tile for each state. */
   tiles: readonly Tile[];
   /** `single`: one write. `fold`: the oldest of few writes, or the initial keys. `bar`: many writes. */
   readonly kind: 'single' | 'fold' | 'bar';
@@ -13,11 +15,11 @@ export interface Stretch {
   right: number;
 }
 
-/** A narrower write gets no tile of its own, and no stretch is narrower while there is room, px. */
+/** The minimum width (px) at which a write gets its own tile. No stretch is narrower while there is room. */
 const LEAST = 11;
-/** The greatest share of a strip that a loss takes from the other writes. */
+/** The largest share of a strip that lost writes may take from the others. */
 const MOST_LOST = 0.65;
-/** How many keys a joined tile keeps. */
+/** The number of keys that a merged tile keeps. */
 const KEYS = 3;
 
 export const isLost = ({ state }: Pick<Tile, 'state'>): boolean => state === 'lost' || state === 'dropped';
@@ -27,7 +29,10 @@ export const writesOf = (tiles: readonly Pick<Tile, 'writes'>[]): number =>
 export const isSent = ({ catchUp }: TileRow, place: number): boolean =>
   catchUp !== undefined && 'from' in catchUp && place >= catchUp.from && place < catchUp.to;
 
-/** Lost writes lie beneath those that have taken their place. A server with another history has no room for what it lacks. */
+/**
+ * Groups a row's tiles into columns by their place in the history. Lost writes share a column with those that
+ * replaced them. Missing writes are left out from where the server's history diverges.
+ */
 function columnsIn({ tiles: all }: TileRow) {
   const parted = all.find(({ state }) => state === 'at-risk')?.place ?? Infinity;
   const shown = all.filter(({ state, place }) => state !== 'missing' || place < parted);
@@ -45,8 +50,9 @@ const joined = (older: Tile, newer: Tile): Tile => ({
 });
 
 /**
- * Among many writes, a loss would dwindle beneath those that take its place. So it leaves the scale, and keeps the `length` that it
- * had at the end of the strip. `rest` is the row without it.
+ * Takes lost writes off the scale when there are many writes, since they would shrink away beneath those that
+ * replace them. Returns them as `tiles`, the `length` (px) that they had at the end of the strip, and the row
+ * without them as `rest`.
  */
 export function lossApart(row: TileRow, ruler: Ruler) {
   const lost = row.tiles.filter((tile) => isLost(tile) && tile.place >= 0);
@@ -63,7 +69,10 @@ export function lossApart(row: TileRow, ruler: Ruler) {
   return { rest: { ...row, tiles: others }, tiles, length };
 }
 
-/** One lost write among thousands can still be seen. The strip keeps its length. */
+/**
+ * Widens narrow stretches in place, so that one lost write among thousands is still visible. The strip keeps
+ * its length.
+ */
 function widen(stretches: readonly Stretch[]): void {
   let right = stretches.at(-1)?.right ?? 0;
   const least = Math.min(LEAST, right / stretches.length);
@@ -73,7 +82,10 @@ function widen(stretches: readonly Stretch[]): void {
   }
 }
 
-/** `spanOf` says where the writes of those places begin and end. */
+/**
+ * Returns the stretches of a row, and a function `spanOf` that gives the start and end (px) of a range of
+ * places in the history.
+ */
 export function stretchesOf(row: TileRow, ruler: Ruler) {
   const columns = columnsIn(row).sort((a, b) => a.place - b.place);
   const before = (limit: number): number =>
@@ -102,7 +114,10 @@ export function stretchesOf(row: TileRow, ruler: Ruler) {
     lastLook = look;
   }
   widen(stretches);
-  /** An edge within a stretch keeps clear of its beginning, so it is seen to leave something out. */
+  /**
+   * Returns the position of a place. Within a stretch it keeps clear of the start, so that a range visibly
+   * leaves something out.
+   */
   function edgeAt(place: number): number {
     const stretch = stretches.findLast(({ tiles }) => (tiles[0]?.place ?? 0) < place);
     if (!stretch) return 0;

@@ -1,4 +1,5 @@
-// The words at the strips of Flow: a note on what matters most about each, and the caption of their scale. Pure.
+// Computes the text at Flow's strips: one note for each strip on what matters most about it (such as lost
+// writes), and the caption of their scale. Pure.
 import { boxesOf } from '../diagram/gaps';
 import { rounded } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
@@ -12,7 +13,7 @@ import type { Words } from './words';
 
 interface Note extends Pick<TextShape, 'tone' | 'pile'> {
   readonly tiles: readonly Pick<TileShape, 'x' | 'width'>[];
-  /** The longest first. */
+  /** The possible texts, longest first. */
   readonly wordings: readonly string[];
 }
 
@@ -28,7 +29,9 @@ const catchUpTones = {
   gotFull: 'agreed',
 } as const;
 
-/** What a replica lacks, or what a resync has just sent. */
+/**
+ * Returns a note on the writes that a replica lacks, or that a resync has just sent. Null if there are none.
+ */
 function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest): Note | null {
   const isDone = catchUp === 'gotPartial' || catchUp === 'gotFull';
   const tiles = all.filter(({ state, isSent }) => (isDone ? isSent : state === 'missing'));
@@ -36,7 +39,10 @@ function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest
   return { tone: catchUpTones[catchUp], tiles, wordings: input.texts.flow.catchUp[catchUp](writesOf(tiles)) };
 }
 
-/** The one thing that matters most about a strip. Lost writes are named for as long as the data has them. */
+/**
+ * Returns the most important note for a strip, or null. Lost writes are mentioned for as long as the data has
+ * them.
+ */
 function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   const { key, tiles } = strip;
   const { input } = request;
@@ -75,7 +81,10 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
     : null;
 }
 
-/** Below its tiles, with a bracket; in a low row, after the label or after the tiles. */
+/**
+ * Places a note below its tiles, with a bracket. In a low row it goes after the label or after the tiles. It
+ * is left out if no wording fits.
+ */
 function placed(
   note: Note | null,
   strip: StripShape,
@@ -118,7 +127,10 @@ function placed(
   };
 }
 
-/** The backlog decides what happens next: a replica has lost its connection, or old writes have left the backlog. */
+/**
+ * Whether the backlog decides what happens next: a replica has lost its connection, or old writes have left
+ * the backlog.
+ */
 function isDeciding({ server }: StripShape, { input: { data, nodes } }: FlowRequest): boolean {
   const follows = (name: string) =>
     nodes.filter(isServer).some((node) => node.name === name && node.master === server);
@@ -127,7 +139,10 @@ function isDeciding({ server }: StripShape, { input: { data, nodes } }: FlowRequ
   );
 }
 
-/** A backlog is drawn only with its name. If there is no room for both, the strip's note gives way, unless it matters more. */
+/**
+ * Returns the texts and lines at a strip: its note, and the outline of its backlog. A backlog is drawn only
+ * together with its name. If there is no room for both, the note gives way, unless it matters more.
+ */
 export function noteAt(
   strip: StripShape,
   row: PlacedRow,
@@ -161,7 +176,10 @@ export function noteAt(
   };
 }
 
-/** Above the first strip: that tiles are writes and not keys. */
+/**
+ * Returns the caption above the first strip, which says that tiles are writes and not keys. It is shown only
+ * when tiles bundle many writes.
+ */
 export function captionOf(strips: readonly StripShape[], { input, layout, type }: FlowRequest): TextShape[] {
   const { data, texts } = input;
   const [island] = layout.islands;

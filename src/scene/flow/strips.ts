@@ -1,4 +1,5 @@
-// The strips of Flow: the ledger's writes as tiles, with the backlog as a frame around them. Pure.
+// Builds Flow's strips: each server's writes from the ledger as a row of tiles, with an outline around those
+// in the replication backlog. Pure.
 import { keyText } from '../../story/key/text';
 import { isServer } from '../../story/state/servers';
 import { shortened } from '../diagram/type';
@@ -14,17 +15,22 @@ import { isLost, isSent, lossApart, stretchesOf } from './stretches';
 import type { Stretch } from './stretches';
 import { valueTiles } from './values';
 
-/** The least share of a stretch that a state gets beside others. */
+/** The minimum share of a stretch that one state gets beside others. */
 const LEAST_SHARE = 0.2;
 /** The share of a strip's height that is left above lost writes. */
 const ABOVE_LOST = 0.42;
-/** The initial keys take at most this share of a strip. */
+/** The largest share of a strip that the initial keys take, for each pace of writes. */
 const MOST_INITIAL = { few: 0.45, surge: 0.45, many: 0.2 };
-/** A short strip has narrower tiles in its bars, so that about so many fit. */
+/**
+ * The number of tiles that should fit in a bar of many writes. A short strip narrows its tiles to reach it.
+ */
 const CELLS = 12;
-/** The same for tiles with short keys. */
+/** The number of tiles with short keys that should fit in a strip. */
 const NAMED = 8;
-/** Around the text of a tile, and between the tiles and the frame of the backlog, px. */
+/**
+ * The padding around a tile's text, in px. The next constant is the gap between the tiles and the backlog's
+ * outline.
+ */
 const PAD = 6;
 const FRAME = 5;
 
@@ -32,7 +38,7 @@ const sizeOf = ({ writes, initialKeys }: Tile): number => writes + initialKeys;
 const widthOf = (text: string, { type, measure }: FlowRequest): number =>
   measure(text, 'mono', type.mono) + PAD;
 
-/** It is the same for all strips. `head` is the length of the tile with the initial keys. */
+/** Returns the tile lengths that all strips share. `head` is the length of the tile with the initial keys. */
 function rulerOf(view: TilesView, request: FlowRequest): Ruler & { readonly head: number } {
   const { input, layout } = request;
   const { tile, gap } = layout.sizes;
@@ -63,7 +69,7 @@ function sideBySide(tiles: readonly Tile[], box: Box): [Tile, Box][] {
   return tiles.map((tile, at) => [tile, { ...box, left, right: (left += (shares[at] ?? 0) * unit) }]);
 }
 
-/** Lost writes lie beneath those that have taken their place. */
+/** Divides a stretch's box among its tiles. Lost writes go beneath those that replaced them. */
 function boxesIn(tiles: readonly Tile[], box: Box): [Tile, Box][] {
   const lost = tiles.filter(isLost);
   const others = tiles.filter((tile) => !isLost(tile));
@@ -75,7 +81,10 @@ function boxesIn(tiles: readonly Tile[], box: Box): [Tile, Box][] {
   ];
 }
 
-/** A bar is cut along one grid for all strips, so its tiles stand still while it grows. None is a sliver, or without a write. */
+/**
+ * Returns the x positions at which a bar is cut into tiles. All strips use one grid, so tiles stay still
+ * while a bar grows. No tile is a sliver, or has no write.
+ */
 function edgesOf({ left, right }: Box, origin: number, cell: number, writes: number): number[] {
   const edges = [left];
   let x = origin + Math.ceil((left - origin) / cell + 0.4) * cell;
@@ -83,7 +92,7 @@ function edgesOf({ left, right }: Box, origin: number, cell: number, writes: num
   return [...edges, right];
 }
 
-/** The best first. */
+/** Returns the possible texts of a tile, best first. */
 function wordingsOf(tile: Tile, kind: Stretch['kind'], { input }: FlowRequest): readonly string[] {
   const { state, place, writes, keys } = tile;
   if (state === 'missing') return [];
@@ -212,7 +221,10 @@ export function stripShape(
   };
 }
 
-/** The words of the tile that was clicked. They stay where it was, also when the strip moves on. */
+/**
+ * Returns the tooltip of the tile that was clicked, if any. It stays where the tile was, even when the strip
+ * moves on.
+ */
 export function pickedPill({ input: { pickedTile }, layout, type, measure }: FlowRequest): PillShape[] {
   if (!pickedTile) return [];
   const { key, told, box } = pickedTile;

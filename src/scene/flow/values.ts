@@ -1,17 +1,24 @@
-// On a narrow stage, the value of the followed key stands in the tile of the write that has set it. Pure.
+// On a narrow stage, shows the followed key's value in the tile of the write that set it, instead of in a
+// chip. Pure.
 import { keyText } from '../../story/key/text';
 import type { Tile } from '../../story/state/run';
 import type { FlowRequest } from './clients';
 
 export interface ValueTiles {
-  /** Also of an older write that is the present one on another server. */
+  /**
+   * Returns the value to show in a tile, if any. An older write shows one too, if it is the current value on
+   * another server.
+   */
   textAt(server: string, tile: Tile): string | undefined;
-  /** The place of each server's present value. */
+  /** The place in the history of each server's current value, by server name. */
   readonly places: ReadonlyMap<string, number>;
   readonly longest: string;
 }
 
-/** Null if the strips have no room for tiles that wide. */
+/**
+ * Returns which tiles show the followed key's value. Returns null if that does not apply, or if the strips
+ * have no room for tiles that wide.
+ */
 export function valueTiles({ input: { data, key }, layout, type, measure }: FlowRequest): ValueTiles | null {
   const { rows = [], pace, hasInitialKeys, longestKey = '' } = data?.tiles ?? {};
   if (!key || layout.disk || layout.sizes.isWide || pace !== 'few' || hasInitialKeys) return null;
@@ -27,7 +34,7 @@ export function valueTiles({ input: { data, key }, layout, type, measure }: Flow
       : [];
   });
   const count = Math.max(...rows.map(({ tiles }) => tiles.reduce((sum, { writes }) => sum + writes, 0)));
-  // Two masters have different writes at the same place.
+  // After a promotion, two masters may have different writes at the same place.
   const isParted = rows.some(({ tiles }) => tiles.some(({ isPromoted }) => isPromoted));
   const widthOf = (text: string): number => measure(text, 'mono', type.mono);
   for (const prefix of held.length > 0 ? [`${keyText(key.name ?? '')} `, ''] : []) {

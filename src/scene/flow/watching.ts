@@ -8,7 +8,10 @@ import type { FlowRequest } from './clients';
 import { route } from './routes';
 import type { WatchLine } from './shapes';
 
-/** A cut link is one of the `walls` instead. */
+/**
+ * Returns the arrows from the sentinels to the servers that they watch. A cut link is left out, because it is
+ * drawn as one of the `walls`.
+ */
 export function watchLines({ input, layout, type }: FlowRequest, walls: readonly WallShape[]): WatchLine[] {
   return input.nodes
     .filter(isSentinel)
@@ -22,7 +25,7 @@ export function watchLines({ input, layout, type }: FlowRequest, walls: readonly
       const from = layout.seats.get(tie.from);
       const to = layout.seats.get(tie.to);
       if (!from || !to) return [];
-      // All begin at their tip, so that the dots of several lines fall on each other.
+      // Each path starts at its arrowhead, so that the dots of overlapping lines coincide.
       const path = route(to, from, layout);
       const size = type.facts * 0.65;
       const head = arrowHead(pointAt(path, 0), pointAt(path, size / lengthOf(path)), size);

@@ -1,4 +1,5 @@
-// The words of Flow besides the labels of servers: the label of a shared row, and what is not there. Pure.
+// Computes Flow's texts other than server labels: the label of a shared row, and notes on what is not drawn.
+// Pure.
 import type { Line, TextShape } from '../diagram/shapes';
 import type { FlowRequest } from './clients';
 import type { PlacedRow } from './places';
@@ -51,7 +52,10 @@ export function labelAt(row: PlacedRow, request: FlowRequest): Words {
   return { texts, strokes: [] };
 }
 
-/** The number of sentinels that have no place, and that a master on an island has no clients. */
+/**
+ * Returns the notes on what is not drawn: "+n" for sentinels without room, and "no clients" for a master that
+ * a partition has cut off from them.
+ */
 export function absences({ input, layout, type }: FlowRequest): TextShape[] {
   const { left, client } = layout.sizes;
   const style = { tone: 'quiet', isStrong: false, size: type.facts, anchor: 'middle' } as const;

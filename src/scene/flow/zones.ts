@@ -1,11 +1,12 @@
-// The named boxes of Flow. Pure.
+// Computes the titled boxes that Flow draws around the servers of a zone or host, and around servers outside
+// the deployment. Pure.
 import { rounded } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { placeTitle } from '../diagram/zones';
 import type { FlowRequest } from './clients';
 import type { Words } from './words';
 
-/** With round corners, and a gap for the title in its upper edge. */
+/** Returns the SVG path of a box with round corners, and a gap for the title in its upper edge. */
 function outline(box: Box, [from, to]: readonly [number, number], r: number): string {
   const left = rounded(box.left);
   const right = rounded(box.right);

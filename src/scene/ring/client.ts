@@ -1,4 +1,5 @@
-// The clients in the middle of the ring: where their cards stand and their arrows run, and the key's slot. Pure.
+// Computes the shapes of the clients in the middle of the ring: their cards, their request arrows (rays), the
+// reply pills, and the mark at the key's slot. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
 import { calloutOf, raysOf } from '../clients/arrows';
 import { fitCard, placeCard } from '../clients/card';
@@ -14,10 +15,13 @@ import { clearance, pillOf } from './pill';
 import type { Drawn } from './pill';
 import type { RingScene } from './shapes';
 
-/** Between two cards, px. */
+/** The gap between two cards, in px. */
 const GAP = 5;
 
-/** One above the other, each on the side of its server, so that no arrow crosses a card. */
+/**
+ * Stacks the client cards in the middle of the ring. They are ordered by the height of their servers, so that
+ * no arrow crosses a card.
+ */
 function stackedCards(exchange: Exchange | null, drawn: Drawn, input: StageInput) {
   const { geometry, seats } = drawn.layout;
   const { client, ringInner } = geometry;
@@ -44,7 +48,10 @@ function stackedCards(exchange: Exchange | null, drawn: Drawn, input: StageInput
   });
 }
 
-/** `quiet`: the rays have been seen, or would disturb a vote. */
+/**
+ * Returns the client cards, and the rays, reply pills and slot mark of the current request. If `quiet` is set
+ * there are no rays or pills, because they have been seen or would distract from a vote.
+ */
 export function clientShapes(
   exchange: Exchange | null,
   quiet: boolean,
@@ -67,7 +74,8 @@ export function clientShapes(
     return { own, taken, callout: calloutOf(content, shape, own, input) };
   });
   const all = parts.flatMap(({ own }) => own);
-  // A terminal or a node's own redis-cli is not in the middle: its command has crossed no cut on the way from there.
+  // A terminal or a node's own redis-cli is not in the middle, so its command must not be drawn across a cut
+  // from there.
   const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
   const rays = all.filter(({ server }) => isInMiddle || !isCutFromClients(server, input.cuts));
   if (isMuted(exchange, input)) {
@@ -85,13 +93,19 @@ export function clientShapes(
   };
 }
 
-/** An answer on the far side of another card would seem to be that client's. */
+/**
+ * Returns the other cards, each extended away from `card` to the edge of the stage. A reply placed there
+ * would seem to belong to the other client.
+ */
 const beyondOthers = (own: Box, all: readonly Box[]): Box[] =>
   all
     .filter((box) => box !== own)
     .map((box) => (box.top < own.top ? { ...box, top: 0 } : { ...box, bottom: Infinity }));
 
-/** Moves the number along its ray, or leaves it out rather than hide a word. */
+/**
+ * Moves a ray's step number along the ray to where it hides no text, or removes the number if there is no
+ * such place.
+ */
 function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
   const moved = ray.step ? [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1].map((stepAt) => ({ ...ray, stepAt })) : [];
   return (
@@ -102,14 +116,17 @@ function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
   );
 }
 
-/** Where the line from the middle of a box to a point leaves it. */
+/** Returns the point where the line from the middle of a box towards `to` leaves the box. */
 function exitOf({ left, right, top, bottom }: Box, to: Point): Point {
   const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
   const across = (right - middle.x) / Math.abs(to.x - middle.x);
   return between(middle, to, Math.min(across, (bottom - middle.y) / Math.abs(to.y - middle.y)));
 }
 
-/** An arrow that would pass behind another card leaves its own at the side. */
+/**
+ * Returns where an arrow to `to` starts on a card. An arrow that would pass behind another card starts at the
+ * side instead.
+ */
 function startOf(own: Box, all: readonly Box[], to: Point): Point {
   const exit = exitOf(grown(own, 5), to);
   const isHidden = all.some((other) => other !== own && touchesCircle(other, { ...exit, r: GAP }));

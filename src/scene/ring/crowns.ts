@@ -1,4 +1,4 @@
-// A crown that a neighbour would hide turns to the outside of the ring. Pure.
+// Turns a master's crown to the outside of the ring if a neighbouring node would hide it. Pure.
 import { distance, polar } from '../diagram/geometry';
 import type { Circle } from '../diagram/geometry';
 import type { NodeShape } from '../diagram/shapes';

@@ -1,8 +1,12 @@
-// The shapes that show data. Boundary: types only.
+// The types of the ring's shapes for data: the hot key marker, and the bars for memory and disk.
+// Boundary: types only.
 import type { Store } from '../diagram/data';
 import type { Box, Point } from '../diagram/geometry';
 
-/** A triangle; the point is the middle of its words, which a small ring leaves out. */
+/**
+ * The triangle that marks a hot key's slot. `x` and `y` are the middle of its text, which is empty in a small
+ * ring.
+ */
 export interface HotShape extends Point {
   readonly path: string;
   readonly text: string;

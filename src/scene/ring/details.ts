@@ -1,5 +1,6 @@
-// What a label of the ring says below role and state: a rival's rank or epoch, failing requests, endangered or lost writes, the
-// person's own keys, and the value of the followed key. Pure.
+// Builds the detail lines of a node's label in the ring, below its role and state: a rival candidate's rank
+// or epoch, failing requests, writes that are at risk or lost, the person's own keys, and the value of the
+// followed key. Pure.
 import { pilesIn } from '../diagram/data';
 import type { Pile } from '../diagram/data';
 import type { Worded } from '../diagram/nodes';
@@ -11,7 +12,10 @@ import { refusingIn } from '../diagram/requests';
 
 export type Details = Pick<Wording, 'lines' | 'chip'>;
 
-/** In a crowd, more would hide the picture. The accessible descriptions have all. */
+/**
+ * The limit on piles of writes in all labels together. More would hide a crowded picture; the accessible
+ * descriptions list them all.
+ */
 const MOST_PILES = 6;
 const MOST_CHIPS = 12;
 const MOST_LINES = 4;
@@ -25,7 +29,10 @@ const tones: Readonly<Record<Pile['kind'], Tone>> = {
 
 const nth = <T>(all: readonly T[], index: number): T | undefined => all[index] ?? all.at(-1);
 
-/** For each node, its details from the longest to the shortest; none if it has nothing more to say. */
+/**
+ * Returns a function that gives a node's label details in several lengths, longest first. The list is empty
+ * if the node has no details.
+ */
 export function detailsIn(input: StageInput): (node: Worded) => Details[] {
   const { data, key, texts } = input;
   const refusing = refusingIn(input);
@@ -60,7 +67,10 @@ export function detailsIn(input: StageInput): (node: Worded) => Details[] {
 const namesIn = (lines: readonly Line[]): number =>
   lines.flatMap(({ keys = [] }) => keys).filter(({ key }) => key !== null).length;
 
-/** Each wording with each length of the details. The last resort is the shortest wording alone. */
+/**
+ * Combines each wording of a label with each length of its details. The last entry, a last resort, is the
+ * shortest wording without details.
+ */
 export function withDetails(wordings: readonly Wording[], details: readonly Details[]): readonly Wording[] {
   if (details.length === 0) return wordings;
   const all = wordings

@@ -1,5 +1,5 @@
-// Draws the mark of a hot key, and memory beside disk as SVG.
-// Boundary: draws shapes as they come.
+// Draws the hot key marker, and a single server's bars for memory and disk, as SVG.
+// Boundary: only draws the given shapes.
 import { rounded } from '../diagram/geometry';
 import { mend, write } from '../draw/brush';
 import type { Brush, Layer } from '../draw/brush';

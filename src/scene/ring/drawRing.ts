@@ -1,5 +1,6 @@
-// Draws the slot ring, its numbers, the track, spokes and the mark of a key's slot as SVG.
-// Boundary: draws shapes as they come; decides nothing.
+// Draws the parts of the ring as SVG: slot segments and numbers, the track of the cluster bus, migrations,
+// zones, spokes, and the mark at a key's slot.
+// Boundary: only draws the given shapes.
 import { pathThrough, pinPath, polar, ringNumbers, ringSlice } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
@@ -10,12 +11,17 @@ import type { Brush, Layer } from '../draw/brush';
 import { fade } from '../draw/tween';
 import type { RingLayout, RingScene, SpokeShape, ZoneShape } from './shapes';
 
-/** A ring of more pieces than this is painted on the canvas instead of being built of elements. */
+/**
+ * The largest number of ring segments that are drawn as SVG elements. A ring with more is painted on the
+ * canvas.
+ */
 export const mostSegments = 500;
 
 const centre: Point = { x: 0, y: 0 };
 
-/** Track and numbers change only with the size of the stage. */
+/**
+ * Draws the ring's background: the track and the slot numbers. It redraws only when the geometry has changed.
+ */
 export function drawGround(layer: Layer, { geometry, track }: RingLayout, type: TypeScale): void {
   if (layer.datum() === geometry) return;
   layer.datum(geometry);
@@ -52,14 +58,17 @@ export function drawMesh(layer: Layer, { mesh = [] }: RingScene): void {
 
 // ── Segments ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The gap between two pieces of the ring, px at the outer edge. */
+/** The gap between two segments at the ring's outer edge, in px. */
 const gap = 5;
-/** The distance between two strokes, px. */
+/** The distance between two hatching strokes, in px. */
 const strokeEvery = 9;
 
 type Radii = readonly [inner: number, outer: number];
 
-/** The inner half of the ring stands for reads, the outer half for writes. What fails has strokes. */
+/**
+ * Returns the radii of a segment's filled band and of its hatched band, which shows what fails. The inner
+ * half of the ring represents reads, and the outer half writes.
+ */
 export function bandsOf(
   service: SegmentShape['service'],
   { ring, ringInner }: Geometry,
@@ -70,7 +79,7 @@ export function bandsOf(
   return { filled: [ringInner, ring], failing: service === 'unserved' ? [ringInner, ring] : null };
 }
 
-/** Short radial strokes inside the edges, for slots that are not served. */
+/** Returns the SVG path of the radial hatching that marks unserved slots between two angles. */
 function strokes(from: number, to: number, [ringInner, ring]: Radii): string {
   const count = Math.max(1, Math.floor(((to - from) * ring) / strokeEvery));
   const inset = (ring - ringInner) * 0.12;
@@ -112,10 +121,13 @@ export function drawSegments(layer: Layer, { segments, layout }: RingScene): voi
   );
 }
 
-/** A range is at least so wide, px, so that a single slot can be seen. */
+/** The minimum width of a migrating range in px, so that a single slot is visible. */
 const leastWidth = 6;
 
-/** A dashed outline on the ring, which fills with the target's colour. */
+/**
+ * Draws each migrating slot range as a dashed outline on the ring, which fills with the target's colour as it
+ * is copied.
+ */
 export function drawMigrations(layer: Layer, { migrations, layout }: RingScene): void {
   const { ring, ringInner } = layout.geometry;
   const inset = (ring - ringInner) * 0.2;
@@ -214,7 +226,10 @@ export function drawMark(layer: Layer, { mark, layout }: RingScene, brush: Brush
   });
 }
 
-/** The pin comes first in its layer, so that the mark of any other key can step back. */
+/**
+ * Draws the pin at the followed key's slot. It is the first child of its layer, so that CSS can dim the mark
+ * of any other key.
+ */
 export function drawPin(layer: Layer, { pin, layout: { geometry } }: RingScene): void {
   layer
     .selectAll<SVGPathElement, number>('path.hs-pin')

@@ -43,7 +43,7 @@ export function drawScene(layers: Layers, picture: RingScene, brush: Brush): voi
   drawExchange(layers, picture, brush);
 }
 
-/** The client's part, which changes far more often than the rest. */
+/** Draws the clients and their current request, which change far more often than the rest of the ring. */
 export function drawExchange(layers: Layers, picture: RingScene, brush: Brush): void {
   drawMark(layers.mark, picture, brush);
   drawRays(layers.rays, picture, brush);

@@ -1,4 +1,5 @@
-// Draws the tags of zones and hosts, and their legend, as SVG. Boundary: draws shapes as they come.
+// Draws the zone and host tags of the nodes, and their legend, as SVG.
+// Boundary: only draws the given shapes.
 import { mend, write } from '../draw/brush';
 import type { Layer } from '../draw/brush';
 import type { RingScene, TagShape } from './shapes';

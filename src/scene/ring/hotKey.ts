@@ -1,4 +1,4 @@
-// A triangle at the slot of a hot key. Pure.
+// Computes the triangle and text that mark the slot of a hot key, inside the ring. Pure.
 import { polar, slotAngle } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { StageInput } from '../diagram/stage';

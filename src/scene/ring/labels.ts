@@ -1,5 +1,6 @@
-// The place that the layout keeps for each label: on its node's outer side; above or below it; or nowhere.
-// Boundary: boxes only; placer.ts decides where a label stands.
+// Reserves a box for each node's label in the ring's layout, by trying candidate positions: on the node's
+// outer side, then above or below it. A label that fits nowhere gets none.
+// Boundary: boxes only; placer.ts decides where a label finally goes.
 import { grown, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point } from '../diagram/geometry';
 import { gapOf } from '../diagram/labels';
@@ -10,7 +11,7 @@ export interface Space {
   readonly width: number;
   readonly height: number;
   readonly lines: number;
-  /** The label has the node's name, so it must not seem to belong to a neighbour. */
+  /** Whether the label contains the node's name. If so, it must not seem to belong to a neighbour. */
   readonly hasName?: boolean;
   readonly isCrowd?: boolean;
 }
@@ -18,13 +19,13 @@ export interface Space {
 export interface Surroundings {
   readonly width: number;
   readonly height: number;
-  /** Nodes with their crowns, at their largest size, and the arrows between them. */
+  /** The nodes with their crowns, at their largest size, and the arrows between them. */
   readonly circles: readonly Circle[];
-  /** The room of the page's controls. */
+  /** The boxes that the page's controls cover. */
   readonly reserved: readonly Box[];
   /** The ring with its track. */
   readonly disc: Circle;
-  /** The height of a node with its crown above its middle, in radii. */
+  /** How far a node with its crown reaches above its middle, in radii of the node. */
   readonly top: number;
 }
 
@@ -59,7 +60,10 @@ interface Place {
   readonly at: Point;
 }
 
-/** Places to try: beside the node on its outer side, level with it or a little further out; then above or below it. */
+/**
+ * Returns the candidate positions of a node's label, best first: beside the node on its outer side, then
+ * above or below it.
+ */
 function placesOf(
   { x, y, r, angle }: RingSeat,
   { width, height, hasName, isCrowd }: Space,
@@ -98,7 +102,7 @@ function placesOf(
   ];
 }
 
-/** Places as many labels as there is room for. `seats` are in the order in which they choose. */
+/** Reserves a label box for as many nodes as there is room for, by node name. Earlier nodes choose first. */
 export function placeLabels(
   seats: readonly RingSeat[],
   space: Space,

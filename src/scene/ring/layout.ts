@@ -1,5 +1,6 @@
-// The place of everything: a pure function of the processes and the size of the stage. A promotion, a failure or a selection
-// changes the size of one node only and moves nothing.
+// Computes the ring's layout: its size, and the positions of nodes and label boxes. It is a pure function of
+// the processes and the size of the stage. A promotion, a failure or a selection changes the size of one node
+// only, and moves nothing.
 import { MOST_WITH_MESSAGES } from '../../engine/config';
 import { isLabName } from '../../engine/names';
 import { reservedCorner, takenCorner } from '../diagram/corner';
@@ -22,34 +23,43 @@ export interface LayoutRequest {
   readonly angles: Angles;
   readonly width: number;
   readonly height: number;
-  /** The room that a label of two lines needs, and one of one line. */
+  /** The sizes to reserve for a label of two lines, and for a label of one line. */
   readonly spaces: readonly Space[];
-  /** The nodes that have a label when not all can have one. */
+  /** The names of the nodes that get a label when there is no room for all. */
   readonly notable: readonly string[];
-  /** On a slide, nodes and the client grow for letters of this size, px. */
+  /** The font size in px in presentation mode. Nodes and the client grow to fit it. */
   readonly letters?: number | undefined;
 }
 
-/** From so many nodes on, they are cells of a band. */
+/** The number of nodes from which they are painted as cells of a band. */
 const bandsFrom = 300;
 
-/** In radii of the ring, as the first design of the page has them. */
+/** The ring's inner radius, as a share of its outer one. The sizes below are in ring radii too. */
 const inner = 0.83;
 const bus = { middle: 1.19, half: 0.023 };
 const usual: Sizes = { nodes: 1.484, master: 0.148, replica: 0.11 };
 const toTrack = usual.nodes - bus.middle - bus.half;
 const dots: Sizes = { ...usual, replica: 0.05 };
-/** From the middle of a node to the frame of its zone, in radii of a master. */
+/** The distance from the middle of a node to the border of its zone, in radii of a master. */
 export const ZONE_MARGIN = 1.3;
-/** The depth of a band of replicas, in radii of the ring. */
+/**
+ * The minimum distance that nodes reach beyond their circle, in ring radii. It is the depth of a band of
+ * replicas.
+ */
 const leastEdge = 0.07;
-/** The smallest master that has room for its name, px. */
+/** The radius of the smallest master that has room for its name, in px. */
 const leastMaster = 12.5;
-/** The largest ring, on any stage: that of six nodes, and at most so many px. */
+/**
+ * The ring's largest radius as a share of the stage's height, which is what six nodes get. The next constant
+ * is the limit in px.
+ */
 const mostOfHeight = 1 / 2.9;
 const largest = 380;
 
-/** How far the drawing reaches at least, in radii of the ring: up to the track, or up to the arrows between servers. */
+/**
+ * The minimum radius of the whole drawing for each deployment, in ring radii: up to the track, or up to the
+ * arrows between servers.
+ */
 const edges: Readonly<Record<Deployment, number>> = {
   standalone: 1.02,
   replication: usual.nodes + 0.03,
@@ -57,7 +67,10 @@ const edges: Readonly<Record<Deployment, number>> = {
   cluster: bus.middle + 0.04,
 };
 
-/** Of right, down and left, the directions that lie between two servers side by side. Their arrow runs on the circle of the nodes. */
+/**
+ * Returns those of the directions right, down and left (in radians) that lie between two adjacent servers.
+ * Their arrow runs along the circle of the nodes, and needs room there.
+ */
 function bulgesOf({ nodes, angles }: LayoutRequest): number[] {
   const round = nodes
     .map((node) => ({ node, angle: angles.get(node.name) ?? 0 }))
@@ -70,7 +83,10 @@ function bulgesOf({ nodes, angles }: LayoutRequest): number[] {
   );
 }
 
-/** The largest ring that leaves all nodes on the stage, each as large as a master with its crown. */
+/**
+ * Returns the largest ring radius (px) at which all nodes stay on the stage, each counted as a master with
+ * its crown, and the middle of the drawing in ring radii.
+ */
 function fit(request: LayoutRequest, master: number, pad: number) {
   const { angles, width, height, deployment } = request;
   const isFramed = hasZoneRows(request.nodes, (name) => angles.get(name));
@@ -101,7 +117,10 @@ function fit(request: LayoutRequest, master: number, pad: number) {
 
 const sizesOf = (nodes: readonly NodeView[]): Sizes => (nodes.length >= dotsFrom ? dots : usual);
 
-/** The radius of a node that holds the longest name with some air, px; 0 if a ring of this radius has no room for such nodes. */
+/**
+ * Returns the node radius (px) that fits the longest name with some padding, or 0 if a ring of radius `ring`
+ * has no room for such nodes.
+ */
 function namedRadius({ nodes, angles, letters }: LayoutRequest, ring: number): number {
   if (nodes.length >= dotsFrom) return 0;
   const marks = [...marksOf(nodes.map(({ name }) => name)).values()];
@@ -110,7 +129,10 @@ function namedRadius({ nodes, angles, letters }: LayoutRequest, ring: number): n
   return needed <= room * ring ? Math.min(needed * 1.2, room * ring) : 0;
 }
 
-/** On a small stage, nodes keep the size that their names need, if their neighbours leave room. */
+/**
+ * Returns the factor by which nodes are scaled, at most `maxScale`. On a small stage it keeps them large
+ * enough for their names.
+ */
 function shareOf(extent: number, master: number, request: LayoutRequest): number {
   const named = namedRadius(request, master / usual.master);
   return Math.min(extent, Math.max(1, Math.max(leastMaster, named, (request.letters ?? 0) * 1.4) / master));
@@ -126,7 +148,10 @@ function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
   return geometryAt(request, most * shrunk, share, shift);
 }
 
-/** `share` scales the nodes, and `shift` is the middle of the drawing, in radii of the ring. */
+/**
+ * Returns the geometry for a ring of radius `ring` (px). `nodeScale` scales the nodes, and `shift` is the
+ * middle of the drawing in ring radii.
+ */
 function geometryAt(request: LayoutRequest, ring: number, share: number, shift: Point): Geometry {
   const { nodes, width, height } = request;
   const sizes = sizesOf(nodes);
@@ -148,7 +173,9 @@ function geometryAt(request: LayoutRequest, ring: number, share: number, shift: 
   };
 }
 
-/** The same picture with a ring of at most this radius. Nodes keep the size that their names need. */
+/**
+ * Shrinks a sizing so that the ring's radius is at most `ring` px. Nodes keep the size that their names need.
+ */
 function limited(request: LayoutRequest, sized: Sized, ring: number): Sized {
   const { nodes, angles, width, height } = request;
   const { x, y, ring: own } = sized.geometry;
@@ -158,10 +185,10 @@ function limited(request: LayoutRequest, sized: Sized, ring: number): Sized {
   return { ...sized, geometry: geometryAt(request, ring, share, shift) };
 }
 
-/** The radius of the dots that stand for an arrow, px. */
+/** The radius in px of the dots that approximate an arrow in collision tests. */
 export const ARROW_DOT = 4;
 
-/** The ways of replication arrows between neighbours, as rows of dots. */
+/** Returns rows of dots along the replication arrows between neighbouring nodes, for collision tests. */
 function arrowsIn(seats: readonly RingSeat[], { x, y, nodes }: Geometry): Circle[] {
   const round = seats.toSorted((a, b) => a.angle - b.angle);
   return round.flatMap((seat, place) => {
@@ -176,6 +203,7 @@ function arrowsIn(seats: readonly RingSeat[], { x, y, nodes }: Geometry): Circle
   });
 }
 
+/** Returns what a label must avoid: nodes, arrows, the ring with its track, and the page's controls. */
 export function surroundingsOf(
   seats: readonly RingSeat[],
   geometry: Geometry,
@@ -197,15 +225,18 @@ export function surroundingsOf(
   };
 }
 
-/** For what is placed after the labels. The field in the corner has taken all that they have left free. */
+/**
+ * Returns the obstacles for shapes that are placed after the labels. By then, the key field in the corner has
+ * taken all the room that they left.
+ */
 export const surroundingsOn = (layout: RingLayout): Surroundings => ({
   ...surroundingsOf([...layout.seats.values()], layout.geometry, layout),
   reserved: takenCorner(layout),
 });
 
 /**
- * Places labels as if all nodes were masters, or as deep as a band, so that no label moves at a promotion. `names`
- * choose in order.
+ * Reserves label boxes for the nodes in `names`, in that order. Every node counts as large as a master, or as
+ * deep as a band, so that no label moves at a promotion.
  */
 function labelsOf(
   request: LayoutRequest,
@@ -222,27 +253,33 @@ function labelsOf(
 interface Sized {
   readonly geometry: Geometry;
   readonly space: Space | null;
-  /** All nodes have labels, or only the important ones. */
-  readonly everybody: boolean;
+  /** Whether all nodes have labels, and not only the important ones. */
+  readonly labelsAll: boolean;
 }
 
-/** With more nodes than this, labels would repeat themselves. */
+/** The largest number of nodes that all get a label. With more, labels would repeat themselves. */
 const mostLabels = 12;
-/** How much smaller the ring may get, in steps of a fiftieth, so that these labels have room. */
+/**
+ * The label options to try, best first. `maxShrinkSteps` is how far the ring may shrink to make room for
+ * them, in steps of 2 %.
+ */
 const bargains = [
-  { everybody: true, lines: 2, loss: 5 },
-  { everybody: true, lines: 1, loss: 8 },
-  { everybody: false, lines: 2, loss: 8 },
+  { labelsAll: true, lines: 2, maxShrinkSteps: 5 },
+  { labelsAll: true, lines: 1, maxShrinkSteps: 8 },
+  { labelsAll: false, lines: 2, maxShrinkSteps: 8 },
 ] as const;
-const lastBargain = { everybody: true, lines: 1, loss: 15 } as const;
+const lastBargain = { labelsAll: true, lines: 1, maxShrinkSteps: 15 } as const;
 
-/** Names that do not fit into their nodes are worth a smaller ring, also beyond `mostLabels`. */
+/**
+ * The options to try first if names do not fit inside their nodes. Names are worth a smaller ring, even with
+ * many nodes.
+ */
 const forNames = [
-  { everybody: true, lines: 2, loss: 8 },
-  { everybody: true, lines: 1, loss: 12 },
+  { labelsAll: true, lines: 2, maxShrinkSteps: 8 },
+  { labelsAll: true, lines: 1, maxShrinkSteps: 12 },
 ] as const;
 
-type Bargain = { readonly everybody: boolean; readonly lines: number; readonly loss: number };
+type Bargain = { readonly labelsAll: boolean; readonly lines: number; readonly maxShrinkSteps: number };
 
 function bargainsFor({ nodes, width, height }: LayoutRequest): readonly Bargain[] {
   if (nodes.length >= crowdFrom) return [];
@@ -250,28 +287,30 @@ function bargainsFor({ nodes, width, height }: LayoutRequest): readonly Bargain[
   const others = Math.min(width, height) >= roomyFrom ? [...bargains, lastBargain] : bargains;
   return [
     ...(hasNames ? forNames : []),
-    ...others.filter(({ everybody }) => !everybody || nodes.length <= mostLabels),
+    ...others.filter(({ labelsAll }) => !labelsAll || nodes.length <= mostLabels),
   ];
 }
 
-/** Without labels, a port may have to stand below its node, px. */
+/** The padding around the drawing (px) when there are no labels, but a port may have to go below its node. */
 const portPad = 21;
 
-/** Beside the track on a phone: room for a range of slots or a short state, px. */
+/** The width (px) to keep beside the track on a phone, for a range of slots or a short state. */
 const sideRoom = 76;
 
-/** The largest ring that leaves room for labels: at all nodes, at one of each shard, or at none. */
+/**
+ * Chooses the largest ring that leaves room for labels: on all nodes, on one node of each shard, or on none.
+ */
 export function sizing(request: LayoutRequest): Sized {
   const { nodes, spaces, width, height } = request;
   const pad = Math.min(18, Math.max(5, Math.min(width, height) / 45));
   const heads = new Map(nodes.toReversed().map((node) => [shardOf(node), node]));
-  for (const { everybody, lines, loss } of bargainsFor(request)) {
+  for (const { labelsAll, lines, maxShrinkSteps } of bargainsFor(request)) {
     const space = spaces.find((some) => some.lines === lines) ?? null;
     const named = nodes
-      .filter((node) => everybody || heads.get(shardOf(node)) === node)
+      .filter((node) => labelsAll || heads.get(shardOf(node)) === node)
       .map(({ name }) => name);
-    for (let step = 0; step <= loss; step++) {
-      const sized = { geometry: geometryOf(request, pad, 1 - step / 50), space, everybody };
+    for (let step = 0; step <= maxShrinkSteps; step++) {
+      const sized = { geometry: geometryOf(request, pad, 1 - step / 50), space, labelsAll };
       if (labelsOf(request, sized, named).size === named.length) return sized;
     }
   }
@@ -279,14 +318,17 @@ export function sizing(request: LayoutRequest): Sized {
   const isWide = words && nodes.length >= crowdFrom && Math.min(width, height) > 12 * words.height;
   const hasPorts = nodes.length < crowdFrom && nodes.some(({ name }) => isLabName(name));
   const geometry = geometryOf(request, isWide ? words.height + 14 : hasPorts ? portPad : pad);
-  const sized = { geometry, space: isWide ? words : null, everybody: false };
+  const sized = { geometry, space: isWide ? words : null, labelsAll: false };
   const roomy = (width / 2 - sideRoom) / (bus.middle + bus.half);
   return nodes.length > mostLabels || width < 4 * sideRoom
     ? sized
     : limited(request, sized, Math.max(roomy, geometry.ring * 0.9));
 }
 
-/** A server that is no member steps back from the circle, as far as the stage and the others' labels allow. */
+/**
+ * Moves a server that is not a member outwards from the circle, as far as the stage and the other nodes'
+ * labels allow.
+ */
 function apart(
   seat: RingSeat,
   labels: RingLayout['labels'],
@@ -302,16 +344,17 @@ function apart(
   return places.find((place) => isFree(grown(boxAround(place), 4), taken, around)) ?? seat;
 }
 
-/** In a smaller world, messages are arrows. */
+/** Whether the ring has a track for bus messages. In a smaller world, messages are arrows instead. */
 const hasTrack = ({ nodes, deployment }: LayoutRequest): boolean =>
   nodes.length > MOST_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
 
+/** Computes the positions of nodes and label boxes, for a ring with a radius of at most `maxRadius` px. */
 export function layout(request: LayoutRequest, full: Sized = sizing(request), most = Infinity): RingLayout {
   const sized = limited(request, full, most);
   const { nodes, angles, width, height, notable } = request;
   const { geometry } = sized;
   const outsiders = outsidersIn(nodes, request.deployment);
-  const named = sized.everybody ? nodes.map(({ name }) => name) : notable;
+  const named = sized.labelsAll ? nodes.map(({ name }) => name) : notable;
   const labels = labelsOf(
     request,
     sized,

@@ -1,5 +1,6 @@
-// The nodes of the ring with their labels: who gets one, and who comes first. Boundary: pure; wordings.ts has what a label may
-// say, and placer.ts finds its place.
+// Builds the ring's node shapes with their labels: decides which nodes get a label, and in which order they
+// claim room.
+// Boundary: pure; wordings.ts has what a label may say, and placer.ts finds its place.
 import { MOST_WITH_MESSAGES } from '../../engine/config';
 import { LABELLED } from '../diagram/bystanders';
 import { boxesOf } from '../diagram/gaps';
@@ -25,26 +26,37 @@ import { withCrownInSight } from './crowns';
 
 type Request = Omit<SceneRequest<RingLayout>, 'exchange' | 'quiet'>;
 
-/** With more nodes, the same role again and again would fill the stage. */
+/**
+ * The largest number of nodes for which a label may say only the role. With more, the same role would fill
+ * the stage.
+ */
 const MOST_ROLES = 8;
-/** Half a phone is narrower, px. */
+/** The stage width (px) below which labels are cut to the minimum, as on half of a phone's screen. */
 const LEAST_WIDTH = 220;
-/** A lower stage needs its free room for the suggested action, px. */
+/** The stage height (px) below which routine labels are left out, to keep room for the suggested action. */
 const LEAST_HEIGHT = 160;
 
-/** The masters that have said yes to a replica that still asks. In a smaller world, arrows show that. */
+/**
+ * Returns the masters that have voted for a replica whose election is still open. The list is empty in a
+ * small world, where arrows show the votes.
+ */
 const votersIn = ({ nodes }: StageInput): readonly string[] =>
   nodes.length <= MOST_WITH_MESSAGES
     ? []
     : nodes.filter(isServer).flatMap((node) => (votesOf(node) && node.election?.voters) ?? []);
 
-/** The ring has no room for a line from each sentinel to its master. */
+/**
+ * Makes a sentinel's label name the master that it watches, since the ring has no room for a line between
+ * them.
+ */
 function withWatched(node: Worded, { texts }: StageInput): Worded {
   const master = node.status.kind === 'watches' && node.shape.watch?.follows;
   return master ? { ...node, states: [texts.flow.watches(shownName(master))] } : node;
 }
 
-/** After the subject, in this order. */
+/**
+ * The reasons why a node gets a label, most important first. The headline's subject comes before all of them.
+ */
 const reasons = [
   'masterInTrouble',
   'trouble',
@@ -74,7 +86,10 @@ const chipSize = (text: string | undefined, { type, measure }: Letters) =>
     ? { width: 0, height: 0 }
     : { width: measure(text, 'mono', type.mono) + type.mono * 1.1, height: type.mono * 1.7 + 2 };
 
-/** Room is kept for the widest digits and for more keys, so that nothing moves as numbers change. */
+/**
+ * Measures a wording of a label. It assumes the widest digits and a larger key count, so that nothing moves
+ * as numbers change.
+ */
 function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['sizes'][number] {
   const widest = (text = ''): string =>
     (keys ? text.replace(keys.text, keys.widest) : text).replaceAll(/\d/g, '0');
@@ -94,7 +109,10 @@ function sizeOf(wording: Wording, { keys }: Worded, letters: Letters): Claim['si
   };
 }
 
-/** Among several versions, a wording without the whole name of one, such as Redis 7.0, lacks a part. */
+/**
+ * Marks a wording as incomplete unless it names a whole version, such as Redis 7.0. It is used in a world
+ * with several versions.
+ */
 const markedForVersion = (wording: Wording): Wording =>
   wording.lines.some(({ text }) => /[A-Z]\w+ \d+\.\d/.test(text)) ? wording : { ...wording, isTight: true };
 
@@ -137,7 +155,10 @@ function wishOf(
   return [{ claim, wordings, rank: isSubject ? named - LABELLED : rank }];
 }
 
-/** The number of keys stands at the far end, so that the role stays where it is. */
+/**
+ * Moves the key count to the start of a right-aligned line, so that the role stays where it is as the count
+ * changes.
+ */
 function mirrored(line: Line): Line {
   if (!line.aside?.startsWith(' · ')) return line;
   const aside = `${line.aside.slice(3)} · `;
@@ -189,7 +210,10 @@ function chipAt(
   ];
 }
 
-/** Labels keep off the `taken` boxes. */
+/**
+ * Returns the ring's node shapes with their placed labels, and the chips that show the followed key's value.
+ * Labels avoid the `taken` boxes.
+ */
 export function ringNodes(
   request: Request,
   taken: readonly Box[],

@@ -1,17 +1,21 @@
-// One closed line around any set of nodes: a lobe for each row of neighbours, joined by a corridor between ring and track.
+// Computes a closed outline around any set of nodes in the ring, such as one side of a network partition.
+// Each row of adjacent nodes gets a lobe, and a corridor between ring and track joins the lobes.
 // Boundary: geometry only.
 import { TURN, between, distance, normal, polar, towards } from '../diagram/geometry';
 import type { Circle, Geometry, Point } from '../diagram/geometry';
 import type { RingLayout } from './shapes';
 
-/** Neighbouring nodes, and the angles before the first and after the last of them. */
+/** A row of adjacent nodes, with the angles (radians) before its first and after its last node. */
 export interface Row {
   readonly names: readonly string[];
   readonly from: number;
   readonly to: number;
 }
 
-/** Rows in clockwise order with growing angles, beginning after the widest gap. Each reaches up to `margin` past its nodes. */
+/**
+ * Groups the named nodes into rows of adjacent ones, clockwise with growing angles, starting after the widest
+ * gap. Each row extends up to `margin` radians past its nodes.
+ */
 export function rowsOf(names: readonly string[], { seats }: RingLayout, margin: number): Row[] {
   const members = new Set(names);
   const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
@@ -40,11 +44,14 @@ export function rowsOf(names: readonly string[], { seats }: RingLayout, margin: 
   }));
 }
 
-/** The distance of an outline from the middle of its nodes, px. */
+/** Returns the distance of an outline from the middle of its nodes, in px. */
 export const marginOf = ({ masterRadius, ring }: Geometry): number =>
   Math.max(masterRadius * 1.32, ring * 0.085);
 
-/** A corner of the outline, unrolled: x runs along the circle of the nodes and y outwards. `r` rounds it. */
+/**
+ * A corner of the outline in unrolled coordinates: x runs along the circle of the nodes, and y outwards. `r`
+ * is its rounding radius.
+ */
 type Corner = Point & { readonly r: number };
 
 const stepPx = 6;
@@ -67,7 +74,10 @@ function roundedThrough(corners: readonly Corner[]): Point[] {
   });
 }
 
-/** `lane` of `lanes` keeps the corridors of several outlines apart. */
+/**
+ * Returns the points of a closed outline around the rows. It is number `lane` of `lanes` outlines, whose
+ * corridors are kept apart.
+ */
 export function outlineOf(
   rows: readonly Row[],
   layout: RingLayout,
@@ -94,7 +104,7 @@ export function outlineOf(
   });
 }
 
-/** Between two distant nodes, their circle may leave the stage. */
+/** Clamps a coordinate to the stage. Between two distant nodes, their circle may leave it. */
 const within = (at: number, size: number): number => Math.min(size - 2, Math.max(2, at));
 
 function pastCrown(point: Point, node: Circle): Point {

@@ -1,4 +1,4 @@
-// The line of a master's label that names the person's own keys, and counts the rest. Pure.
+// Builds the line of a master's label that lists the keys that the person wrote, such as "a, b, +3". Pure.
 import type { KeyName, Line } from '../diagram/shapes';
 import type { StageKey, StageTexts } from '../diagram/stage';
 import { keyTextWithin } from '../../story/key/text';
@@ -6,7 +6,10 @@ import { keyTextWithin } from '../../story/key/text';
 const MOST_NAMES = 3;
 const KEY_LETTERS = 10;
 
-/** The longest first. Lost keys come before the others, and the followed key has its chip, unless it is lost too. */
+/**
+ * Returns the variants of a server's line of keys, longest first. Lost keys are listed first. The followed
+ * key is left out unless it is lost, because it has its own chip.
+ */
 export function ownKeyLines(
   server: string,
   { name, master, kept = [], lost = [] }: StageKey,

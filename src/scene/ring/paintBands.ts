@@ -1,5 +1,7 @@
-// Hundreds of nodes as bands on a canvas behind the picture: a cell for each shard's master inside, its replicas behind it.
-// Source: the same seats as everywhere. Boundary: paints; a node that stands out is an element of the picture.
+// Paints very large rings on a canvas behind the SVG, and hit-tests them. Hundreds of nodes become two bands
+// of cells, with each shard's master inside and its replicas outside. Hundreds of slot segments become arcs.
+// Source: the node positions of the ordinary layout.
+// Boundary: a node that needs attention is still an SVG element.
 import { distance, normal, turnTo } from '../diagram/geometry';
 import type { Geometry, Point } from '../diagram/geometry';
 import { bandHue } from '../diagram/hues';
@@ -12,7 +14,10 @@ function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScen
   const { x, y } = layout.geometry;
   const color = ({ shard }: SegmentShape) => palette.shards[shard % palette.shards.length] ?? palette.quiet;
   const pixel = 1 / layout.geometry.ring;
-  /** Of the pieces within one pixel, the first stands for all that have its service. */
+  /**
+   * The angle painted so far for each service state. Within one pixel, only the first segment of each state
+   * is painted.
+   */
   const paintedTo = new Map<SegmentShape['service'], number>();
   for (const segment of segments) {
     const from = Math.max(segment.from, paintedTo.get(segment.service) ?? -Infinity);
@@ -36,17 +41,20 @@ interface Cell {
   readonly name: string;
   readonly shard: number;
   readonly front: boolean;
-  /** Radians, and px from the middle. */
+  /** The cell's extent: `from` and `to` in radians, `inner` and `outer` in px from the ring's middle. */
   readonly from: number;
   readonly to: number;
   readonly inner: number;
   readonly outer: number;
 }
 
-/** The depth of the bands of masters and of replicas, in radii of the ring. */
+/** The depth of the bands of masters and of replicas, and the gap between them, in ring radii. */
 const deep = { master: 0.1, replica: 0.045, gap: 0.018 };
 
-/** The master's cell is as wide as its shard; its replicas share that width behind it. */
+/**
+ * Returns the cells of one shard. The master's cell is as wide as the shard, and its replicas share that
+ * width in the outer band.
+ */
 function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: Geometry): Cell[] {
   const [first] = members;
   if (!first) return [];
@@ -106,7 +114,7 @@ function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: RingScene,
   pen.globalAlpha = 1;
 }
 
-/** The node whose cell is at or near a point. */
+/** Hit test: returns the name of the node whose cell is within 8 px of a point, or null. */
 export function nodeAt(point: Point, layout: RingLayout): string | null {
   const { geometry } = layout;
   const away = distance(point, geometry);
@@ -127,7 +135,10 @@ const isPaintedRing = ({ segments }: RingScene): boolean => segments.length > mo
 export const hasBands = (scene: RingScene): boolean =>
   isPaintedRing(scene) || scene.layout.detail === 'bands';
 
-/** Whether both scenes have the same bands. Cells count as changed. */
+/**
+ * Whether two scenes paint the same canvas, so that a repaint can be skipped. Always false if nodes are
+ * painted as cells.
+ */
 export const hasSameBands = (a: RingScene, b: RingScene): boolean =>
   a.segments === b.segments && a.layout === b.layout && a.layout.detail !== 'bands';
 

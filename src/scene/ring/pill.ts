@@ -1,5 +1,6 @@
-// The last answer's text in the one pill: inside the ring, on its ray or as near to it as possible.
-// Boundary: pure; exchange.ts chooses the answer and its tone.
+// Places the pill that shows the text of the latest reply. It searches inside the ring, for the free place
+// nearest to the reply's arrow (ray).
+// Boundary: pure; exchange.ts chooses the reply and its tone.
 import { stepBadge, toneOf } from '../diagram/exchange';
 import { between, boxAround, distance, overlaps, ringNumbers, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Geometry, Point } from '../diagram/geometry';
@@ -8,12 +9,15 @@ import type { StageTexts } from '../diagram/stage';
 import type { Measure, TypeScale } from '../diagram/type';
 import type { RingLayout } from './shapes';
 
+/** What is needed to place a shape in the ring: the layout, the texts, and the font metrics. */
 export interface Drawn {
   readonly layout: RingLayout;
   readonly texts: StageTexts;
   readonly type: TypeScale;
   readonly measure: Measure;
-  /** Clients, labels and chips, which the pill and the numbers of a redirect leave in sight. */
+  /**
+   * The boxes of clients, labels and chips, which the pill and the step numbers of a redirect must not cover.
+   */
   readonly taken?: readonly Box[];
   readonly covered?: Box | null;
 }
@@ -25,14 +29,14 @@ const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   bottom: y + height / 2,
 });
 
-/** The distance of a place from the ray, px. */
+/** Returns the distance of a point from a ray, in px. */
 function awayFrom({ from, to }: Pick<RayShape, 'from' | 'to'>, at: Point): number {
   const along =
     ((at.x - from.x) * (to.x - from.x) + (at.y - from.y) * (to.y - from.y)) / distance(from, to) ** 2;
   return distance(at, between(from, to, Math.min(1, Math.max(0, along))));
 }
 
-/** How far a box reaches over the ring's inner edge, px. */
+/** Returns how far a box reaches over the ring's inner edge, in px. */
 function outsideOf({ left, right, top, bottom }: Box, { x, y, ringInner }: Geometry): number {
   const corner = Math.hypot(Math.max(x - left, right - x), Math.max(y - top, bottom - y));
   return Math.max(0, corner - ringInner + 2);
@@ -43,10 +47,17 @@ const places = 12;
 /** The gap between the pill and the client, px. */
 export const clearance = 5;
 
-/** A small stage and the large letters of a slide leave less room for padding. */
+/**
+ * Returns the pill's padding in px. It is smaller on a small stage and with the large font of presentation
+ * mode.
+ */
 const paddingOf = ({ mono, least }: TypeScale): number => mono * (least || mono <= 12 ? 0.35 : 0.85);
 
-/** Never over a node, a chip, a button or one of the `marks`; if possible inside the ring, on the ray, and clear of the ring's numbers. */
+/**
+ * Returns the best middle for a pill of this size, or null if there is no room. It never covers a node, a
+ * chip, a button or one of the `marks`. It prefers to be inside the ring, on the ray, and clear of the slot
+ * numbers.
+ */
 function spotFor(
   ray: RayShape,
   marks: readonly Circle[],
@@ -82,7 +93,7 @@ function spotFor(
   return best;
 }
 
-/** The rays of a redirect as rows of dots, and their numbers. */
+/** Returns circles that cover the rays of a redirect and their step numbers, for collision tests. */
 const marksOf = (rays: readonly RayShape[], type: TypeScale): Circle[] =>
   rays.flatMap((ray) => {
     if (!ray.step) return [];
@@ -90,7 +101,10 @@ const marksOf = (rays: readonly RayShape[], type: TypeScale): Circle[] =>
     return [stepBadge(ray, type), ...dots];
   });
 
-/** The first wording that has room. An answer that would have to be cut is left out: its ray still has its colour. */
+/**
+ * Returns the pill for the first wording that fits, or null if none does. A reply is left out rather than
+ * truncated; its ray still has its colour.
+ */
 export function pillOf(
   wordings: readonly (readonly string[])[],
   ray: RayShape,
@@ -103,7 +117,7 @@ export function pillOf(
   const padding = paddingOf(type);
   const marks = marksOf(rays, type);
   const isRedirect = tone === 'redirected' || ray.kind === 'lookup';
-  // In so small a ring one line covers the slots. Only a redirect is worth that.
+  // In a ring this small, one line covers the slots. Only a redirect is worth that.
   if (!isRedirect && ringInner - client < type.mono * 1.3 + padding + clearance) return null;
   for (const lines of wordings) {
     const letters = Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));

@@ -1,5 +1,6 @@
-// Places the labels of the ring by priority. Each label first gets room for its shortest wording, and then grows into what is
-// left. Boundary: pure; boxes only, and it moves nothing but labels.
+// Places the ring's labels by priority, with a search for free room around each node. Each label first gets
+// room for its shortest wording, and then grows into what is left.
+// Boundary: pure; boxes only, and it moves nothing but labels.
 import { TURN, distance, gapTo, grown, polar } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
 import { gapOf, nearest } from '../diagram/labels';
@@ -11,15 +12,18 @@ import type { Size as BoxSize } from './room';
 import type { RingLayout } from './shapes';
 
 interface Size extends BoxSize {
-  /** Of the value below its lines. */
+  /** The height of the value chip below the label's lines. */
   readonly chipHeight?: number;
 }
 
 export interface Claim extends Circle {
   readonly name: string;
-  /** A `subject` has a label even over the ring. A `needed` label has room before any other grows. */
+  /**
+   * The label's priority. A `subject` label may even cover the ring. A `needed` label gets room before any
+   * label grows.
+   */
   readonly need: 'subject' | 'needed' | 'wanted';
-  /** Of its wordings, the fullest first. */
+  /** The size of each of the label's wordings, fullest first. */
   readonly sizes: readonly (Size & { readonly isTight: boolean; readonly isLastResort: boolean })[];
 }
 
@@ -29,36 +33,39 @@ interface Place {
 }
 
 export interface Placed extends Place {
-  /** An index into the sizes. */
+  /** The index of the chosen wording in the claim's `sizes`. */
   readonly wording: number;
 }
 
 type Places = ReadonlyMap<string, Placed>;
 
 interface Round {
-  /** In the order of their priority. */
+  /** The labels to place, highest priority first. */
   readonly claims: readonly Claim[];
-  /** What labels keep off. */
+  /** The boxes that labels must avoid. */
   readonly fixed: readonly Box[];
 }
 
-/** Across much of a small stage, words seem to belong to no node. */
+/** Returns the maximum label width in px. A label across much of a small stage seems to belong to no node. */
 const widestOn = ({ width }: RingLayout): number => Math.max(width / 3, Math.min(125, width * 0.55));
 
 /** Directions from a node in 24ths of a turn: to its side first, then more and more above and below it. */
 const STEPS = [6, 5, 7, 4, 8, 12, 0, 3, 9, 2, 10, 1, 11];
-/** Px from the edge of the stage, and between two labels. */
+/** The distance of a label from the stage's edge, in px. The next constant is that between two labels. */
 const MARGIN = 4.5;
 const APART = 3;
-/** Px beyond the usual gap. Further away, a label seems to belong to no node. */
+/** The distances to try, in px beyond the usual gap. Further away, a label seems to belong to no node. */
 const NEAR = [-5, 3, 12];
-/** Nodes that are further away cannot be in the way, px. */
+/** The distance (px) beyond which a node cannot be in a label's way. */
 const SIGHT = 480;
 
 const within = (at: number, size: number, end: number): number =>
   Math.min(Math.max(at, MARGIN + size / 2), end - MARGIN - size / 2);
 
-/** On the outer side first. A place that would leave the stage is pushed back. */
+/**
+ * Yields candidate places for a label around a node, on the outer side first. A place that would leave the
+ * stage is pushed back.
+ */
 function* placesAround(node: Circle, size: Size, layout: RingLayout): Generator<Place> {
   const outward = node.x > layout.geometry.x - 1 ? 1 : -1;
   for (const gap of NEAR)
@@ -74,10 +81,13 @@ function* placesAround(node: Circle, size: Size, layout: RingLayout): Generator<
       }
 }
 
-/** Gives a place for a label of this size that keeps off the boxes, or null. */
+/** A search that returns a place for a label of this size that avoids the `taken` boxes, or null. */
 type Search = (size: Size, taken: readonly Box[]) => Place | null;
 
-/** At its place in the layout; around its node; and as last resorts over links and over the ring. It is never nearer to another node. */
+/**
+ * Returns the searches for one label: in its reserved box, around its node, and as last resorts over links
+ * and over the ring. None puts it nearer to another node.
+ */
 function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
   const { geometry, labels, seats } = layout;
   const isInSight = (circle: Circle): boolean => distance(circle, claim) < SIGHT;
@@ -119,7 +129,7 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
   };
 }
 
-/** With all details, the shortest first. */
+/** Returns the indexes and sizes of the wordings that have all details, shortest first. */
 const completeSizes = ({ sizes }: Claim) =>
   [...sizes.entries()].toReversed().filter(([, { isLastResort }]) => !isLastResort);
 
@@ -184,7 +194,7 @@ function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
   return placed;
 }
 
-/** From one frame to the next, mostly just digits change. */
+/** A cache of placements for each layout. From one frame to the next, mostly just digits change. */
 const remembered = new WeakMap<RingLayout, Map<string, Places>>();
 const MOST_REMEMBERED = 16;
 

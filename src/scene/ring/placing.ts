@@ -1,4 +1,5 @@
-// Remembers the layout, and computes it again only for another world, another stage or another master. Boundary: no DOM.
+// Caches the ring's layout, and recomputes it only when the nodes, the stage's size or the masters change.
+// Boundary: no DOM.
 import { crowdFrom } from '../diagram/layout';
 import { isLong, shownName } from '../diagram/marks';
 import { conditionOf, hasSlots, isServer, outsidersIn, shardOf } from '../../story/state/servers';
@@ -38,12 +39,15 @@ export const createPlacing = (): Placing => ({
   layout: null,
 });
 
-/** A spoke that reached further round the ring would cross it, radians. */
+/**
+ * The largest angle (radians) between a node and its slots. A spoke that reached further round the ring would
+ * cross it.
+ */
 const longestReach = 0.9;
 
 /**
- * While slots move, nodes keep their places as long as each shard is near its slots. Otherwise they would wander round the ring.
- * A paused picture has no such memory.
+ * Whether every node is still near its shard's slots. While slots move, nodes keep their places as long as
+ * this holds; otherwise they would wander round the ring. A paused picture has no such memory.
  */
 const areNear = (nodes: readonly NodeView[], angles: Angles, homes: Homes): boolean =>
   nodes.every((node) => {
@@ -54,7 +58,10 @@ const areNear = (nodes: readonly NodeView[], angles: Angles, homes: Homes): bool
 /** The largest number of labels in a crowd. */
 const mostNotable = 9;
 
-/** The important nodes: candidates first, then the selected one, then failed and hindered ones; masters, too, while the world is small. */
+/**
+ * Returns the names of the nodes that most need a label: election candidates first, then the selected node,
+ * then failed and impaired ones. In a small world, masters count too.
+ */
 function notableIn({ nodes, selection, whatIf }: StageInput): string[] {
   const isCrowd = nodes.length >= crowdFrom;
   const weightOf = (node: NodeView): number =>
@@ -82,7 +89,10 @@ function takeSeats(placing: Placing, { deployment, nodes, ring, playing }: Stage
   placing.sized = null;
 }
 
-/** The room for the widest label of a node while all is well. It does not depend on who is master. */
+/**
+ * Returns the sizes to reserve for the widest label of a healthy node, with two lines and with one. They do
+ * not depend on which nodes are masters.
+ */
 function spacesFor(
   { nodes, texts, deployment }: StageInput,
   { title, facts, line }: TypeScale,
@@ -133,6 +143,7 @@ function spacesFor(
   ];
 }
 
+/** Returns the ring's layout for this input and stage size, and updates the cache if it is out of date. */
 export function place(
   placing: Placing,
   input: StageInput,

@@ -1,4 +1,5 @@
-// Finds a free place for a box near a point of the stage. Boundary: boxes only.
+// Searches outwards from a point of the stage for a free place for a box.
+// Boundary: boxes only.
 import { TURN, grown, polar } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { isFree } from './labels';
@@ -11,7 +12,7 @@ export interface Size {
 
 const DIRECTIONS = 16;
 const STEP_PX = 4;
-/** A box that would leave the stage at a side is pushed back so far. */
+/** The minimum distance of a box from the sides of the stage, in px. */
 const MARGIN_PX = 7.5;
 
 export const boxAt = ({ x, y }: Point, { width, height }: Size): Box => ({
@@ -25,12 +26,12 @@ interface Search {
   readonly taken: readonly Box[];
   readonly around: Surroundings;
   readonly reach: number;
-  /** It is pushed back at the top and the bottom, too. */
+  /** Whether the box is also pushed back from the top and the bottom of the stage. */
   readonly slides?: boolean;
   readonly suits?: (box: Box) => boolean;
 }
 
-/** The nearest place whose edge is at most `reach` px from the point. */
+/** Returns the nearest free box of this size whose edge is at most `reach` px from the point, or null. */
 export function roomNear(
   point: Point,
   size: Size,

@@ -1,4 +1,5 @@
-// The lines of the ring: replication links along the circle of the nodes, and the track of the cluster bus. Pure.
+// Computes the paths of the ring's lines: replication links along the circle of the nodes, and bus messages
+// along the track (the circle between the slots and the nodes). Pure.
 import { between, distance, normal, polar, towards, turnTo } from '../diagram/geometry';
 import type { Circle, Geometry, Point } from '../diagram/geometry';
 import type { Track } from '../diagram/layout';
@@ -11,10 +12,13 @@ const smooth = (share: number) => share * share * (3 - 2 * share);
 /** The gap between an arrow and the nodes at both ends, px. */
 const inset = 6;
 
-/** And the least one to the nodes that it passes. */
+/** The minimum gap between an arrow and the nodes that it passes, in px. */
 const clearance = 3;
 
-/** The link between two nodes; the same in both directions. */
+/**
+ * Returns the path of the link between two nodes, which is the same in both directions. It dips towards the
+ * ring to pass nodes in between.
+ */
 export function linkPath(from: RingSeat, to: RingSeat, geometry: Geometry): Path {
   const shorter = turnTo(from.angle, to.angle);
   const turn = Math.abs(shorter) < Math.PI - 1e-6 ? shorter : from.angle < to.angle ? Math.PI : -Math.PI;
@@ -31,15 +35,18 @@ export function linkPath(from: RingSeat, to: RingSeat, geometry: Geometry): Path
   return pathBetween({ ...from, r: from.r + inset }, points, { ...to, r: to.r + inset });
 }
 
-/** What a line along the track needs to know of a node's place. */
+/** A node's circle and its angle on the ring, which is all that a path along the track needs. */
 export interface Stop extends Circle {
   readonly angle: number;
 }
 
-/** The angle of one step along the track, so small that no corner is seen. */
+/** The angle of one step along the track, in radians. It is small enough that no corner is visible. */
 const stepTurn = 0.05;
 
-/** From one node to the track, along it in the shorter direction, and to the other node. */
+/**
+ * Returns a path from one node to the track, along the track in the shorter direction, and out to the other
+ * node.
+ */
 export function trackPath(from: Stop, to: Stop, geometry: Geometry): Path {
   const { road, lane } = geometry;
   const turn = turnTo(from.angle, to.angle);
@@ -57,7 +64,7 @@ export function trackPath(from: Stop, to: Stop, geometry: Geometry): Path {
   ]);
 }
 
-/** A smooth curve from a node's stub into the track. */
+/** Returns the points of a smooth curve from a node's stub (its line to the track) into the track. */
 function cornerOf(stop: Stop, angle: number, geometry: Geometry): Point[] {
   const { road, lane } = geometry;
   const away = distance(stop, geometry);
@@ -69,10 +76,13 @@ function cornerOf(stop: Stop, angle: number, geometry: Geometry): Point[] {
   );
 }
 
-/** A shorter arrow could not be seen, px. */
+/** The length of the shortest arrow that is still visible, in px. */
 const SHORTEST = 8;
 
-/** Between large neighbours that nearly touch, an arrow bows towards the ring, where no label is. */
+/**
+ * Returns the path of an arrow between two nodes. Between large neighbours that nearly touch, it bows towards
+ * the ring, where there is no label.
+ */
 export function route(from: RingSeat, to: RingSeat, { geometry, detail }: RingLayout): Path {
   const r = Math.max(from.r, to.r);
   const isTight = detail === 'labels' && distance(from, to) - from.r - to.r < 2 * inset + SHORTEST;

@@ -1,5 +1,5 @@
-// The ring as data: scene(state) -> shapes. Pure, so that it is tested as text.
-// Boundary: no DOM and no time; motion.ts moves things between two scenes.
+// Builds the ring's scene: all shapes of one instant, as plain data. Pure, so that it can be tested as text.
+// Boundary: no DOM and no time; motion.ts animates between two scenes.
 import { clientIn } from '../diagram/exchange';
 import { boxesOf } from '../diagram/gaps';
 import { normal, polar, slotAngle, turnTo } from '../diagram/geometry';
@@ -21,7 +21,10 @@ import { wordShapes } from './words';
 
 type Request = SceneRequest<RingLayout>;
 
-/** The angle at which a spoke leaves the ring: the node's own, or the nearest one within its largest range of slots. */
+/**
+ * Returns the angle at which a master's spoke leaves the ring: the node's own angle, or the nearest one
+ * within its largest range of slots.
+ */
 function footAngle(seat: RingSeat, { slots }: ServerView): number {
   const [first, last] = slots.reduce((a, b) => (b[1] - b[0] > a[1] - a[0] ? b : a), slots[0] ?? [0, 0]);
   if (last - first > 16_000) return seat.angle; // almost the whole ring
@@ -84,6 +87,7 @@ export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Requ
   };
 }
 
+/** Returns the previous scene with only its clients and their current request recomputed. */
 export function withRequest({ input, exchange, quiet, ...drawn }: Request, before: RingScene): RingScene {
   const { texts, covered } = input;
   return {

@@ -1,5 +1,7 @@
-// The place of each node: all on one circle around the track, the members of a shard side by side near most of its slots.
-// Boundary: angles depend on which nodes exist and on chains of replicas, so a promotion outside a chain moves no node.
+// Positions the nodes of the ring. All are on one circle around the track, and the members of a shard are
+// side by side near most of its slots.
+// Boundary: angles depend on which nodes exist and on chains of replicas, so a promotion outside a chain
+// moves no node.
 import { TURN, normal, polar, slotAngle, turnTo } from '../diagram/geometry';
 import type { Geometry } from '../diagram/geometry';
 import { crowdFrom } from '../diagram/layout';
@@ -9,24 +11,24 @@ import type { RingSeat } from './shapes';
 
 export type Angles = ReadonlyMap<string, number>;
 
-/** The largest part of the circle for one node: two members of a shard are 34° apart. */
+/** The largest angle for one node, in radians. With it, two members of a shard are 34° apart. */
 const mostSpace = 0.742;
-/** The share of it that is used within a shard; the rest is left between shards. */
+/** The share of a node's angle that separates members of one shard. The rest is left between shards. */
 const close = 0.8;
 
-/** The place on the ring where a shard has most of its slots, radians. */
+/** The arc of the ring in which a shard has most of its slots, in radians. */
 export interface Home {
   readonly middle: number;
-  /** From the middle to each end. */
+  /** The angle from the middle to each end. */
   readonly half: number;
 }
 
 export type Homes = ReadonlyMap<number, Home>;
 
-/** A range goes on past so many slots of other shards, so that moving a few slots moves no node. */
+/** The longest gap, in slots, that does not split a shard's range. So moving a few slots moves no node. */
 const widestHole = 16;
 
-/** The largest range of each shard's slots. */
+/** Returns the arc of each shard's largest range of slots, by shard. */
 export function homesOf(ring: readonly Segment[]): Map<number, Home> {
   const largest = new Map<number, { first: number; length: number }>();
   const latest: typeof largest = new Map();
@@ -46,11 +48,11 @@ export function homesOf(ring: readonly Segment[]): Map<number, Home> {
   );
 }
 
-/** How far the spoke of a node at that angle reaches round the ring, radians. */
+/** Returns how far an angle lies outside an arc, in radians, or 0 if it is inside. */
 export const reachTo = ({ middle, half }: Home, angle: number): number =>
   Math.max(0, Math.abs(turnTo(middle, angle)) - half);
 
-/** The middle of the widest gap between angles. */
+/** Returns the angle in the middle of the widest gap between the given angles. */
 function widestGap(angles: readonly number[]): number {
   const sorted = angles.toSorted((a, b) => a - b);
   let best = { middle: 0, width: 0 };
@@ -61,7 +63,7 @@ function widestGap(angles: readonly number[]): number {
   return best.middle;
 }
 
-/** Moves angles apart until each is as far from the next as it needs, by as little as possible. They are in order. */
+/** Moves sorted angles apart, as little as possible, until each is at least `minGaps[i]` from the next. */
 function spread(wanted: readonly number[], needs: readonly number[]): number[] {
   const angles = [...wanted];
   const lackAfter = (at: number): number =>
@@ -81,7 +83,10 @@ function spread(wanted: readonly number[], needs: readonly number[]): number[] {
   return needs.some((need, at) => lackAfter(at) > need / 100) ? packed(wanted, needs) : angles;
 }
 
-/** For many shards with very uneven slots: one after the other round the circle, turned to where they want to be on average. */
+/**
+ * Places angles one after the other round the circle, rotated to match the wanted angles on average. It is
+ * the fallback for many shards with very uneven slots.
+ */
 function packed(wanted: readonly number[], needs: readonly number[]): number[] {
   const scale = TURN / sum(needs);
   let next = 0;
@@ -93,8 +98,8 @@ function packed(wanted: readonly number[], needs: readonly number[]): number[] {
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);
 
 /**
- * The distance between the middles of two neighbouring shards with so many members, in nodes. A small shard stays so far from a large
- * one that each replica is nearest to its own master.
+ * Returns the distance between the middles of two neighbouring shards, in nodes, given their numbers of
+ * members. A small shard stays far enough from a large one that each replica is nearest to its own master.
  */
 function distanceOf(members: number, next: number): number {
   const offCentre = (count: number): number => (count % 2 === 0 ? close / 2 : 0);
@@ -102,14 +107,20 @@ function distanceOf(members: number, next: number): number {
   return Math.max((members + next) / 2, 2 * reach + (1 - close) - offCentre(members) + offCentre(next));
 }
 
-/** Of three or more, the first master stands in the middle, so that its arrows are short. */
+/**
+ * Orders a shard's members for placement. With three or more, the first master goes in the middle, so that
+ * its arrows are short.
+ */
 function inOrder(members: readonly string[]): string[] {
   const [first, ...others] = members;
   const before = Math.floor((members.length - 1) / 2);
   return first === undefined ? [] : [...others.slice(0, before), first, ...others.slice(before)];
 }
 
-/** The angles in a cluster. `homes` are the best places of the shards. */
+/**
+ * Returns the angle of each node of a cluster, by name. Each shard goes as near as possible to its arc in
+ * `slotArcs`.
+ */
 export function clusterAngles(nodes: readonly NodeView[], homes: Homes): Angles {
   const families = new Map<number, NodeView[]>();
   for (const node of nodes.toSorted((a, b) => a.index - b.index))
@@ -135,7 +146,10 @@ export function clusterAngles(nodes: readonly NodeView[], homes: Homes): Angles 
   );
 }
 
-/** A replica of a replica sits beyond it, as seen from the first server. Elsewhere, its arrow would run against another one. */
+/**
+ * Orders servers so that a replica of a replica is beyond its master, as seen from the first server. Anywhere
+ * else, its arrow would run against another one.
+ */
 function withChains(servers: readonly ServerView[]): readonly ServerView[] {
   const replicas = new Set(servers.slice(1).flatMap(({ name, role }) => (role === 'replica' ? name : [])));
   const chained = servers.slice(1).filter(({ master }) => master !== null && replicas.has(master));
@@ -147,10 +161,13 @@ function withChains(servers: readonly ServerView[]): readonly ServerView[] {
     if (chained.includes(node)) return [];
     return 2 * at < servers.length ? chainOf(node) : chainOf(node).toReversed();
   });
-  return seated.length === servers.length ? seated : servers; // some copy each other
+  return seated.length === servers.length ? seated : servers; // a cycle of replicas
 }
 
-/** The angles in a world without slots: the first server on top, all at equal distances, sentinels between the servers. */
+/**
+ * Returns the angle of each node in a world without slots, by name. The first server is on top, all are
+ * evenly spaced, and sentinels go between the servers.
+ */
 export function groupAngles(nodes: readonly NodeView[]): Angles {
   const ordered = nodes.toSorted((a, b) => a.index - b.index);
   const servers = withChains(ordered.filter(isServer));
@@ -166,7 +183,10 @@ export function groupAngles(nodes: readonly NodeView[]): Angles {
   );
 }
 
-/** Whether there are zones, and the nodes of each sit side by side. */
+/**
+ * Whether the world has zones, and the nodes of each zone are adjacent on the ring. Always false for a
+ * crowded ring.
+ */
 export function hasZoneRows(
   nodes: readonly NodeView[],
   angleOf: (name: string) => number | undefined,
@@ -205,7 +225,7 @@ export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Ge
   });
 }
 
-/** The factor by which nodes may grow before two could touch, whoever is master. */
+/** Returns the factor by which nodes may grow before two could touch, whichever of them are masters. */
 export function spaceOf(nodes: readonly NodeView[], angles: Angles, sizes: Sizes): number {
   const shards = new Map(nodes.map((node) => [node.name, shardOf(node)]));
   const round = [...angles].toSorted(([, a], [, b]) => a - b);
@@ -220,7 +240,7 @@ export function spaceOf(nodes: readonly NodeView[], angles: Angles, sizes: Sizes
   );
 }
 
-/** Sizes in radii of the ring. */
+/** The radii of the circle of the nodes, of a master and of a replica, in ring radii. */
 export interface Sizes {
   readonly nodes: number;
   readonly master: number;

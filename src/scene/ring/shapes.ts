@@ -1,4 +1,5 @@
-// The ring as data, besides the shapes that all views have. Boundary: types only.
+// The types of the ring's layout and scene, beyond the shapes that all views share.
+// Boundary: types only.
 import type { Box, Geometry, Point } from '../diagram/geometry';
 import type { Layout, Seat } from '../diagram/layout';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
@@ -16,7 +17,10 @@ export interface RingLayout extends Layout {
   readonly fullRadius: number;
 }
 
-/** A line from the ring to the node that serves the slots; or a stub from the track to any other node. */
+/**
+ * A radial line to a node. A `spoke` joins a master to its slots on the ring, and a `stub` joins any other
+ * node to the track.
+ */
 export interface SpokeShape {
   readonly key: string;
   readonly kind: 'spoke' | 'stub';
@@ -25,9 +29,9 @@ export interface SpokeShape {
   readonly to: Point;
 }
 
-/** The zone or host of a node, around its middle. */
+/** A small tag that names a node's zone or host. `x` and `y` are its middle. */
 export interface TagShape extends Point {
-  /** The node's name; '' for the example in the legend, which has its meaning beside it. */
+  /** The node's name. It is empty for the sample tag in the legend, whose meaning is in `legend`. */
   readonly name: string;
   readonly legend: string;
   readonly text: string;
@@ -42,7 +46,7 @@ export interface CentreLine {
   readonly kind: 'command' | 'detail';
   readonly text: string;
   readonly size: number;
-  /** Px from the middle. */
+  /** The vertical offset from the ring's middle, in px. */
   readonly y: number;
 }
 
@@ -51,7 +55,9 @@ export interface CentreShape {
   readonly lines: readonly CentreLine[];
 }
 
-/** The frame of a zone or host: the edge of a thick line through each row of its nodes. */
+/**
+ * The border around a zone or host. It is drawn as the edge of a thick line through each row of its nodes.
+ */
 export interface ZoneShape {
   readonly zone: string;
   readonly lines: readonly (readonly Point[])[];
@@ -67,10 +73,10 @@ export interface RingScene extends Scene<RingLayout> {
   readonly spokes: readonly SpokeShape[];
   readonly tags: readonly TagShape[];
   readonly data: DataShapes | null;
-  /** Angle of the key's slot. */
+  /** The key of the current request, and the angle of its slot. */
   readonly mark: { readonly key: string; readonly angle: number } | null;
-  /** Angle of the followed key's slot. */
+  /** The angle of the slot of the followed key, or of the key that is being typed. */
   readonly pin: number | null;
-  /** A loss that is only thought of, in place of the clients. */
+  /** The text about a hypothetical ("what if") failure, which replaces the clients in the middle. */
   readonly centre: CentreShape | null;
 }

@@ -1,4 +1,4 @@
-// One paused instant of the ring as a complete SVG file, drawn without a browser.
+// Renders one paused instant of the ring as a complete SVG file, without a browser.
 import type { StageInput } from '../diagram/stage';
 import type { Scheme } from '../draw/print';
 import { createDrawer, stagePrinter } from '../stage/still';
@@ -13,7 +13,7 @@ export interface Still {
 
 export type Draw = (input: StageInput, title: string) => Still;
 
-/** Draws the ring as whole files. */
+/** Returns a function that renders a stage input as an SVG file of this size and colour scheme. */
 export function createStill(size: StillSize, scheme: Scheme = 'target'): Draw {
   const printer = stagePrinter(scheme);
   const draw = createDrawer(size, printer, ring);

@@ -1,4 +1,5 @@
-// The memory and the disk of a single server, side by side near it. Boundary: pure; their size does not depend on what they hold.
+// Places the two bars that show the memory and the disk of a single server, near that server.
+// Boundary: pure; their size does not depend on what they hold.
 import { storesIn } from '../diagram/data';
 import type { Store } from '../diagram/data';
 import type { Box } from '../diagram/geometry';
@@ -8,10 +9,13 @@ import { surroundingsOf } from './layout';
 import type { Drawn } from './pill';
 import { roomNear } from './room';
 
-/** Px between the two. */
+/** The gap between the two bars, in px. */
 const GAP = 14;
 
-/** In a row or a column near the server; on a small stage, in its first corner. */
+/**
+ * Returns the memory and disk bars, in a row or a column near the server. If there is no room, they go in the
+ * top left corner of the stage.
+ */
 export function storeShapes(input: StageInput, taken: readonly Box[], drawn: Drawn): StoreShape[] {
   const { layout, texts, type, measure } = drawn;
   const stores = storesIn(input);
@@ -33,12 +37,15 @@ export function storeShapes(input: StageInput, taken: readonly Box[], drawn: Dra
   });
 }
 
-/** Px. A thousand keys still fit into the bar. */
+/** The minimum width of a bar, in px. The text for a thousand keys still fits. */
 const NARROWEST = 90;
-/** That of the page, px. */
+/** The left margin in px, which is the same as the page's. */
 const MARGIN = 16;
 
-/** The bars end before the ring and the server. With an append-only file the memory has no third line, so the disk moves up. */
+/**
+ * Stacks the bars in the top left corner, ending before the ring and the server. With an append-only file the
+ * memory has no third line, so the disk moves up.
+ */
 function inFirstCorner(
   stores: readonly Store[],
   { width, height }: { readonly width: number; readonly height: number },

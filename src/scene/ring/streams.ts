@@ -1,9 +1,11 @@
-// Where requests run on the ring: from the clients in the middle, across the slots, to their server. Pure.
+// Computes the course of the animated stream of requests in the ring: from the clients in the middle, across
+// the slots, to a server. Pure.
 import { distance, fenceRadius, towards } from '../diagram/geometry';
 import { bandAlong, straight } from '../diagram/paths';
 import type { StreamCourse } from '../signs/traffic';
 import type { RingScene } from './shapes';
 
+/** Returns the course of the requests to a server, or null if that server is not in the layout. */
 export function streamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
   const { geometry, seats } = layout;
   const seat = seats.get(server);

@@ -1,4 +1,5 @@
-// Where the servers of a world run: a small tag on the track before each node, and a legend in a corner of the stage.
+// Places the tags that show each node's zone and host: a small tag on the track in front of the node, and a
+// legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
 import { takenCorner, viewSwitchBoxes } from '../diagram/corner';
@@ -10,22 +11,28 @@ import type { NodeView, StageInput } from '../diagram/stage';
 import type { Drawn } from './pill';
 import type { RingLayout, TagShape } from './shapes';
 
-/** Null: the tag does not say it. */
+/** The content of one node's tag. `zone` or `host` is null if the tag leaves it out. */
 interface Placed extends Pick<NodeView, 'name' | 'zone' | 'host'> {
   readonly text: string;
 }
 
-/** The name of a zone or host with more letters is shortened. */
+/** The longest zone name that a tag shows in full, in characters. A host name may have one more. */
 const LONGEST = 2;
 
-/** The hosts with several processes. If all run on one, there is nothing to tell apart. */
+/**
+ * Returns the hosts that run several processes. The set is empty if there is only one host, since there is
+ * nothing to tell apart.
+ */
 function sharedHosts(nodes: readonly NodeView[]): ReadonlySet<string> {
   const uses = new Map<string, number>();
   for (const { host } of nodes) if (host !== null) uses.set(host, (uses.get(host) ?? 0) + 1);
   return new Set(uses.size > 1 ? [...uses].flatMap(([host, count]) => (count > 1 ? host : [])) : []);
 }
 
-/** What the tags could say, the most first. In a crowd they say one thing: the zone, unless there is none or a host is lost. */
+/**
+ * Returns the alternative sets of tags, most informative first. In a crowded ring a tag says one thing: the
+ * zone, unless there is none or a host is lost.
+ */
 function choicesOf(
   { nodes, whatIf }: StageInput,
   { detail }: RingLayout,
@@ -61,7 +68,7 @@ const boxOf = ({ x, y, width, height }: Point & Sized): Box => ({
   bottom: y + height / 2,
 });
 
-/** In a crowd, tags are letters without a frame. */
+/** Measures a tag. In a crowded ring, tags are plain text without a border. */
 function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized & Pick<TagShape, 'framed'> {
   const framed = layout.detail === 'labels';
   const width = measure(text, 'plain', size);
@@ -69,14 +76,23 @@ function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized &
   return { framed, height, width: framed ? Math.max(height, width + size * 0.5) : width + size * 0.25 };
 }
 
-/** The distances from the track at which a tag may stand, in sizes of its letters. */
+/**
+ * A function that returns the distances from the track at which a tag may be placed, in multiples of its font
+ * size.
+ */
 type Lanes = (placed: Placed) => readonly number[];
 
-/** More tags of many kinds would be a cloud of numbers. */
+/**
+ * The largest number of tags of many kinds that may be scattered off the track. More would be a cloud of
+ * numbers.
+ */
 const MOST_SCATTERED = 60;
 const anyLane = [0, 1.2, -1.2, 2.4, -2.4, 0.6, -0.6, 1.8, -1.8, 3];
 
-/** The calmest first: all on the track; a lane for each of a few zones; wherever there is room. */
+/**
+ * Returns the placement strategies to try, tidiest first: all on the track; one lane for each of a few zones;
+ * wherever there is room.
+ */
 function lanesFor(all: readonly Placed[]): readonly Lanes[] {
   const texts = [...new Set(all.map(({ text }) => text))].toSorted();
   const own: Lanes = ({ text }) => [(texts.indexOf(text) - (texts.length - 1) / 2) * 1.2 + 0.4];
@@ -84,7 +100,7 @@ function lanesFor(all: readonly Placed[]): readonly Lanes[] {
   return all.length > MOST_SCATTERED ? [() => [0]] : [() => [0], () => anyLane];
 }
 
-/** Null if some tags have no room. */
+/** Places every tag in the first of its lanes that is free. Returns null if any tag has no room. */
 function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Drawn): TagShape[] | null {
   const { seats, geometry } = drawn.layout;
   const angleOf = ({ name }: Placed): number => seats.get(name)?.angle ?? 0;
@@ -108,7 +124,10 @@ function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Draw
   return tags;
 }
 
-/** One of the tags once more, with what it means, in the first corner that is free. */
+/**
+ * Returns the legend, which is a sample tag with its meaning, in the first free corner. The list is empty if
+ * no corner is free.
+ */
 function legendOf({ text, zone, host }: Placed, input: StageInput, drawn: Drawn): TagShape[] {
   const { layout, texts, type, measure } = drawn;
   const size = type.mono;
@@ -138,7 +157,7 @@ function legendOf({ text, zone, host }: Placed, input: StageInput, drawn: Drawn)
   return [];
 }
 
-/** In the calmest lanes in which all have room. */
+/** Places the tags with the tidiest strategy that fits them all, or returns null. */
 function tagsFor(all: readonly Placed[], drawn: Drawn): TagShape[] | null {
   for (const lanes of lanesFor(all)) {
     const tags = arrange(all, drawn.type.mono, lanes, drawn);
@@ -147,7 +166,10 @@ function tagsFor(all: readonly Placed[], drawn: Drawn): TagShape[] | null {
   return null;
 }
 
-/** Where not all have room: the nodes that share a tag with a lost one, or with the selected one. */
+/**
+ * Returns only the tags with the same text as that of a lost or selected node. It is the fallback when not
+ * all tags have room.
+ */
 function inFocus(all: readonly Placed[], { whatIf, selection }: StageInput): readonly Placed[] {
   const wanted = all.filter(({ name }) => name === selection || whatIf?.names.includes(name));
   return all.filter(({ text }) => wanted.some((one) => one.text === text));
@@ -172,7 +194,7 @@ export function tagShapes(input: StageInput, areZonesSaid: boolean, drawn: Drawn
   return [];
 }
 
-/** With the words of the legend. */
+/** Returns a tag's bounding box, including the text of the legend if it has one. */
 export function tagBox(tag: TagShape, { measure }: Drawn): Box {
   const box = boxOf(tag);
   return tag.legend

@@ -1,5 +1,7 @@
-// Cuts as shapes: one border around a side, a crossed line for one link, and a fence between the client and the servers that it
-// cannot reach. An arrow shows the direction that still passes. Source: cuts.ts. Boundary: pure.
+// Computes the shapes (walls) that show network cuts in the ring: a border around one side of a partition, a
+// crossed line for one link, and a fence between the client and the servers that it cannot reach. An arrow
+// shows a direction that still passes.
+// Source: cuts.ts. Boundary: pure.
 import { cutTest, divisionOf } from '../../story/state/cuts';
 import type { Border } from '../../story/state/cuts';
 import { boxesOf, pathWithGaps } from '../diagram/gaps';
@@ -19,10 +21,10 @@ type Shape = Omit<WallShape, 'words'> & { readonly text: string };
 
 const degrees = (angle: number): number => (angle * 180) / Math.PI;
 const mostNames = 3;
-/** With more lobes than this, a border is drawn with a thin line. */
+/** The number of lobes above which a border is drawn with a thin line. */
 const mostLobes = 8;
 
-/** The zone that consists of exactly these nodes. */
+/** Returns the zone that consists of exactly these nodes, or null. */
 function zoneOf(names: readonly string[], nodes: readonly NodeView[]): string | null {
   const zone = nodes.find(({ name }) => name === names[0])?.zone ?? null;
   const members = new Set(nodes.flatMap((node) => (node.zone === zone ? node.name : [])));
@@ -78,7 +80,7 @@ function linkShape(names: Ends, { cuts, texts }: StageInput, { layout }: Drawn):
   const [from, to] = names.map((name) => layout.seats.get(name));
   if (!from || !to) return [];
   const path = linkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
-  // Half way there may be another node, to which the sign would seem to belong.
+  // There may be another node half way, and the sign would seem to belong to it.
   const isClear = (share: number): boolean => {
     const { x, y } = pointAt(path, share);
     return [...layout.seats.values()].every((seat) => Math.hypot(seat.x - x, seat.y - y) > seat.r * 2.6);
@@ -88,7 +90,10 @@ function linkShape(names: Ends, { cuts, texts }: StageInput, { layout }: Drawn):
   return [{ ...wall, text: wall.signs[0]?.kind === 'passes' ? texts.cut(true) : '' }];
 }
 
-/** Neighbouring servers share a stretch of the fence. */
+/**
+ * Returns the fence between the client and the servers that are cut off from it, or nothing if there are
+ * none. Adjacent servers share one arc of the fence.
+ */
 function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Drawn): Shape[] {
   const { geometry } = layout;
   const isCut = cutTest(cuts);
@@ -118,7 +123,10 @@ function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Dr
   return [{ kind: 'fence', names, path, fine: rows.length > mostLobes, crossings: [], signs, text: '' }];
 }
 
-/** Beside a link's sign or a border's end, clear of nodes, labels and other words. Null where there is no room. */
+/**
+ * Returns a position for a wall's text, beside a link's sign or a border's end and clear of nodes, labels and
+ * other text, and adds its box to `taken`. Returns null if there is no room.
+ */
 function placeWords(
   { text, crossings, signs }: Shape,
   taken: Box[],
@@ -163,12 +171,12 @@ function placeWords(
 }
 
 interface Beside {
-  /** The process in the middle. */
+  /** The name of the client in the middle of the ring, or null. */
   readonly client: string | null;
-  /** A parted replication arrow shows its cut by itself. */
+  /** The replication arrows. A broken one already shows its cut, and needs no wall. */
   readonly arrows: readonly LinkShape[];
   readonly labels: readonly NodeLabel[];
-  /** Tags, and the names of zones. */
+  /** The boxes of tags and zone titles, which text must avoid. */
   readonly taken: readonly Box[];
 }
 

@@ -1,16 +1,22 @@
-// The text in the middle of the ring for a loss that is only thought of. Pure.
+// Lays out the text in the middle of the ring that describes a hypothetical ("what if") failure. Pure.
 import type { WhatIf } from '../diagram/stage';
 import { shortened } from '../diagram/type';
 import type { Drawn } from './pill';
 import type { CentreLine, CentreShape } from './shapes';
 
-/** The room for letters in a circle at this distance from its middle: its width, less a margin at the edge. */
+/**
+ * Returns the width available for text in a circle, at distance `y` from its middle: the chord, less a
+ * margin.
+ */
 const chord = (radius: number, y: number) => 2 * Math.sqrt(Math.max(0, radius ** 2 - y ** 2)) * 0.9;
 
-/** Smaller letters cannot be read, px. */
+/** The smallest readable font size, in px. */
 const least = 9;
 
-/** Makes the letters small enough for the line to fit. At the smallest size, the line is cut. */
+/**
+ * Returns a line with its font shrunk to fit the circle. If it does not fit at the smallest size, it is
+ * truncated.
+ */
 function fitted(
   kind: CentreLine['kind'],
   text: string,
@@ -28,10 +34,10 @@ function fitted(
   return { kind, text: shortened(text, space + 0.5, face, size, measure), size, y };
 }
 
-/** The largest circle that leaves the numbers of the slots free, in radii of the ring. */
+/** The radius of the largest circle that leaves the slot numbers free, in ring radii. */
 const widest = 0.52;
 
-/** Each way to break the words into this many lines. */
+/** Returns every way to break the words into `count` lines. */
 function breaksOf(words: readonly string[], count: number): readonly (readonly string[])[] {
   if (count === 1) return [[words.join(' ')]];
   return words
@@ -41,7 +47,10 @@ function breaksOf(words: readonly string[], count: number): readonly (readonly s
     );
 }
 
-/** A long line is broken in two, or in three if a name would be cut. */
+/**
+ * Returns the circle and the lines of text for a hypothetical failure. A long line is broken in two, or in
+ * three if a name would be truncated.
+ */
 export function whatIfCentre({ title, line }: WhatIf, drawn: Drawn): CentreShape {
   const { type, measure, layout } = drawn;
   const widthOf = (texts: readonly string[]) =>
@@ -60,7 +69,7 @@ export function whatIfCentre({ title, line }: WhatIf, drawn: Drawn): CentreShape
   return centres.reduce((best, centre) => (shown(centre) > shown(best) ? centre : best));
 }
 
-/** The circle grows for lines of this width. */
+/** Lays out a title and detail lines in a circle, which grows to fit lines that are `width` px wide. */
 function centreWith(
   title: string,
   details: readonly string[],

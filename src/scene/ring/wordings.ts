@@ -1,5 +1,6 @@
-// All that the label of a node in the ring could say, the fullest wording first. The last part to go is a master's role, or
-// what is wrong with another node. Boundary: pure; placer.ts takes the first wording that has room.
+// Lists the possible wordings of a node's label in the ring, fullest first. The last thing to be dropped is a
+// master's role, or what is wrong with any other node.
+// Boundary: pure; placer.ts takes the first wording that has room.
 import { isLabName } from '../../engine/names';
 import { withKeyCount } from '../diagram/keyCounts';
 import { isLong, shownName } from '../diagram/marks';
@@ -8,7 +9,7 @@ import type { Line, NodeLabel, Tone } from '../diagram/shapes';
 import { isUsual, toneOf } from '../diagram/status';
 
 export interface Wording extends Pick<NodeLabel, 'lines' | 'isWrapped'> {
-  /** A part is left out or wrapped, so another place is tried first. */
+  /** Whether something is left out or wrapped. Other places are tried before such a wording is used. */
   readonly isTight?: boolean;
   readonly isLastResort?: boolean;
   /** The value of the followed key, below the lines. */
@@ -16,15 +17,17 @@ export interface Wording extends Pick<NodeLabel, 'lines' | 'isWrapped'> {
 }
 
 interface Emphasis {
-  /** The headline is about it, so even the shortest wording says more than its name. */
+  /** Whether the headline is about this node. If so, even the shortest wording says more than its name. */
   readonly isSubject: boolean;
-  /** Others need the room. */
+  /** Whether to keep the label short, because others need the room. */
   readonly isBrief: boolean;
-  /** What it has answered in the vote that is going on. */
+  /** The text of the node's answer in the current vote, or null. */
   readonly vote: string | null;
 }
 
-/** Two lines of about the same length, or none. */
+/**
+ * Splits a text into two lines of about the same length. Returns an empty list if it has no place to break.
+ */
 function halves(text: string): string[] {
   const breaks = [...text.matchAll(text.includes(' · ') ? / · /g : text.includes(' ') ? / /g : /(?<=–)/g)];
   const offMiddle = ({ index }: { index: number }): number => Math.abs(2 * index - text.length);
@@ -34,7 +37,7 @@ function halves(text: string): string[] {
 
 const toned = (tone: Tone, ...texts: readonly string[]): Line[] => texts.map((text) => ({ text, tone }));
 
-/** A first line would be bold. */
+/** Returns grey lines. They are marked as asides, because a first line would otherwise be bold. */
 const quiet = (...texts: readonly string[]): Line[] =>
   texts.map((text) => ({ text, tone: 'quiet', aside: text }));
 
@@ -45,19 +48,23 @@ const each = (tone: Tone, texts: readonly string[]): Choices => texts.map((text)
 const wrapped = (tone: Tone, texts: readonly string[]): Choices =>
   texts.map((text) => toned(tone, ...halves(text))).filter(({ length }) => length > 0);
 
-/** The upper part gets shorter first. */
+/** Returns every combination of an upper and a lower choice of lines. The upper one gets shorter first. */
 const stacked = (upper: Choices, lower: Choices): Choices =>
   lower.flatMap((below) => upper.map((above) => [...above, ...below]));
 
 const whole = (...all: Choices[]): Wording[] => all.flat().map((lines) => ({ lines }));
 const tight = (...all: Choices[]): Wording[] => all.flat().map((lines) => ({ lines, isTight: true }));
 
-/** Headlines name servers, so a name that is not inside its node is part of each wording. */
+/**
+ * Whether the label must contain the node's name. Headlines name servers, so a name that is not inside its
+ * node is part of every wording.
+ */
 const needsName = ({ shape }: Worded): boolean => shape.caption !== shape.name;
 
+/** Whether a node is named by a port, as in the lab, and that name is not shown inside it. */
 export const isBarePort = (node: Worded): boolean => needsName(node) && isLabName(node.shape.name);
 
-/** The first line, with the number of keys beside it and without. */
+/** Returns the choices for a label's first line, with the key count (`counted`) and without it (`plain`). */
 function headsOf({ titles, keys }: Worded): { counted: Choices; plain: Choices } {
   return {
     counted: withKeyCount(titles, keys).map((line) => [line]),
@@ -88,7 +95,10 @@ function inTrouble(node: Worded, { isSubject }: Emphasis): Wording[] {
   ];
 }
 
-/** `range` is the figures of its first state, without the word before them. */
+/**
+ * Returns the wordings for a healthy master with slots. `range` is the slot numbers of its first state text,
+ * without the word before them.
+ */
 function withSlots(node: Worded, range: string, { isSubject, isBrief }: Emphasis): Wording[] {
   const { shape, states, keys } = node;
   const { counted, plain } = headsOf(node);

@@ -1,5 +1,5 @@
-// All that shares the room around the ring, in the order in which it chooses: names of zones and tags, the signs of cuts,
-// labels, words at cuts, and a single server's memory and disk. Pure.
+// Places everything that competes for room around the ring, in order of priority: zone titles and tags, the
+// signs of cuts, labels, the text at cuts, and a single server's memory and disk. Pure.
 import { slotAngle } from '../diagram/geometry';
 import { withSpokenChips } from '../diagram/nodes';
 import type { StageInput } from '../diagram/stage';
@@ -23,7 +23,7 @@ export function wordShapes(
   const teller = zoneTeller(input, zones, drawn);
   const tags = tagShapes(input, teller !== 'tags', drawn);
   const taken = [...tags.map((tag) => tagBox(tag, drawn)), ...zones.flatMap(({ title }) => title?.box ?? [])];
-  const isZoneTold = teller === 'frames' || (teller === 'tags' && tags.length > 0);
+  const isZoneTold = teller === 'borders' || (teller === 'tags' && tags.length > 0);
   const beside = { client, arrows: links, labels: [], taken };
   const signs = wallBoxes(
     wallsOf(input, beside, drawn).map((wall) => ({ ...wall, words: null })),

@@ -1,5 +1,6 @@
-// A named frame around the nodes of each zone, in red if the zone is lost. Where a zone's nodes do not sit side by side, labels or
-// tags tell the zones, and only the zone or host that the headline is about has frames. Pure.
+// Computes a titled border around the nodes of each zone, which is red if the zone is lost. If a zone's nodes
+// are not adjacent, labels or tags show the zones instead, and only the zone or host that the headline is
+// about gets a border. Pure.
 import { zoneName } from '../../i18n/stage';
 import { TURN, grown, normal, polar } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
@@ -16,7 +17,10 @@ import type { ZoneShape } from './shapes';
 
 const STEP = TURN / 120;
 
-/** Between two of its nodes if there is room, else beside the frame. */
+/**
+ * Returns a free box for a zone's title: between two of its nodes if there is room, or else beside its
+ * border. Null if there is no room.
+ */
 function titleBox(text: string, rows: readonly Row[], taken: readonly Box[], drawn: Drawn): Box | null {
   const { layout, type, measure } = drawn;
   const { geometry } = layout;
@@ -70,19 +74,22 @@ export function zoneShapes(input: StageInput, drawn: Drawn): readonly ZoneShape[
   return [...new Set(zones)].flatMap((zone) => (zone ? shapeOf(zone, input, taken, drawn) : []));
 }
 
-/** What tells the zone of each node. */
+/** Returns what shows each node's zone: titled `borders`, the nodes' `labels`, or `tags`. */
 export function zoneTeller(
   { nodes }: StageInput,
   zones: readonly ZoneShape[],
   { layout: { labels } }: Drawn,
 ) {
-  if (zones.length > 1 && zones.every(({ title }) => title)) return 'frames';
+  if (zones.length > 1 && zones.every(({ title }) => title)) return 'borders';
   return labels.size === nodes.length && [...labels.values()].every(({ lines }) => lines > 1)
     ? 'labels'
     : 'tags';
 }
 
-/** For labels that leave the zone to frames or tags. */
+/**
+ * Returns the input with zones removed from the role texts, for labels that leave the zone to borders or
+ * tags.
+ */
 export function withoutZoneTexts(input: StageInput): StageInput {
   const { texts } = input;
   const { sentinel } = texts;

@@ -1,4 +1,5 @@
-// Draws a single server's memory, files and keys as SVG. Boundary: draws shapes as they come.
+// Draws a single server's memory, files and keys as SVG.
+// Boundary: only draws the given shapes.
 import { filePath } from '../../diagram/geometry';
 import { hueClass } from '../../diagram/hues';
 import { rectOf, setAll, setAttribute, write } from '../../draw/brush';

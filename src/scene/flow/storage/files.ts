@@ -1,4 +1,5 @@
-// The contents of the two files: a snapshot has keys and an age, and the log has commands, of which the last may be unsynced. Pure.
+// Lays out the contents of a single server's two files. The RDB snapshot shows keys and an age. The
+// append-only log shows commands, of which the last may be unsynced. Pure.
 import type { AofView, StorageView } from '../../../engine/survey/view';
 import { commandLine } from '../../../worker/messages/wording';
 import type { Box } from '../../diagram/geometry';

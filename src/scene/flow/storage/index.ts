@@ -1,4 +1,5 @@
-// A single server in Flow: its memory with keys, and below it the disk with the snapshot and the log. Pure.
+// Lays out a single server's storage in Flow: its memory with keys, and below it the disk with the RDB
+// snapshot and the append-only log. Pure.
 import { memoryOf } from '../../diagram/metrics';
 import { isServer } from '../../../story/state/servers';
 import type { StorageView } from '../../../engine/survey/view';
@@ -16,11 +17,14 @@ type File = 'rdb' | 'aof';
 
 export interface StorageShapes extends Parts {
   readonly strokes: readonly StrokeShape[];
-  /** One phrase each for the memory and the files. */
+  /** The descriptions for screen readers: one for the memory, and one for each file. */
   readonly spoken: readonly string[];
 }
 
-/** The keys that a lost write had created. They are known only while all keys in memory have a name. */
+/**
+ * Returns the keys that lost writes had created. They can be identified only while every key in memory is listed by
+ * name; otherwise the list is empty.
+ */
 function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): string[] {
   if (data?.tiles?.pace !== 'few' || data.lost.length === 0 || memory.count > memory.keys.length) return [];
   const tiles = data.tiles.rows.flatMap((row) => row.tiles.filter(({ state }) => state === 'lost'));
@@ -29,14 +33,19 @@ function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): st
   );
 }
 
-/** With a limit, the box fills from the left. */
+/**
+ * Returns the box that fills the memory from the left by the share that is used. There is none without a
+ * memory limit.
+ */
 function usedPart(on: string, box: Box, { input: { nodes, metrics } }: FlowRequest): Parts['boxes'] {
   const server = nodes.filter(isServer).find(({ name, process }) => name === on && process !== 'dead');
   const share = server && memoryOf(server, metrics);
   return share ? [{ kind: 'used', box: { ...box, right: box.left + share * (box.right - box.left) } }] : [];
 }
 
-/** Its title stands above it, with what is lost or not saved. */
+/**
+ * Returns the shapes of the memory: its box, its keys, and above it the title with what is lost or not saved.
+ */
 function memoryParts(view: StorageView, on: string, strip: Box, box: Box, request: FlowRequest): Parts {
   const { input, layout, type, measure } = request;
   const { data, texts } = input;
@@ -126,7 +135,10 @@ function fileParts(file: File, view: StorageView, box: Box, request: FlowRequest
   };
 }
 
-/** Down to a file that is being written, and up from the one that a restart has loaded. */
+/**
+ * Returns the arrow between memory and a file, with its text: down to a file that is being written, or up
+ * from the one that a restart has loaded.
+ */
 function arrowAt(file: File, view: StorageView, { left, right, top, bottom }: Box, request: FlowRequest) {
   const { loaded, written } = request.input.texts.flow.storage;
   const isLoaded = view.loadedFrom === file;

@@ -1,4 +1,5 @@
-// What memory and files are drawn with: lines of text, and keys with their values. Pure.
+// The building blocks for drawing memory and files: lines of text, and chips that show keys with their
+// values. Pure.
 import type { KeySample } from '../../../engine/survey/view';
 import { quotable } from '../../../runs/rediscli/printable';
 import type { Box } from '../../diagram/geometry';
@@ -19,7 +20,7 @@ export interface LinePlace extends Pick<Box, 'left' | 'right'> {
   readonly anchor?: 'start' | 'end';
 }
 
-/** The first wording that has room, or nothing. */
+/** Returns a text shape with the first wording that fits the place, or an empty list if none does. */
 export function lineAt(
   key: string,
   wordings: readonly string[],
@@ -41,7 +42,7 @@ export const entryText = ({ key, value }: KeySample['keys'][number]): string =>
 
 type Chip = Omit<StorageBox, 'box'> & { readonly text: string };
 
-/** As many as fit, in rows. */
+/** Lays chips out in wrapping rows, and returns as many as fit. */
 function inRows(chips: readonly Chip[], room: Box, { type, measure }: Letters): StorageBox[] {
   const height = Math.min(type.mono * 1.7, room.bottom - room.top);
   const gap = type.mono * 0.35;
@@ -60,7 +61,10 @@ function inRows(chips: readonly Chip[], room: Box, { type, measure }: Letters): 
   return placed;
 }
 
-/** Keys by name, and then the number of the others. `lost` follow if there is room. */
+/**
+ * Returns chips for as many named keys as fit, followed by a count of the others. The `lost` keys follow if
+ * there is room.
+ */
 export function keyChips(
   {
     kind,
