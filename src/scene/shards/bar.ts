@@ -1,4 +1,5 @@
-// The bar of slots, the funnels from its pieces to their shards, and the ranges that migrate atomically. Pure.
+// Computes the slot bar of the Shards view: its pieces (one for each slot range), the funnels from the pieces
+// to their shards, and the ranges that migrate atomically. Pure.
 import { SLOTS, TURN, pathThrough } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
@@ -8,12 +9,12 @@ import { shownName } from '../diagram/marks';
 import { wayTo } from './client';
 import { cardOf } from './routes';
 
-/** Of more pieces, only those at even steps are drawn. */
+/** The largest number of pieces in the bar. With more ranges, the bar samples them at even steps. */
 const MOST_PIECES = 256;
-/** A single slot can be seen, px. */
+/** The minimum width of a piece in px, so that a single slot is visible. */
 const LEAST_WIDTH = 3;
 
-/** The width of the way to a lower row, as in shards.css, px. */
+/** The width in px of the channel that leads to a card in a lower row. It must match shards.css. */
 const CHANNEL = 10;
 
 const slotAt = (angle: number): number => Math.round((angle / TURN) * SLOTS);
@@ -32,7 +33,7 @@ function titleOf(
           ? texts.partly[service]
           : texts.shards[service === 'slow' ? 'slow' : 'unserved'];
   const owner = shownName(segmentAt(ring, first)?.owner ?? '');
-  // Funnels cross each other once a shard has several pieces.
+  // Once a shard has several pieces, funnels cross each other, so the title names the owner too.
   const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
   const usual = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
   for (const text of trouble ? [`${range} · ${trouble}`, trouble] : usual) {
@@ -74,7 +75,10 @@ const band = (upper: Span, top: number, lower: Span, bottom: number): string =>
     { x: lower.left, y: bottom },
   ])}Z`;
 
-/** The pieces of a shard share the top of their owner's card. In rows of zones, they narrow into the way to it. */
+/**
+ * Returns the funnels that join each shard's pieces of the bar to the top of its owner's card. If the card is
+ * in a lower row, the funnel narrows into a channel that leads there.
+ */
 export function funnelsOf(
   pieces: readonly PieceShape[],
   { input, layout, type }: ShardsRequest,
@@ -100,6 +104,7 @@ export function funnelsOf(
   });
 }
 
+/** Returns a progress bar under the slot bar for each range that migrates atomically. */
 export function copiesOf(bar: Box, { input, type }: ShardsRequest): AreaShape[] {
   const top = bar.bottom + 2;
   const bottom = bar.bottom + type.facts * 0.8;

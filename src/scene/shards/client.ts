@@ -1,4 +1,5 @@
-// The clients of Shards, side by side above the bar: where their cards stand and their arrows run. Pure.
+// Computes the clients of the Shards view: their cards, side by side above the slot bar, and their request
+// arrows (rays) and reply pills. Pure.
 import { isTrafficName } from '../../engine/names';
 import { calloutOf, raysOf } from '../clients/arrows';
 import type { Callout } from '../clients/arrows';
@@ -24,7 +25,10 @@ import type { ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
-/** From the top of the grid to a card: straight down, or past the cards above it, on the side of the client. */
+/**
+ * Returns the points of the path from the top of the grid to a server's card, or none if it has no card. It
+ * goes straight down, or past the cards above it on the client's side.
+ */
 export function wayTo(server: string, layout: ShardsLayout): Point[] {
   const card = cardOf(server, layout);
   const { grid, gap } = layout;
@@ -51,7 +55,7 @@ export function wayTo(server: string, layout: ShardsLayout): Point[] {
   ];
 }
 
-/** The same way, a little to the right of its first leg. */
+/** Returns a path that runs parallel to another, with its first leg `offset` px to the right. */
 function straddled(way: readonly Point[], aside: number): Point[] {
   const turn = Math.sign((way.at(-1)?.x ?? 0) - (way[0]?.x ?? 0));
   return way.map(({ x, y }, at) => ({ x: at < 2 ? x + aside : x, y: at > 0 ? y - turn * aside * 2 : y }));
@@ -70,7 +74,7 @@ function raysFrom(
       end && [{ x: Math.max(box.left + inset, Math.min(box.right - inset, end.x)), y: box.bottom + 5 }, end]
     );
   }).map((ray, _, all) => {
-    // The number above a flat ray stands far from the client, and the one below it far from the card.
+    // On a flat ray, keep the number above it away from the client, and the one below it away from the card.
     const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
     const stepAt = 0.5 + slant * (isOutward(ray.kind) ? 0.2 : -0.2);
     const way = wayTo(ray.server, layout);
@@ -83,7 +87,10 @@ function raysFrom(
   });
 }
 
-/** Rays pass behind the slot numbers, and are numbered on their longer piece, or below the bar where names stand above it. */
+/**
+ * Gives a ray a gap where it crosses the slot bar. Its step number goes on the longer piece, or below the bar
+ * if key names are above it.
+ */
 function behindBar(ray: RayShape, { bar }: ShardsLayout, hasPins: boolean): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
   if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
@@ -100,7 +107,7 @@ function behindBar(ray: RayShape, { bar }: ShardsLayout, hasPins: boolean): RayS
   };
 }
 
-/** Where rays share a lane, a later number moves to the client's end of its ray. */
+/** Moves a step number to the client's end of its ray if it would overlap an earlier one. */
 const withStepsApart = (rays: readonly RayShape[], { type }: ShardsRequest): RayShape[] =>
   rays.map((ray, index) => {
     const badge = stepBadge(ray, type);
@@ -113,7 +120,10 @@ const withStepsApart = (rays: readonly RayShape[], { type }: ShardsRequest): Ray
 const pillWidth = (lines: readonly string[], { type, measure }: ShardsRequest): number =>
   measure(lines.join(' '), 'mono', type.mono) + type.mono * 1.2;
 
-/** The room to keep after the sender's card for a redirect or an error. */
+/**
+ * Returns the width (px) to reserve after the sender's card for a redirect or an error, or 0 if there is none
+ * or it exceeds `maxWidth`.
+ */
 function calloutRoom({ isSender, command }: ClientContent, most: number, request: ShardsRequest): number {
   const hop = isSender && command && answeredHop(command);
   if (!hop || hop.how === 'ok') return 0;
@@ -123,7 +133,10 @@ function calloutRoom({ isSender, command }: ClientContent, most: number, request
   return widths.find((width) => width <= most) ?? 0;
 }
 
-/** Above the servers that it talks to, so that its arrows are short. Streams begin in the middle. */
+/**
+ * Returns the preferred x of a client's card: above the servers that it talks to, so that its arrows are
+ * short. The source of the request streams stays in the middle.
+ */
 function wantedX(
   { name, command, delivery, namesServer }: ClientContent,
   { input, layout }: ShardsRequest,
@@ -159,7 +172,7 @@ function cardsIn(line: Box, exchange: Exchange | null, request: ShardsRequest) {
   });
 }
 
-/** After the card, up to `free`. */
+/** Returns the reply pill between a client's card and `rightLimit`, or an empty list if no wording fits. */
 function pillAfter(box: Box, free: number, { ray, wordings }: Callout, request: ShardsRequest): PillShape[] {
   const em = request.type.facts;
   const left = box.right + em / 2;
@@ -182,7 +195,7 @@ export function clientShapes(
   const exchange = isInSight ? request.exchange : null;
   if (!layout.client || input.whatIf || (!exchange && clientIn(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
-  // A request without words is not worth a way round other cards.
+  // A request that is drawn without text is not worth a detour around other cards.
   const isDirect = ({ server }: RayShape): boolean =>
     !quiet && layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
   const parts = cardsIn(layout.client, exchange, request).map(({ content, shape, free }) => {

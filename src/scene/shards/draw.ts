@@ -1,4 +1,5 @@
-// Draws Shards into the layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as in every view.
+// Draws the Shards view into the SVG layers of the stage. Nodes, arrows, labels, cuts, chips and requests are
+// drawn as in every view.
 import { pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
@@ -29,7 +30,7 @@ function drawAreas(layer: Layer, { areas }: ShardsScene): void {
     });
 }
 
-/** As on the ring, with a gap for the title. */
+/** Returns the SVG path of the hatching on an unserved piece of the bar, with a gap for its title. */
 function strokesIn({ box: { left, right, top, bottom }, title }: Pick<PieceShape, 'box' | 'title'>): string {
   const places = Array.from({ length: Math.floor((right - left) / 9) || 1 }, (_, at) =>
     Math.max(left, right - 4 - 9 * at),
@@ -108,7 +109,7 @@ function drawArrows(layer: Layer, { arrows }: ShardsScene, { type }: Brush): voi
 
 const lastPlaces = new WeakMap<Element, Point>();
 
-/** A label moves with its card. */
+/** Animates each label from its previous position, so that it moves with its card. */
 function moveLabels(layer: Layer, { still }: Brush): void {
   layer.selectAll<SVGGElement, NodeShape>('g.hs-label').each(function follow({ x, y }) {
     const before = lastPlaces.get(this) ?? { x, y };

@@ -1,4 +1,5 @@
-// Draws keys as SVG: in their servers, and as pins on the bar. A key that has just migrated comes from its old place.
+// Draws keys as SVG: as chips in their servers' cards, and as pins on the slot bar. A key that has just
+// migrated is animated from its old place.
 import { pathThrough, rounded } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
@@ -26,7 +27,7 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   const groups = layer
     .selectAll<SVGGElement, KeyShape>('g')
     .data(
-      // A key that crosses passes above the outlines.
+      // Draw the outlines of keys that are gone first, so that a migrating key passes above them.
       cards
         .flatMap(({ keys }) => keys)
         .toSorted((a, b) => Number(b.state === 'gone') - Number(a.state === 'gone')),
@@ -65,7 +66,10 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
   groups.call(settle, brush, ({ box }: KeyShape) => ({ transform: moveTo(box) }));
 }
 
-/** From a name to its slot. It starts away from the name's ends, so that the heads of neighbours stay apart. */
+/**
+ * Returns the arrow from a key's name to its slot. It starts away from the ends of the name, so that
+ * neighbouring arrowheads stay apart.
+ */
 function arrowFrom(box: Box, slot: Point, em: number) {
   const inset = Math.min(2.5 * em, (box.right - box.left) / 2);
   const x = Math.max(box.left + inset, Math.min(box.right - inset, slot.x));
@@ -84,7 +88,7 @@ export function drawPins(
   { pins, bar: pieces, layout: { bar } }: ShardsScene,
   { type }: Brush,
 ): void {
-  /** A pin ends above a title, and above a piece that it would hide. */
+  /** Whether a pin at `x` must end at the top of the bar, because it would hide a title or a narrow piece. */
   const isShort = (x: number): boolean =>
     pieces.some(({ title, box }) => {
       const kept = box.right - box.left < type.facts ? box : title;

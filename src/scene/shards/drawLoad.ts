@@ -1,4 +1,4 @@
-// Draws load as SVG: gauges, queues, and evicted keys.
+// Draws the signs of load in the Shards view as SVG: gauges, request queues, and evicted keys.
 import { grown, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { rectOf, setAll, setLine, settle, write } from '../draw/brush';

@@ -1,4 +1,5 @@
-// Draws the squares of keys as SVG. A row is one dashed line, so a picture stays small. New ones come from their source.
+// Draws the small squares that represent a server's keys as SVG. Each row of squares is one dashed line,
+// which keeps the SVG small. New squares fly in from their source server.
 import { between, rounded } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
@@ -7,12 +8,15 @@ import type { Brush, Layer } from '../draw/brush';
 import { tween } from '../draw/tween';
 import type { ShardsScene, SquaresShape } from './shapes';
 
-/** The side of a square, against the pitch. */
+/** The side of a square, as a share of the distance between two squares. */
 const SIDE = 0.78;
 
 const moveTo = ({ x, y }: Point): string => `translate(${rounded(x)},${rounded(y)})`;
 
-/** The squares from the index `first` on, each smaller by `inset` px on all sides. */
+/**
+ * Returns the SVG attributes that draw the squares from index `first` on, each smaller by `inset` px on all
+ * sides.
+ */
 function attributesOf({ count, columns, pitch, shard }: SquaresShape, first = 0, inset = 0) {
   const step = Math.floor(10 * pitch) / 10;
   const side = rounded(pitch * SIDE - 2 * inset);
@@ -46,7 +50,7 @@ function fly(
   tween(path, 'arrive', { duration: 2 * moveMs }, place, () => path.remove());
 }
 
-/** Under a modulo, the keys that move go to all other servers alike. */
+/** Animates the keys that sharding by a modulo would move. They fly to all other servers in equal shares. */
 function scatter(layer: Layer, from: SquaresShape, all: readonly SquaresShape[]): void {
   const others = all.filter((other) => other !== from);
   const edge = (at: number): number => from.count - Math.round((at * from.hollow) / others.length);

@@ -1,4 +1,4 @@
-// Keys that are evicted, as they move with the time of the run. Pure.
+// Computes the animation of evicted keys, which is driven by the run's virtual time. Pure.
 import { keyText } from '../../story/key/text';
 import { KEY_HEIGHT, KEY_LINE } from './heights';
 import { chipWidth } from './keys';
@@ -6,10 +6,15 @@ import { cardOf } from './routes';
 import type { EvictedShape, ShardsRequest } from './shapes';
 
 const SECOND = 1_000_000;
-/** The page gets them five times a second, so the picture is this much behind, µs. */
+/**
+ * How far the animation lags behind the run, in µs, because the page gets evictions only five times a second.
+ */
 const DELAY_US = 250_000;
 
-/** A key slides out of its card, along the last line. Of the four in a second, as many are shown as have room. */
+/**
+ * Returns the evicted keys at their current positions. Each slides out of its card along the last line. Up to
+ * four a second are sampled, and as many of them are shown as have room.
+ */
 export function evictedShapes(request: ShardsRequest): EvictedShape[] {
   const { input, layout, type } = request;
   const em = type.facts;

@@ -1,4 +1,4 @@
-// The gauges in a server's card: its load, and its memory against maxmemory. Pure.
+// Computes the gauges in a server's card: its load, and its used memory as a share of maxmemory. Pure.
 import { loadOf, memoryOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/stage';
@@ -6,18 +6,27 @@ import { containerIn } from './memoryLimits';
 import { note } from './notes';
 import type { Card, GaugeKind, GaugeShape, ShardsRequest } from './shapes';
 
-/** In em. */
+/** The height of a gauge's bar, in em. */
 const BAR = 0.55;
-/** In em. The words above a narrower container take the card's width. */
+/**
+ * The minimum width (em) of a memory bar for its text to align with it. Above a narrower bar, the text takes
+ * the card's width.
+ */
 const LEAST_FOR_WORDS = 12;
 
-/** A replica does not evict, and is as full as its master. */
+/**
+ * The share of maxmemory from which a server counts as full. It is needed for a replica, which does not evict
+ * but is as full as its master.
+ */
 const FULL = 0.99;
 
 const isFull = ({ isEvicting, outOfMemory }: ServerView): boolean => isEvicting || outOfMemory === true;
 export const isOverloaded = ({ condition }: ServerView): boolean => condition === 'overloaded';
 
-/** Null if the server has no such limit. */
+/**
+ * Returns a gauge's value, whether it is at its limit, and its possible titles. Null for the memory of a
+ * server without maxmemory.
+ */
 function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts } }: ShardsRequest) {
   if (kind === 'load') {
     const { share } = loadOf(node, metrics);
@@ -51,7 +60,7 @@ export function gaugesOf(
     const value = input.texts.shards.percent(share);
     const room = box.right - box.left - measure(input.texts.shards.percent(1), 'strong', em) - em * 0.2;
     const fitting = (most: number) => titles.find((text) => measure(text, 'plain', em) <= most);
-    // The bar shows the share anyway, so of two gauges the name matters more.
+    // The bar shows the share anyway, so with two gauges the name matters more than the percentage.
     const onlyName = card.gauges.length > 1 && !fitting(room) ? fitting(box.right - box.left) : undefined;
     const title = onlyName ?? fitting(room) ?? '';
     const bottom = box.bottom - em * (isThin ? 0.2 : 0.3);

@@ -1,4 +1,6 @@
-// The column and the row of each node, and which nodes are left out. Boundary: no pixels.
+// Assigns each node a column and a row in the Shards view, with one column for each shard, and decides which
+// nodes are left out.
+// Boundary: no pixels.
 import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import { hasSlots, isServer, outsidersIn } from '../../story/state/servers';
@@ -19,13 +21,19 @@ export interface Grid {
   readonly zones: readonly (Zone & { readonly first: number; readonly last: number })[];
 }
 
-/** Under heavy traffic there are more, since the slider's end needs seven masters. */
+/**
+ * The largest number of shards that are shown. Heavy traffic allows more, since the top of the traffic slider
+ * needs seven masters.
+ */
 const MOST_SHARDS = { usual: 6, heavy: 8 } as const;
-/** These columns come after those of all shards. */
+/**
+ * Sort keys that put the columns of sentinels, and of servers outside the deployment, after those of all
+ * shards.
+ */
 const SENTINELS = 1e6;
 const APART = 2e6;
 
-/** The nodes that must be in sight, the most important first. */
+/** Returns the names of the nodes that must be visible, most important first. */
 function important({
   subject,
   selection,
@@ -46,7 +54,10 @@ function important({
   ].flatMap((name) => name ?? []);
 }
 
-/** At most so many, in their order: the preferred ones, and then the first. */
+/**
+ * Returns at most `maxCount` items in their original order, choosing the preferred ones first and then the
+ * earliest.
+ */
 function limited<T>(all: readonly T[], most: number, preferred: readonly T[]): T[] {
   const kept = new Set([...new Set([...preferred, ...all])].slice(0, most));
   return all.filter((each) => kept.has(each));
@@ -82,7 +93,10 @@ const packed = (columns: readonly (readonly NodeView[])[], first = 0): Cell[] =>
 
 const rowsIn = (cells: readonly Cell[]): number => Math.max(0, ...cells.map(({ row }) => row + 1));
 
-/** A zone has as many rows as it has servers of one shard. Nodes without a zone come last. */
+/**
+ * Returns a grid whose rows are grouped by zone, or null if there are no zones. A zone has as many rows as it
+ * has servers of one shard. Nodes without a zone come last.
+ */
 function inZones(columns: readonly Column[], input: StageInput): Grid | null {
   const cells: Cell[] = [];
   const add = (belongs: (node: NodeView) => boolean): void =>
@@ -102,7 +116,10 @@ function inZones(columns: readonly Column[], input: StageInput): Grid | null {
   return zones.length > 0 ? { cells, zones, rows: rowsIn(cells) } : null;
 }
 
-/** Each server of a cluster keeps its row. Where a spare replica could migrate to a full column, a row is kept free for it. */
+/**
+ * Returns a grid in which each server of a cluster keeps its own row. If a spare replica could migrate to a
+ * full column, a row is kept free for it.
+ */
 function inOwnRows(columns: readonly Column[], most: number): Grid {
   const cells = columns.flatMap(({ members, isApart }, column) =>
     members.map((node, at) => ({ name: node.name, column, row: isApart ? at : Math.max(at, rowOf(node)) })),
@@ -114,7 +131,10 @@ function inOwnRows(columns: readonly Column[], most: number): Grid {
   return { cells, zones: [], rows: Math.max(used, Math.min(most, deepest + (mayGrow ? 1 : 0))) };
 }
 
-/** A promoted replica changes places with the server at the top of its column, where the slots arrive. */
+/**
+ * Moves each shard's slot owner to the top of its column, where the slots arrive. So a promoted replica
+ * changes places with the server there.
+ */
 function withOwnersOnTop(cells: readonly Cell[], columns: readonly Column[]): Cell[] {
   const owners = columns.map(({ members, isApart }) => (isApart ? undefined : members.find(hasSlots)?.name));
   return cells.map((cell) => {
@@ -127,7 +147,10 @@ function withOwnersOnTop(cells: readonly Cell[], columns: readonly Column[]): Ce
   });
 }
 
-/** `most` has the limits of rows with zones and without. */
+/**
+ * Returns the grid that fits: grouped by zone, or with fixed rows, or packed with some nodes left out.
+ * `maxRows` has the limits with zones and without.
+ */
 export function gridOf(
   columns: readonly Column[],
   input: StageInput,

@@ -1,43 +1,48 @@
-// Shares the height of the stage among clients, pins, bar and cards. As it gets lower, the client goes, then the keys, then the pins.
-// Under heavy traffic, the keys go first. Boundary: all lengths are in em of a label.
+// Divides the stage's height among the clients, the pins (key names above the slot bar), the bar and the
+// cards of the Shards view. As the stage gets lower, the client is dropped first, then the keys, then the
+// pins. Under heavy traffic, the keys go first.
+// Boundary: all lengths are in em of a label.
 import type { GaugeKind } from './shapes';
 
 export const KEY_LINE = 1.9;
 export const KEY_HEIGHT = 1.6;
 const CLIENT_HEIGHT = 1.9;
-/** With a second line, such as a slot table. */
+/** The height of a client's card with a second line, such as a slot table. */
 const TALL_CLIENT = 3.4;
 export const PAD = 0.45;
 export const LABEL_LINE = 1.3;
-/** From the middle of a node to the top of its crown, in radii. */
+/** The distance from the middle of a node to the top of its crown, in radii. */
 export const CROWN = 1.65;
 
-/** The head of a card: a master's radius, and its label beside or below it. */
+/**
+ * The header of a card: a master's radius, whether its label is below it (`isStacked`) or beside it, and the
+ * label's lines.
+ */
 export interface Head {
   readonly r: number;
   readonly isStacked: boolean;
   readonly lines: number;
 }
 
-/** The height of a gauge with its words, and of its bar alone. */
+/** The height of a gauge with its text, and of its bar alone. */
 export const gaugeHeights = { full: 2.1, thin: 0.75 } as const;
 export type GaugeSize = keyof typeof gaugeHeights;
 
 export interface Heights {
   readonly head: Head;
-  /** Above the bar: the clients, and the pins below them. */
+  /** The height of everything above the bar: the clients, and the pins below them. */
   readonly pins: number;
   readonly bar: number;
-  /** From the bar to the first row. */
+  /** The distance from the bar to the first row. */
   readonly funnel: number;
-  /** Of the clients' cards; 0 without room for them. */
+  /** The height of the clients' cards, or 0 if there is no room for them. */
   readonly client: number;
-  /** Between the pins and the bar. */
+  /** The height for arrows between the pins and the bar. */
   readonly arrows: number;
   readonly gap: number;
-  /** Of the first row, and of the others. */
+  /** The size of the gauges in the first row, and in the other rows. */
   readonly gauges: readonly [GaugeSize, GaugeSize];
-  /** The lines for keys in each row. */
+  /** The number of lines for keys in each row. */
   readonly keyLines: readonly number[];
   readonly unused: number;
 }
@@ -46,23 +51,25 @@ export interface Room {
   readonly height: number;
   readonly cardWidth: number;
   readonly isSlotted: boolean;
-  /** Several keys are followed, so their arrows to the bar matter. */
+  /** Whether several keys are followed, so that their arrows to the bar matter. */
   readonly hasArrows: boolean;
   readonly hasZones: boolean;
   readonly isHeavy: boolean;
   readonly hasWorkload: boolean;
-  /** Of each server. */
+  /** The gauges that each server has. */
   readonly gauges: readonly GaugeKind[];
 }
 
-/** What should have room. `lines` are those for keys, in all rows. */
+/**
+ * One candidate set of heights. `lines` is the number of lines for keys that must fit, in all rows together.
+ */
 type Wish = Pick<Heights, 'pins' | 'funnel' | 'gauges'> &
   Partial<Pick<Heights, 'client' | 'arrows'>> & { readonly lines: number };
 
 export const headHeight = ({ r, isStacked, lines }: Head): number =>
   0.25 + r * (CROWN + 1.25) + (isStacked ? lines * LABEL_LINE : 0) + 0.25;
 
-/** The best first. */
+/** Returns the card headers that suit the card's width, best first. */
 function headsFor({ cardWidth }: Room): Head[] {
   const beside = (r: number): Head => ({ r, isStacked: false, lines: 2 });
   const stacked = (r: number, lines = 2): Head => ({ r, isStacked: true, lines });
@@ -72,10 +79,10 @@ function headsFor({ cardWidth }: Room): Head[] {
 
 export const bands = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
 const gapOf = ({ hasZones }: Room): number => (hasZones ? 2.1 : 1.35);
-/** The first zone's name may stand above it. */
+/** Returns the height to reserve above the first zone for its name. */
 const titleOf = ({ hasZones }: Room): number => (hasZones ? 0.8 : 0);
 
-/** The height that is left for keys. */
+/** Returns the height that is left for keys with these heights. It is negative if they do not fit. */
 function spare(
   room: Room,
   rows: number,
@@ -89,9 +96,10 @@ function spare(
 
 const least: Wish = { pins: 0, funnel: bands.funnel, gauges: ['thin', 'thin'], lines: 0 };
 
-/** With the client, and a line of pins below it. */
+/** Returns the height above the bar that holds the client and a line of pins. */
 const aboveBar = ({ isSlotted }: Room): number => CLIENT_HEIGHT + (isSlotted ? 2 : 0.4);
 
+/** Returns the largest number of rows of cards that fit, at least 1. */
 export function mostRows(room: Room): number {
   const wish = room.isHeavy ? { ...least, pins: aboveBar(room) } : least;
   let rows = 1;
@@ -99,7 +107,7 @@ export function mostRows(room: Room): number {
   return rows;
 }
 
-/** The first row has the masters of most runs, so it gets more. */
+/** Divides the lines for keys among the rows. The first row gets more, since it usually has the masters. */
 function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room): number[] {
   const isNarrow = cardWidth < 14;
   const fair = Math.floor(lines / rows);
@@ -108,13 +116,19 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room):
   return Array.from({ length: rows }, (_, row) => (row === 0 ? first : others));
 }
 
-/** The first wish that has room, with the best head for it, and the height that is left. */
+/**
+ * Returns the first candidate that fits, with the best header for it and the height that is `left`. If none
+ * fits, it returns the last.
+ */
 const firstFitting = (wishes: readonly Wish[], room: Room, rows: number) =>
   wishes
     .flatMap((wish) => headsFor(room).map((head) => ({ ...wish, head, left: spare(room, rows, head, wish) })))
     .reduce((best, next) => (best.left >= best.lines * KEY_LINE ? best : next));
 
-/** The client stays as long as it can, at last without a line for pins. */
+/**
+ * Returns the candidate heights for a run with a workload, best first. The client stays as long as it can, in
+ * the end without a line for pins.
+ */
 function wishesWithWorkload(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
   const pins = aboveBar(room);
   const fewest = room.hasZones ? rows : 1;
@@ -180,7 +194,10 @@ function usualHeights(room: Room, rows: number): Heights {
   };
 }
 
-/** Requests fly above the bar, and queue below it. The first row has a line for keys, also for those that are evicted. */
+/**
+ * Returns the heights under heavy traffic, where requests fly above the bar and queue below it. The first row
+ * has a line for keys, including those that are evicted.
+ */
 function heavyHeights(room: Room, rows: number): Heights {
   const pins = aboveBar(room);
   const evicts = room.gauges.includes('memory') ? 1 : 0;
@@ -210,5 +227,6 @@ function heavyHeights(room: Room, rows: number): Heights {
   };
 }
 
+/** Returns the best heights that fit this number of rows. */
 export const heightsOf = (room: Room, rows: number): Heights =>
   (room.isHeavy ? heavyHeights : usualHeights)(room, rows);

@@ -1,4 +1,5 @@
-// The keys in a server's card: as many as have room, the followed key's value, and the number of the others. Pure.
+// Lays out the keys in a server's card: as many key chips as fit, the followed key's value, and a count of
+// the others. Pure.
 import type { ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
@@ -15,19 +16,25 @@ import { shardAt } from './slots';
 export const chipWidth = (text: string, { type, measure }: Letters): number =>
   measure(text, 'mono', type.facts) + type.facts * 0.7;
 
-/** Keys with a hash tag differ only at their ends, so a card shows more of a key than a sentence does. */
+/**
+ * The longest key name that a card shows, in characters. It is more than a sentence shows, because keys with
+ * a hash tag differ only at their ends.
+ */
 const KEY_LETTERS = 40;
 
 interface Item {
   readonly text: string;
   readonly width: number;
-  /** Without it, the item is the followed key's value. */
+  /** The key that the item shows. If absent, the item is the followed key's value. */
   readonly key?: PlacedKey;
-  /** The lowest is the first to go. */
+  /** The item's priority. The lowest is dropped first. */
   readonly rank: number;
 }
 
-/** Line by line. Null if they have no room. */
+/**
+ * Lays out items of these widths in wrapping lines in a card. Returns their boxes, or null if they do not
+ * fit.
+ */
 function flowed(widths: readonly number[], { keys: room, lines, isStacked }: Card, em: number): Box[] | null {
   let left = room.left;
   let line = 0;
@@ -46,7 +53,10 @@ function flowed(widths: readonly number[], { keys: room, lines, isStacked }: Car
   });
 }
 
-/** Keys of each state take turns to go, so that both halves of an open slot stay in sight. */
+/**
+ * Returns a key's priority for staying in its card. Keys of each state are dropped in turn, so that both
+ * halves of a migrating slot stay visible.
+ */
 function rankOf(key: PlacedKey, all: readonly PlacedKey[], pinned: readonly string[]): number {
   const weight = pinned.includes(key.key)
     ? 4
@@ -78,7 +88,7 @@ function itemsOf(
   });
   const at = keys.findIndex(({ key }) => key === input.key?.name);
   const chip = input.key?.chips.find(({ node }) => node === name);
-  // Among several followed keys, one value would seem to belong to all.
+  // With several followed keys, one value would seem to belong to all.
   const isMuted = chip?.isEmpty || input.key?.names !== undefined;
   if (!chip || keys[at]?.state === 'gone' || (isMuted && !chip.differs)) return items;
   // Only the first wording names the key.
@@ -91,7 +101,10 @@ function itemsOf(
 const storedIn = (items: readonly Item[]): number =>
   items.filter(({ key }) => key && key.state !== 'gone').length;
 
-/** Leaves out items until the rest have room, with one of the wordings of their tail. */
+/**
+ * Drops the items of lowest priority until the rest fit, together with one wording of the text after them
+ * (the `tail`, such as "+3 more").
+ */
 function fitted(
   items: readonly Item[],
   tailsOf: (items: readonly Item[]) => readonly string[],
@@ -125,7 +138,7 @@ export interface Contents {
   readonly keys: KeyShape[];
   readonly chips: ChipShape[];
   readonly texts: TextShape[];
-  /** The room that the names leave. */
+  /** The area of the card that the key names leave free. */
   readonly free: readonly Box[];
 }
 
@@ -137,14 +150,17 @@ function freeIn({ keys: room, lines }: Card, taken: readonly Box[], em: number):
   return [below.bottom - below.top > em ? below : { ...whole, top: last.top, left: last.right + em / 2 }];
 }
 
-/** Among many keys, names are for the person's own, and for those of a slot that a person moves by hand. */
+/**
+ * Returns the keys that a card lists by name. If there are many keys, these are only the person's own, and
+ * those of a slot that a person migrates by hand.
+ */
 function namedKeys(
   held: ServerKeys,
   node: NodeShape,
   { input, layout }: ShardsRequest,
 ): readonly PlacedKey[] {
   const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
-  // Where no squares cross, names do.
+  // If no squares show the migration, names do.
   const isMoveNamed = (key: PlacedKey): boolean =>
     node.role === 'master' &&
     (!hasSquares(layout) || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
@@ -177,6 +193,7 @@ function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { inp
   };
 }
 
+/** Returns the key chips, the value chip and the count of other keys in a node's card. */
 export function contentsOf(
   whole: Card,
   node: NodeShape,
@@ -227,6 +244,9 @@ export function contentsOf(
   };
 }
 
-/** Under heavy traffic, a gauge of the memory shows the amount instead. */
+/**
+ * Whether keys are drawn as squares. They are not under heavy traffic with a memory gauge, which shows the
+ * amount instead.
+ */
 export const hasSquares = ({ isHeavy, cards }: ShardsRequest['layout']): boolean =>
   !isHeavy || !cards.some(({ gauges }) => gauges.some(({ kind }) => kind === 'memory'));

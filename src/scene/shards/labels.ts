@@ -1,4 +1,5 @@
-// The nodes of Shards with their labels. The bar has the slots, so a server that is well tells the number of its keys. Pure.
+// Builds the node shapes of the Shards view with their labels. The bar already shows the slots, so a healthy
+// server's label shows its number of keys. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
 import { boxesOf } from '../diagram/gaps';
 import type { Label } from '../diagram/labels';
@@ -16,7 +17,10 @@ import { pinnedKeys } from './pins';
 import { cardOf } from './routes';
 import type { ShardsRequest } from './shapes';
 
-/** Its part in an atomic migration or in an open slot. The slots of a reshard pass too quickly to be named, unless one has a pin. */
+/**
+ * Returns label titles for a server's role in an atomic migration or an open slot, or none. The slots of a
+ * reshard pass too quickly to be named, unless one has a pin.
+ */
 function migrationTitles(name: string, request: ShardsRequest): readonly string[] {
   const { data, nodes, texts, hidesConditions } = request.input;
   const serverOf = (wanted: string) => nodes.filter(isServer).find((node) => node.name === wanted);
@@ -28,7 +32,10 @@ function migrationTitles(name: string, request: ShardsRequest): readonly string[
   return open.to === name ? texts.shards.takes(open.slot) : texts.shards.gives(open.slot);
 }
 
-/** Under heavy traffic: its response time, or its higher reading if the gauges have no room for that. Null if it answers no requests. */
+/**
+ * Returns a server's state texts under heavy traffic: its response time, or its higher gauge reading if the
+ * gauges have no room for text. Null if it has no load gauge or nothing to report.
+ */
 function loadStates(name: string, { input, layout }: ShardsRequest): readonly string[] | null {
   const node = input.nodes.filter(isServer).find((each) => each.name === name);
   const gauge = cardOf(name, layout)?.gauges.find(({ kind }) => kind === 'load');
@@ -92,7 +99,7 @@ export function labelledNodes(request: ShardsRequest, world: StatusContext): Nod
     input.texts,
     layout.zones.some(({ kind }) => kind === 'zone'),
   );
-  // Only these need a name inside, however large the cluster is.
+  // Only nodes with a card need a name that fits inside, however large the cluster is.
   const nodes = input.nodes.filter(({ name }) => layout.seats.has(name));
   return wordedNodes({ ...request, input: { ...input, nodes, texts } }, world).map((worded) => {
     const place = layout.labels.get(worded.shape.name);

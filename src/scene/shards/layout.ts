@@ -1,4 +1,5 @@
-// The places of Shards in pixels, from top to bottom: clients, pins, bar, and a card for each node. Pure.
+// Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
+// card for each node. Pure.
 import { cornerBox, hasCorner } from '../diagram/corner';
 import type { Box } from '../diagram/geometry';
 import type { Label } from '../diagram/labels';
@@ -26,10 +27,17 @@ import { widthShare } from './memoryLimits';
 import { route } from './routes';
 import type { Card, GaugeKind, ShardsLayout } from './shapes';
 
-/** In em: a column with its gap, the same without keys under heavy traffic, the widest card of several and of one, the narrowest of one, and the names of zones at the left. */
+/**
+ * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
+ * without keys. `card` is the widest card among several; `single` and `small` are the widest and narrowest
+ * card in a single column. `zones` is for zone names at the left.
+ */
 const widths = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5 } as const;
 
-/** What the page's controls leave free. Lines run below the last row. */
+/**
+ * Returns the part of the stage that the page's controls leave free, less room for the lines below the last
+ * row.
+ */
 function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
   const side = em * (size.width < 45 * em ? 0.9 : 1.6);
   const add = addButtonOn(size);
@@ -42,7 +50,10 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
   };
 }
 
-/** Between a phone and a wide stage, the list of views shares the line of the clients. */
+/**
+ * Returns the x at which the clients' line begins. On stages between a phone and a wide one, the view switch
+ * shares that line.
+ */
 const clientsFrom = (stage: Box, top: number, { input, size }: Arranging): number =>
   input.hasField && input.viewSwitch && size.width > 560 && top < input.viewSwitch.bottom
     ? stage.left + input.viewSwitch.right / 3
@@ -87,14 +98,14 @@ const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === tru
 const expectsSquares = (input: StageInput): boolean =>
   !(isHeavy(input) && gaugesIn(input).includes('memory')) && input.data?.placement?.hasManyKeys === true;
 
-/** Those that have something to say. A student who looks for a fault gets none. */
+/** Returns the gauges that the cards show. There are none for a student who is to find a fault. */
 function gaugesIn(input: StageInput): GaugeKind[] {
   const hasLimit = Boolean(input.data) && input.nodes.some((node) => isServer(node) && node.maxmemory > 0);
   if (input.hidesConditions) return [];
   return [...(isHeavy(input) ? (['load'] as const) : []), ...(hasLimit ? (['memory'] as const) : [])];
 }
 
-/** The grid, with the widths and heights that suit it. */
+/** Chooses the grid of cards, and the widths and heights that suit it. */
 function plan(request: Arranging, stage: Box) {
   const { input, type } = request;
   const em = type.facts;
@@ -163,7 +174,7 @@ function down(stage: Box, heights: Heights, gauges: number, em: number) {
   };
 }
 
-/** Below its head: the gauges, each so high, and then the keys. */
+/** Returns the boxes in a card below its header: the gauges, each `height` em high, and then the keys. */
 function insideOf(box: Box, head: Head, kinds: readonly GaugeKind[], height: number, em: number) {
   const pad = (box.right - box.left < 14 * em ? PAD / 2 : PAD * 1.5) * em;
   const top = box.top + (headHeight(head) - 0.1) * em;
@@ -235,7 +246,7 @@ function layoutOf(request: Arranging): ShardsLayout {
   };
 }
 
-/** All that a layout depends on. */
+/** Returns every value that the layout depends on, as the key of its cache. */
 function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
   const { nodes, subject, selection, key, draftKeys, exchanges, only, hasField } = input;
   const asked = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();

@@ -1,4 +1,5 @@
-// The lines between cards besides replication: migrating keys, what sentinels watch, and cuts. Pure.
+// Computes the lines between the cards of the Shards view, other than replication: migrating keys, what
+// sentinels watch, and network cuts. Pure.
 import { cutTest, divisionOf } from '../../story/state/cuts';
 import { grown, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
@@ -39,7 +40,9 @@ export function arrowsOf({ input, layout }: ShardsRequest): ArrowShape[] {
   });
 }
 
-/** One box around all of them if that holds no other card, else one around each. */
+/**
+ * Returns one box around the named nodes' cards if that encloses no other card, or else one box around each.
+ */
 function boxesAround(names: readonly string[], { layout: { cards, gap } }: ShardsRequest): Box[] {
   const boxes = cards.flatMap(({ name, box }) => (names.includes(name) ? grown(box, gap.x * 0.25) : []));
   const all = {
@@ -53,7 +56,10 @@ function boxesAround(names: readonly string[], { layout: { cards, gap } }: Shard
     : boxes;
 }
 
-/** A client that reaches only the nodes inside a border has the same border. */
+/**
+ * Returns boxes around the clients that reach only the nodes inside a partition's border, so that they get
+ * the same border.
+ */
 function clientBoxes(
   inside: readonly string[],
   clients: readonly ClientShape[],

@@ -1,4 +1,5 @@
-// The sizes that follow `maxmemory`: the card of a single server, and each container. Pure.
+// Computes the sizes that scale with `maxmemory`: the width of a single server's card, and of each memory
+// gauge. Pure.
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
@@ -11,13 +12,19 @@ const initialLimit = ({ data }: StageInput): number => bytesIn(data?.initialMaxm
 const largestLimit = ({ nodes }: StageInput): number =>
   Math.max(0, ...nodes.filter(isServer).map(({ maxmemory }) => maxmemory));
 
-/** Where a person is offered more memory, a single column takes its whole width only at twice the initial limit. */
+/**
+ * Returns the share (0 to 1) of its full width that a single column takes. Under heavy traffic a person is
+ * offered more memory, so the full width is reached only at twice the initial limit.
+ */
 export function widthShare(input: StageInput): number {
   const initial = input.data?.isHeavy ? initialLimit(input) : 0;
   return initial > 0 ? Math.min(1, largestLimit(input) / (2 * initial)) || 1 : 1;
 }
 
-/** All containers have one scale. */
+/**
+ * Returns the right edge of a server's memory gauge, and a tick at each multiple of the initial limit. All
+ * gauges share one scale.
+ */
 export function containerIn(room: Box, { maxmemory }: ServerView, input: StageInput) {
   const initial = initialLimit(input);
   const pxPerByte = (room.right - room.left) / largestLimit(input);

@@ -1,4 +1,5 @@
-// The words of Shards that belong to no node: the names of zones and hosts, and the caption. Pure.
+// Computes the texts of the Shards view that belong to no node: the names of zones and hosts, and the
+// caption. Pure.
 import { takenCorner } from '../diagram/corner';
 import type { Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
@@ -22,7 +23,10 @@ export const note = (key: string, text: string, { x, y }: Point, type: TypeScale
   isStrong: false,
 });
 
-/** A name stands at the left of its rows, or on a narrow stage above them. */
+/**
+ * Returns the background and the name of each zone. The name goes left of its rows, or above them on a narrow
+ * stage.
+ */
 export function zoneShapes({
   input,
   layout,
@@ -62,13 +66,16 @@ export function zoneShapes({
   });
 }
 
-/** The nodes that are left out, the cost of evictions, a comparison, and the scale of the squares. It is centred, clear of the page's controls. */
+/**
+ * Returns the caption below the grid, centred and clear of the page's controls. It mentions hidden nodes, the
+ * cost of evictions, the comparison with a modulo, and the scale of the squares.
+ */
 export function captionOf(squares: readonly SquaresShape[], request: ShardsRequest): TextShape[] {
   const { input, layout, type, measure } = request;
   const { hidden, grid, width, height } = layout;
   const { shards } = input.texts;
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
-  // Below a single row, the arrows of a migration need the place.
+  // Below a single row, the arrows of a migration need the room.
   const isTaken =
     layout.isHeavy && layout.cards.every(({ row }) => row === 0) && arrowsOf(request).length > 0;
   const [scale] = isTaken ? [] : squares.filter(({ count }) => count > 0);

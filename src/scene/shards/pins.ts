@@ -1,4 +1,5 @@
-// How a key finds its server: its name above the bar, the part that is hashed, its slot and the owner. Pure.
+// Computes the pins above the slot bar, which show how a key finds its server: its name, the part that is
+// hashed, its slot and the slot's owner. Pure.
 import { isTrafficName } from '../../engine/names';
 import { hashedPart, keySlot } from '../../engine/server/keyspace/slot';
 import { quotable } from '../../runs/rediscli/printable';
@@ -11,7 +12,10 @@ import { note } from './notes';
 import type { PinShape, ShardsRequest } from './shapes';
 import { segmentAt, shardAt, slotX } from './slots';
 
-/** What a person types, or else the keys of their last command and the followed keys, or else a hot key. As bytes. */
+/**
+ * Returns the keys to pin, as bytes: those being typed, or else the keys of the person's last command and the
+ * followed keys, or else a hot key.
+ */
 export function pinnedKeys({ input, layout, exchange }: ShardsRequest): readonly string[] {
   const { draftKeys = [], key, data } = input;
   const asked = exchange && !isTrafficName(exchange.client) ? (exchange.keys ?? []) : [];
@@ -32,14 +36,14 @@ function partsOf(key: string): PinShape['parts'] {
   return [part(0, from), part(from, to), part(to)];
 }
 
-/** The keys of one slot stand together. */
+/** The pinned keys of one slot, which are shown together. */
 interface Group {
   readonly slot: number;
   readonly names: readonly PinShape['parts'][];
   readonly wordings: readonly string[];
 }
 
-/** More names would stand far from their slot. */
+/** The largest number of key names for one slot. More would be too far from it. */
 const MOST_NAMES = 3;
 
 function groupsOf(keys: readonly string[], { input: { texts, ring, data }, layout }: ShardsRequest): Group[] {
@@ -54,13 +58,16 @@ function groupsOf(keys: readonly string[], { input: { texts, ring, data }, layou
       const hashed = names[0]?.[1];
       const wordings =
         hashed === undefined ? [texts.slot(slot)] : texts.shards.pin(hashed, slot, owner && shownName(owner));
-      return { slot, names: names.slice(0, MOST_NAMES), wordings: layout.isHeavy && hashed ? [] : wordings }; // dots fly there
+      return { slot, names: names.slice(0, MOST_NAMES), wordings: layout.isHeavy && hashed ? [] : wordings }; // under heavy traffic, requests fly there
     });
 }
 
 type Span = Pick<Box, 'left' | 'right'>;
 
-/** Things in a line, each as near to its middle as the others allow. Null if they have no room. */
+/**
+ * Places items in a line, each as near to its preferred middle as the others allow. Returns null if they do
+ * not fit.
+ */
 function spread(
   things: readonly { middle: number; width: number }[],
   line: Span,
@@ -76,7 +83,10 @@ function spread(
   });
 }
 
-/** Each text stands after its names, or else before them. It keeps a distance from those of another slot. */
+/**
+ * Places each slot's text before or after its key names, at a distance from those of other slots. An entry is
+ * null if its text does not fit.
+ */
 function wordsBeside(
   spans: readonly Span[],
   texts: readonly string[],
@@ -100,7 +110,10 @@ function wordsBeside(
   });
 }
 
-/** The longest wordings for which all groups have room. Several groups go without the formula, and so does a redirect, whose arrows cross the line. */
+/**
+ * Returns the slots' texts in the longest wording that fits for all. The hash formula is left out if there
+ * are several slots, or a redirect, whose arrows cross the line.
+ */
 function wordsOf(
   groups: readonly Group[],
   spans: readonly Span[],
@@ -116,7 +129,10 @@ function wordsOf(
   return [];
 }
 
-/** Where names would crowd out the numbers of their slots, they stand further apart. Null if that is not needed, or not possible. */
+/**
+ * Spreads the key names further apart where they would leave no room for their slot numbers. Returns null if
+ * that is not needed, or not possible.
+ */
 function withRoomForWords(
   groups: readonly Group[],
   sizes: readonly { middle: number; width: number }[],
@@ -141,7 +157,10 @@ function withRoomForWords(
   );
 }
 
-/** A name stands above its slot, and its words take the room that is left. A key whose name has no room is only marked on the bar. */
+/**
+ * Returns the pins and their texts. A key's name goes above its slot, and its text takes the room that is
+ * left. A key whose name has no room is only marked on the bar.
+ */
 export function pinShapes(
   keys: readonly string[],
   bar: Box,

@@ -1,4 +1,5 @@
-// The requests that wait for a server: a pile of dots on its card, with their number and that of the failures. Pure.
+// Computes a server's queue of waiting requests: a pile of dots on top of its card, with the counts of
+// waiting and failing requests. Pure.
 import type { Box } from '../diagram/geometry';
 import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
@@ -8,14 +9,17 @@ import { note } from './notes';
 import { isClearTo } from './routes';
 import type { Card, QueueShape, ShardsRequest } from './shapes';
 
-/** From one dot to the next, em. */
+/** The distance from one dot to the next, in em. */
 export const PITCH = 0.58;
-/** A pile has room for about so many. */
+/** The approximate number of dots that a pile has room for. */
 const MOST_DOTS = 96;
-/** From this width of a card on, the words stand beside the pile, em. */
+/** The card width (em) from which the text goes beside the pile instead of above it. */
 const WIDE = 15;
 
-/** Above the card: up to the bar, or in a lower row the gap, beside the arrow from its master. */
+/**
+ * Returns the area above a card for its queue: up to the bar, or in a lower row the gap beside the arrow from
+ * its master.
+ */
 function roomAbove(card: Card, { layout, type }: ShardsRequest): Box {
   const { box, row } = card;
   const bottom = box.top - 2;

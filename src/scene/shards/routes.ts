@@ -1,4 +1,6 @@
-// The lines between two cards. They run in the gaps, so they cross no words. Boundary: points only.
+// Computes the paths between two cards of the Shards view. They run in the gaps between cards, so they cross
+// no text.
+// Boundary: points only.
 import { between, distance, pathThrough, towards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { Seat } from '../diagram/layout';
@@ -8,7 +10,7 @@ import type { ArrowShape, Card, ShardsLayout } from './shapes';
 
 const CORNER = 7;
 
-/** With round corners. */
+/** Returns a polyline with its corners rounded. */
 export const smooth = (points: readonly Point[]): Point[] =>
   points.flatMap((corner, at) => {
     const before = points[at - 1];
@@ -34,7 +36,10 @@ export function outline({ left, right, top, bottom }: Box): string {
 export const cardOf = (name: string, { cards }: ShardsLayout): Card | undefined =>
   cards.find((card) => card.name === name);
 
-/** Whether no card of its column lies between this one and that row. */
+/**
+ * Whether no other card in this card's column lies between it and row `targetRow`. Row -1 is the top of the
+ * grid.
+ */
 export const isClearTo = ({ column, row }: Card, goal: number, { cards }: ShardsLayout): boolean =>
   !cards.some((other) => other.column === column && (other.row - row) * (other.row - goal) < 0);
 
@@ -42,13 +47,13 @@ type End = Card & Seat;
 
 function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
   if (isClearTo(from, to.row, layout)) {
-    // The names of zones may stand between the rows, at the left.
+    // The names of zones may be between the rows, at the left.
     const isNamedAbove = layout.zones.some(({ box }) => layout.grid.left - box.left < layout.gap.x);
     const x = isNamedAbove ? from.box.right - layout.gap.x * 1.5 : from.x;
     const ends = from.row < to.row ? [from.box.bottom, to.box.top] : [from.box.top, to.box.bottom];
     return ends.map((y) => ({ x, y }));
   }
-  // Sentinels have the lines to their master at the left.
+  // Sentinels use their right side, because the lines to their master are on the left.
   const [edge, side] = from.shard < 0 ? [from.box.right, 1] : [from.box.left, -1];
   const x = edge + side * layout.gap.x * 0.6;
   return [
@@ -59,7 +64,10 @@ function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
   ];
 }
 
-/** Out of the upper or lower edge, along the gap between two rows, and into the nearest edge of the other card. */
+/**
+ * Routes a line between two columns: out of a card's upper or lower edge, along the gap between two rows, and
+ * into the nearest edge of the other card.
+ */
 function betweenColumns(from: End, to: End, layout: ShardsLayout): Point[] {
   const { gap, grid, height } = layout;
   const side = Math.sign(to.column - from.column);
@@ -78,7 +86,10 @@ function betweenColumns(from: End, to: End, layout: ShardsLayout): Point[] {
   return [start, { ...start, y }, { x, y }, { x, y: to.y }, { x: edge + side * 5, y: to.y }];
 }
 
-/** The lines of all sentinels join in the gap beside the servers. */
+/**
+ * Routes a line between a sentinel and a server in adjacent columns. The lines of all sentinels merge in the
+ * gap between them.
+ */
 function sideways(from: End, to: End): Point[] {
   const [start, end] =
     from.column < to.column ? [from.box.right, to.box.left] : [from.box.left, to.box.right];
@@ -102,6 +113,7 @@ export function route(from: Seat, to: Seat, layout: ShardsLayout): Path {
   return measured(smooth(way({ ...from, ...a }, { ...to, ...b }, layout)));
 }
 
+/** Returns the SVG paths of an arrow along these points, with a head of `size` px, or none if that is 0. */
 export function arrowAlong(points: readonly Point[], size: number): Pick<ArrowShape, 'path' | 'head'> {
   const [before, tip] = points.slice(-2);
   if (!before || !tip || size === 0) return { path: pathThrough(points), head: '' };

@@ -1,4 +1,4 @@
-// Shards as data. Pure.
+// Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
 import { textBox } from '../diagram/gaps';
 import { linkShapes, threadOf } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
@@ -22,7 +22,10 @@ import { segmentAt } from './slots';
 import { squareShapes } from './squares';
 import { evictedShapes } from './evictions';
 
-/** Readings change all the time, so they are spoken only in a pause. */
+/**
+ * Adds a server's keys and gauges to its description for screen readers. Gauge readings change all the time,
+ * so they are included only while paused.
+ */
 function withSpokenContents(
   { node, keys, count }: Contents & { readonly node: NodeShape },
   gauges: ReturnType<typeof gaugesOf>,
@@ -47,10 +50,10 @@ function withSpokenContents(
   };
 }
 
-/** Requests pass behind it. */
+/** Gives a text an outline, so that it stays readable as requests pass behind it. */
 const outlined = (text: TextShape): TextShape => ({ ...text, isOutlined: true });
 
-/** The gauges and the queue of each server that has a card. */
+/** Returns the gauges and the queue of each server that has a card with gauges. */
 const loadShapes = (request: ShardsRequest) =>
   request.input.nodes.filter(isServer).flatMap((node) => {
     const card = cardOf(node.name, request.layout);

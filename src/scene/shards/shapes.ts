@@ -1,4 +1,5 @@
-// The places and shapes of Shards. Boundary: types only.
+// The types of the layout and the scene of the Shards view.
+// Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { SegmentShape } from '../diagram/segments';
@@ -16,33 +17,35 @@ export interface Cell {
 
 export type GaugeKind = 'load' | 'memory';
 
+/** The card of one node in the layout: its cell in the grid, and the boxes inside it. */
 export interface Card extends Cell {
   readonly box: Box;
-  /** The room of each gauge. A thin one has only its bar. */
+  /** The box of each gauge. A thin gauge has only its bar, and no text. */
   readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly isThin: boolean }[];
-  /** The room for keys, and the number of its lines. */
+  /** The box for keys. `lines` is how many lines of keys it holds. */
   readonly keys: Box;
   readonly lines: number;
-  /** Its label stands below its node, and its keys are centred. */
+  /** Whether its label is below its node, with its keys centred. */
   readonly isStacked: boolean;
+  /** Whether the server is not a member of the deployment. */
   readonly isApart: boolean;
 }
 
 export interface ShardsLayout extends Layout {
   readonly cards: readonly Card[];
   readonly zones: readonly (Zone & { readonly box: Box })[];
-  /** Around all rows and columns. */
+  /** The bounding box of all cards. */
   readonly grid: Box;
-  /** Between two columns and between two rows, px. Lines run there. */
+  /** The gaps between two columns (`x`) and between two rows (`y`), in px. Lines run there. */
   readonly gap: Point;
-  /** The line of the pins, and that of the client. A low stage has neither. */
+  /** The box for the line of pins. `client` is the one for the clients. Both are null on a low stage. */
   readonly pins: Box | null;
   readonly client: Box | null;
-  /** Servers have queues. */
+  /** Whether traffic is heavy, so that servers show queues. */
   readonly isHeavy: boolean;
-  /** The divisor with which the slots are compared, or 0. */
+  /** The number of servers for the comparison with sharding by a modulo, or 0 if it is not shown. */
   readonly modulo: number;
-  /** The number of nodes that have no place. */
+  /** The number of nodes that are left out for lack of room. */
   readonly hidden: number;
 }
 
@@ -51,25 +54,28 @@ export type ShardsRequest = SceneRequest<ShardsLayout>;
 export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to'> {
   readonly server: string;
   readonly text: string;
-  /** Of its slot's owner, which in an open slot need not be its server. */
+  /** The shard that owns the key's slot. In an open slot, that need not be the shard of its server. */
   readonly shard: number;
   readonly isPinned: boolean;
-  /** The person's last write to it is lost, with the key or back to an older value. */
+  /**
+   * Whether the key was lost with the person's last write to it. `isOlder` means that it fell back to an
+   * older value instead.
+   */
   readonly isLost: boolean;
   readonly isOlder: boolean;
   readonly box: Box;
 }
 
-/** Its point is the upper left corner. */
+/** A block of small squares that represent a server's keys. `x` and `y` are its top left corner. */
 export interface SquaresShape extends Point {
   readonly server: string;
   readonly shard: number;
-  /** Its master, or the source of a migration. */
+  /** The server from which new squares fly in: its master, or the source of a migration. */
   readonly source: string | null;
-  /** The last square may stand for fewer keys. */
+  /** The number of squares. Each represents `keysEach` keys, and the last one may represent fewer. */
   readonly count: number;
   readonly keysEach: number;
-  /** So many of the last squares would move under a modulo. */
+  /** How many of the last squares are drawn hollow, because sharding by a modulo would move their keys. */
   readonly hollow: number;
   readonly columns: number;
   readonly pitch: number;
@@ -78,11 +84,12 @@ export interface SquaresShape extends Point {
 export interface CardShape extends Pick<Card, 'name' | 'box'> {
   readonly look: 'plain' | 'apart' | 'dead' | 'owner' | 'strained';
   readonly shard: number;
-  /** Of all its keys. Null for a sentinel or a dead server. */
+  /** The number of all keys on the server. Null for a sentinel or a dead server. */
   readonly count: number | null;
   readonly keys: readonly KeyShape[];
 }
 
+/** One range of slots in the slot bar. */
 export interface PieceShape extends Omit<SegmentShape, 'from' | 'to'> {
   readonly first: number;
   readonly last: number;
@@ -90,25 +97,31 @@ export interface PieceShape extends Omit<SegmentShape, 'from' | 'to'> {
   readonly title: { readonly text: string; readonly left: number; readonly right: number } | null;
 }
 
-/** A `funnel` leads from slots to their shard, and a `channel` on to an owner in a lower row. An atomic migration is a `range` under the bar that fills with `copied`. */
+/**
+ * A background shape. A `funnel` leads from slots to their shard, and a `channel` on to an owner in a lower
+ * row. An atomic migration is a `range` under the bar that fills with `copied`.
+ */
 export interface AreaShape {
   readonly kind: 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone';
   readonly shard: number;
   readonly path: string;
 }
 
-/** A key above the bar, or without a name an open slot. */
+/**
+ * A marker at a slot of the bar, with a key's name above it. A pin without a name marks an open slot, or a
+ * key whose name has no room.
+ */
 export interface PinShape {
   readonly slot: number;
   readonly shard: number;
-  /** The name before, in and after its hashed part. */
+  /** The key's name in three parts: before, in and after the part that is hashed. */
   readonly parts: readonly [string, string, string];
   readonly box: Box | null;
-  /** Where it crosses the bar. */
+  /** The x at which the pin crosses the bar. */
   readonly x: number;
 }
 
-/** `keys` migrate. */
+/** An arrow between two cards: a sentinel's line to a server, or migrating keys if `kind` is `keys`. */
 export interface ArrowShape {
   readonly kind: Tie['kind'] | 'keys';
   readonly tone: Tone;
@@ -120,21 +133,21 @@ export interface GaugeShape {
   readonly server: string;
   readonly kind: GaugeKind;
   readonly shard: number;
-  /** 0…1. */
+  /** How full the gauge is, from 0 to 1. */
   readonly share: number;
-  /** The server is overloaded, or full. */
+  /** Whether the server is overloaded, or its memory is full. */
   readonly isAtLimit: boolean;
-  /** Where each multiple of the initial `maxmemory` ends. */
+  /** The x of each multiple of the initial `maxmemory`. */
   readonly ticks: readonly number[];
   readonly box: Box;
 }
 
-/** The requests that wait for a server. */
+/** The pile of dots that shows the requests waiting for a server. */
 export interface QueueShape {
   readonly server: string;
   readonly shard: number;
   readonly dots: readonly Point[];
-  /** Around its dots, and words above them. */
+  /** The bounding box of the dots and of the text above them. */
   readonly box: Box;
 }
 

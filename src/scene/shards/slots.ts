@@ -1,4 +1,4 @@
-// The place of a slot on the bar, and its owner. Pure.
+// Finds the position of a hash slot on the slot bar, and its owner. Pure.
 import { SLOTS } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { Segment } from '../diagram/stage';
@@ -8,7 +8,7 @@ export const slotX = ({ left, right }: Box, slot: number): number => left + ((ri
 export const segmentAt = (ring: readonly Segment[], slot: number): Segment | undefined =>
   ring.find(({ first, last }) => first <= slot && slot <= last);
 
-/** -1 if the slot has no owner. */
+/** Returns the shard that owns a slot, or -1 if it has no owner. */
 export function shardAt(ring: readonly Segment[], slot: number): number {
   const segment = segmentAt(ring, slot);
   return segment?.owner ? segment.shard : -1;

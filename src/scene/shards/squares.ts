@@ -1,4 +1,4 @@
-// The keys of each server as small squares, on one scale for all cards. Pure.
+// Computes the small squares that represent each server's keys, on one scale for all cards. Pure.
 import { boxesOf } from '../diagram/gaps';
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
@@ -7,15 +7,21 @@ import { PAD } from './heights';
 import { type Contents, hasSquares } from './keys';
 import type { Card, ShardsRequest, SquaresShape } from './shapes';
 
-/** From one square to the next, em: the largest that keeps the scale, first. */
+/** The distances from one square to the next, in em. The largest one that keeps the scale is used. */
 const PITCHES = [0.95, 0.75, 0.6] as const;
-/** A card with fewer places does not decide the scale. */
+/**
+ * The minimum number of squares that a card must have room for. A smaller card gets none, and does not decide
+ * the scale.
+ */
 const LEAST_PLACES = 10;
 const MOST_SQUARES = 250;
-/** The scale has room for the expected keys, unless they are far more, so that it stays while keys come and move. */
+/**
+ * The scale leaves this much room for the expected keys, so that it stays the same while keys arrive and
+ * move. It does not if they exceed the current keys by more than the next constant.
+ */
 const HEADROOM = 1.1;
 const MOST_GROWTH = 5;
-/** The width that a label keeps, em, so that the squares beside it stay when its words change. */
+/** The width (em) reserved for a label, so that the squares beside it stay in place when its text changes. */
 const LABEL_WIDTH = 7.6;
 
 interface FilledCard extends Pick<Contents, 'count' | 'free'> {
@@ -40,14 +46,17 @@ function besideLabel({ card, node }: FilledCard, request: ShardsRequest): Box[] 
   return left === undefined ? [] : [{ ...place.box, left, right: card.box.right - PAD * em }];
 }
 
-/** The next of 1, 2, 5, 10, 20 … */
+/** Rounds up to the next of 1, 2, 5, 10, 20, 50 … */
 function roundedUp(least: number): number {
   let power = 1;
   while (5 * power < least) power *= 10;
   return power * ([1, 2].find((step) => step * power >= least) ?? 5);
 }
 
-/** The server from which its new keys come, unless clients write them. */
+/**
+ * Returns the server from which a server's new keys come: its master, or the source of a migration. Null if
+ * clients write them.
+ */
 function sourceOf(name: string, { input: { nodes, data } }: ShardsRequest): string | null {
   const keys = data?.placement?.servers.find((server) => server.name === name)?.keys;
   const master = nodes.filter(isServer).find((node) => node.name === name)?.master;

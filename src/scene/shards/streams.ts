@@ -1,4 +1,5 @@
-// Where requests run in Shards: from the client through their slot to their server. Pure.
+// Computes the course of the animated stream of requests in the Shards view: from the client, through each
+// request's slot on the bar, to its server. Pure.
 import { isTrafficName } from '../../engine/names';
 import { SLOTS, between } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
@@ -10,7 +11,10 @@ import { cardOf } from './routes';
 import type { ShardsScene } from './shapes';
 import { slotX } from './slots';
 
-/** The share of the way to the grid that leads to the bar. To a lower row, the share that leads to the grid. */
+/**
+ * The share of the trip to the grid after which a request reaches the bar. The next constant is the share
+ * after which a request for a lower row reaches the grid.
+ */
 const TO_BAR = 0.55;
 const TO_GRID = 0.6;
 
