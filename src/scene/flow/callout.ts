@@ -21,7 +21,7 @@ export function calloutPill(
 ): PillShape[] {
   const { node, master, right, isWide } = layout.sizes;
   const badges = rays.flatMap((each) => (each.step ? stepBadge(each, type) : []));
-  const shafts = rays.flatMap(({ from, to, step }) =>
+  const rayDots = rays.flatMap(({ from, to, step }) =>
     step ? [0.1, 0.25, 0.4, 0.6, 0.75, 0.9].map((share) => ({ ...between(from, to, share), r: 1 })) : [],
   );
   const island =
@@ -30,9 +30,9 @@ export function calloutPill(
     at.right <= node - master - 2 &&
     at.top >= (island?.top ?? 0) - type.line / 2 &&
     at.bottom <= (island?.bottom ?? layout.height) &&
-    ![...badges, ...shafts].some((circle) => touchesCircle(at, circle));
+    ![...badges, ...rayDots].some((circle) => touchesCircle(at, circle));
   const sides = (layout.seats.get(ray.server)?.y ?? Infinity) < box.top ? [-1, 1] : [1, -1]; // the answering server's side first
-  const sized = wordings.map((lines) => ({
+  const pills = wordings.map((lines) => ({
     key: ray.key,
     tone: toneOf[ray.kind],
     lines,
@@ -41,17 +41,17 @@ export function calloutPill(
   }));
   const [turn] = ray.rest ?? [];
   if (turn)
-    return sized
+    return pills
       .slice(0, 1)
       .map((pill) => ({ ...pill, height: type.line + 1, ...between(ray.to, turn, 0.5) }));
-  const beside = sized.flatMap((pill) =>
+  const beside = pills.flatMap((pill) =>
     sides.map((side) => ({
       ...pill,
       x: Math.max(box.left - 3 + pill.width / 2, (box.left + box.right) / 2),
       y: (side > 0 ? box.bottom : box.top) + side * (5 + pill.height / 2),
     })),
   );
-  const onTop = sized
+  const onTop = pills
     .filter(({ lines }) => lines.length === 1)
     .map((pill) => ({
       ...pill,
@@ -59,10 +59,10 @@ export function calloutPill(
       x: (isWide ? node : box.left) + pill.width / 2,
       y: type.line / 2 + 1.5,
     }));
-  const wordsIn = ({ lines }: PillShape): number => lines.join(' ').length;
+  const textLength = ({ lines }: PillShape): number => lines.join(' ').length;
   const free = [
     ...beside.filter((pill) => isFree(pillBox(pill))),
     ...onTop.filter((pill) => pillBox(pill).right <= right),
   ];
-  return (badges.length > 0 ? free.toSorted((a, b) => wordsIn(b) - wordsIn(a)) : free).slice(0, 1);
+  return (badges.length > 0 ? free.toSorted((a, b) => textLength(b) - textLength(a)) : free).slice(0, 1);
 }

@@ -61,17 +61,22 @@ export function clientsOn(
     const names = all.filter(
       (name) => islands.length === 1 || nodes.some((node) => !isCut(name, node) && !isCut(node, name)),
     );
-    const own = rows.filter(({ kind }) => kind === 'server');
+    const serverRows = rows.filter(({ kind }) => kind === 'server');
     const servers = input.nodes
       .filter(isServer)
-      .filter(({ name }) => own.some((row) => row.names[0] === name));
+      .filter(({ name }) => serverRows.some((row) => row.names[0] === name));
     const masters = mastersAmong(servers, input).map(({ name }) => name);
-    const isAssumed = all.length === 0 && masters.length > 0;
-    if (names.length === 0 && !isAssumed) return [];
-    if (masters.length === 0 && islands.length > 1 && input.deployment !== 'cluster' && own.length === 0)
+    const assumesClients = all.length === 0 && masters.length > 0;
+    if (names.length === 0 && !assumesClients) return [];
+    if (
+      masters.length === 0 &&
+      islands.length > 1 &&
+      input.deployment !== 'cluster' &&
+      serverRows.length === 0
+    )
       return [];
-    const levels = own.filter((row) => masters.includes(row.names[0] ?? '')).map(({ y }) => y);
-    const [first = rows[0]?.y ?? (box.top + box.bottom) / 2, last = first] = [levels[0], levels.at(-1)];
+    const masterYs = serverRows.filter((row) => masters.includes(row.names[0] ?? '')).map(({ y }) => y);
+    const [first = rows[0]?.y ?? (box.top + box.bottom) / 2, last = first] = [masterYs[0], masterYs.at(-1)];
     const top = (first + last - height) / 2;
     return {
       names,
@@ -96,15 +101,15 @@ function steadyKind(
   { ring, cuts, deployment }: StageInput,
 ): RayKind {
   const isCut = cutTest(cuts);
-  const isBarred = (name: string): boolean => isCut(name, node.name) || isCut(node.name, name);
-  if (node.process !== 'up' || (names.length > 0 && names.every(isBarred))) return 'lost';
+  const isCutOff = (name: string): boolean => isCut(name, node.name) || isCut(node.name, name);
+  if (node.process !== 'up' || (names.length > 0 && names.every(isCutOff))) return 'lost';
   if (isWritten(node)) return 'again';
   const blocker = ring.find(
     ({ owner, blocker: by }) => by && (owner === node.name || by.node === node.name),
   )?.blocker;
-  const isElsewhere = blocker?.client && !names.includes(blocker.client) && isBarred(blocker.client);
+  const blocksOtherClients = blocker?.client && !names.includes(blocker.client) && isCutOff(blocker.client);
   if (
-    (blocker && !isElsewhere) ||
+    (blocker && !blocksOtherClients) ||
     node.refusesWrites ||
     (deployment === 'cluster' && node.clusterState === 'fail')
   )
@@ -175,9 +180,9 @@ function steadyRays(
       rays.every((ray) => ray.server !== server) &&
       lineOf(server, placed, layout);
     // The workload has left a master that was replaced.
-    const isLeft =
+    const isAbandoned =
       node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !isWritten(node);
-    if (!line || isLeft) return [];
+    if (!line || isAbandoned) return [];
     return {
       key: `to ${server}`,
       kind: steadyKind(node, placed, input),
@@ -228,10 +233,10 @@ function raysFrom(
 function contentsOn(
   placed: PlacedClients,
   exchange: Exchange | null,
-  most: number,
+  maxCards: number,
   { input, layout }: FlowRequest,
 ) {
-  if (layout.islands.length === 1) return chooseClients(input, exchange, most);
+  if (layout.islands.length === 1) return chooseClients(input, exchange, maxCards);
   if (exchange && !isMuted(exchange, input)) return chooseClients(input, exchange, 1);
   const name = exchange?.client ?? placed.names[0] ?? null;
   const first = layout.clients.find(({ names }) => name !== null && names.includes(name));
@@ -257,9 +262,9 @@ function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: Flow
   const floor = layout.disk?.top ?? island.bottom;
   const level = (top + bottom) / 2;
   const gap = type.mono / 2;
-  const most = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((floor - level) / (type.mono * 3.5) + 0.5)));
+  const maxCards = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((floor - level) / (type.mono * 3.5) + 0.5)));
   const isTraffic = ({ name }: ClientContent): number => Number(isTrafficName(name ?? ''));
-  const contents = contentsOn(placed, exchange, most, request).toSorted(
+  const contents = contentsOn(placed, exchange, maxCards, request).toSorted(
     (a, b) => isTraffic(b) - isTraffic(a),
   );
   const free = Math.min(
@@ -289,14 +294,20 @@ export function clientShapes(request: FlowRequest) {
   const { input, layout, exchange, quiet } = request;
   const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
-  const parts = layout.clients.map((placed) => {
+  const perIsland = layout.clients.map((placed) => {
     const shown = exchange && placed === sender && !quiet && !isRoutine(exchange, request) ? exchange : null;
     const showsRequest = shown !== null && !isMuted(shown, input);
     const cards = cardsOn(placed, shown, request).map(({ content, shape }) => {
-      const own = raysFrom(shape.box, content, shown, request);
-      return { shape, own, callout: showsRequest ? calloutOf(content, shape, own, input) : null };
+      const cardRays = raysFrom(shape.box, content, shown, request);
+      return {
+        shape,
+        cardRays,
+        callout: showsRequest ? calloutOf(content, shape, cardRays, input) : null,
+      };
     });
-    const rays = cards.flatMap(({ own }) => (showsRequest ? own : own.map(({ step: _, ...ray }) => ray)));
+    const rays = cards.flatMap(({ cardRays }) =>
+      showsRequest ? cardRays : cardRays.map(({ step: _, ...ray }) => ray),
+    );
     const clients = cards.map(({ shape }) => shape);
     const box = clients[0]?.box ?? placed.box;
     const column = { ...box, bottom: clients.at(-1)?.box.bottom ?? box.bottom };
@@ -310,9 +321,9 @@ export function clientShapes(request: FlowRequest) {
     return { clients, showsRequest, rays: [...steady, ...rays], pills };
   });
   return {
-    clients: parts.flatMap(({ clients }) => clients),
-    rays: parts.flatMap(({ rays }) => rays),
-    pills: parts.flatMap(({ pills }) => pills),
-    asked: parts.some(({ showsRequest }) => showsRequest) ? asked : null,
+    clients: perIsland.flatMap(({ clients }) => clients),
+    rays: perIsland.flatMap(({ rays }) => rays),
+    pills: perIsland.flatMap(({ pills }) => pills),
+    asked: perIsland.some(({ showsRequest }) => showsRequest) ? asked : null,
   };
 }

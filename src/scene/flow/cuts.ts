@@ -30,27 +30,27 @@ function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape
   const { input, layout } = request;
   const { links, borders } = divisionOf(input.cuts, input.nodes);
   const isCut = cutTest(input.cuts);
-  const seated = [...layout.seats.keys()];
+  const drawnNames = [...layout.seats.keys()];
   const partial = borders
     .filter((border) => !isPartition(border))
-    .flatMap(({ inside }) => seated.filter((name) => inside.includes(name)))
-    .flatMap((a) => seated.flatMap((b) => (isCut(a, b) || isCut(b, a) ? [[a, b] as const] : [])));
+    .flatMap(({ inside }) => drawnNames.filter((name) => inside.includes(name)))
+    .flatMap((a) => drawnNames.flatMap((b) => (isCut(a, b) || isCut(b, a) ? [[a, b] as const] : [])));
   const lines = cutLinksOf([...links, ...partial], arrows, input.cuts)
     .flatMap(([a, b]) => {
       const [from, to] = [a, b].map((name) => layout.seats.get(name));
       if (!from || !to) return [];
       const sentinels = [from, to].filter(({ shard }) => shard < 0);
-      const watcher = sentinels.length === 1 ? sentinels[0] : undefined;
-      return { a, b, path: cutRoute(from, to, layout), watcher, end: watcher === to ? 1 : -1 };
+      const sentinel = sentinels.length === 1 ? sentinels[0] : undefined;
+      return { a, b, path: cutRoute(from, to, layout), sentinel, end: sentinel === to ? 1 : -1 };
     })
     .slice(0, MOST_CUT_LINKS);
-  const paths = lines.flatMap(({ path, watcher }) => (watcher ? [] : path));
+  const paths = lines.flatMap(({ path, sentinel }) => (sentinel ? [] : path));
   const shares = placeSigns(paths, arrows, request);
-  return lines.map(({ a, b, path, watcher, end }, at) => {
+  return lines.map(({ a, b, path, sentinel, end }, at) => {
     // The lines of sentinels merge, so each sentinel gets one sign, at its own end.
-    const isSigned = watcher && lines.slice(0, at).some((line) => line.watcher === watcher);
+    const hasSignAlready = sentinel && lines.slice(0, at).some((line) => line.sentinel === sentinel);
     const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / lengthOf(path));
-    return { ...cutLinkShape([a, b], path, share, input.cuts), ...(isSigned && { signs: [] }) };
+    return { ...cutLinkShape([a, b], path, share, input.cuts), ...(hasSignAlready && { signs: [] }) };
   });
 }
 

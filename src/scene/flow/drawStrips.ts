@@ -58,12 +58,12 @@ function fill(
   const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
   const dot = `M${rounded(x - r)},${rounded(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
   group.select('path').attr('d', isLost(tile) ? strike : hasDot ? dot : null);
-  const words = group
+  const textElement = group
     .select<SVGTextElement>('text')
     .attr('x', w / 2)
     .attr('y', h / 2)
     .attr('font-size', size);
-  write(words.attr('class', isNamed ? 'hs-mono' : null).node(), text);
+  write(textElement.attr('class', isNamed ? 'hs-mono' : null).node(), text);
 }
 
 function slide(element: Element, from: Point, to: Point): void {
@@ -119,9 +119,10 @@ const isHeld = ({ state }: TileShape): boolean => ['copied', 'only-here', 'at-ri
 function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Moving): void {
   const isAdded = (of: StripShape): boolean => of.tiles.filter((each) => fresh.has(each)).length <= 2;
   const source = strips.find(({ key }) => key === strip.source);
-  const twin = source?.tiles.find((each) => each.place === tile.place && isHeld(each));
+  const original = source?.tiles.find((each) => each.place === tile.place && isHeld(each));
   if (!tile.isSingle || !isHeld(tile) || strip.isDead) put(element, tile);
-  else if (source && twin && isAdded(source)) copy(element, twin.y, tile, fresh.has(twin) ? TRAVEL : 0);
+  else if (source && original && isAdded(source))
+    copy(element, original.y, tile, fresh.has(original) ? TRAVEL : 0);
   else if (strip.inlet && isAdded(strip) && tile === strip.tiles.at(-1)) arrive(element, strip.inlet, tile);
   else put(element, tile);
 }
@@ -131,25 +132,25 @@ function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Movi
  * when there are many writes, since no tile is new for long.
  */
 function sendParcel(group: Counted, strip: StripShape, strips: readonly StripShape[], still: boolean): void {
-  const held = strip.tiles.filter(isHeld);
+  const storedTiles = strip.tiles.filter(isHeld);
   const before = group.hsHeld ?? Infinity;
-  const last = held.at(-1);
+  const last = storedTiles.at(-1);
   const source = strips.find(({ key }) => key === strip.source);
-  group.hsHeld = writesOf(held);
+  group.hsHeld = writesOf(storedTiles);
   if (still || !last || last.isSingle || group.hsHeld <= before || group.querySelector('.hs-parcel')) return;
   const side = (strip.box.bottom - strip.box.top) * SMALL;
   const x = last.x + last.width - side / 2;
-  const way = source
+  const path = source
     ? ([
         { x, y: source.box.top + side },
         { x, y: last.y + side },
       ] as const)
     : strip.inlet;
-  if (!way) return;
+  if (!path) return;
   const parcel = group.appendChild(group.ownerDocument.createElementNS(group.namespaceURI, 'rect'));
   const attributes = { class: 'hs-parcel', x: -side / 2, y: -side / 2, width: side, height: side, rx: 2 };
   for (const [name, value] of Object.entries(attributes)) parcel.setAttribute(name, `${value}`);
-  const draw = (share: number): void => put(parcel, between(way[0], way[1], share));
+  const draw = (share: number): void => put(parcel, between(path[0], path[1], share));
   draw(0);
   tween(parcel, 'move', { duration: TRAVEL }, draw, () => parcel.remove());
 }
@@ -172,10 +173,10 @@ function descend(element: Placed, top: number, tile: TileShape): void {
  * Moves a tile to its new position, with the animation that fits. A tile that changes its width does not
  * slide, since it would cover its neighbours.
  */
-function move(element: Placed, tile: TileShape, moving: Moving, still: boolean): void {
+function move(element: Placed, tile: TileShape, motion: Moving, still: boolean): void {
   const before = element.hsAt;
-  const source = moving.strips.find(({ key }) => key === moving.strip.source);
-  const isArriving = source && tile.isSent && moving.resynced.has(moving.strip);
+  const source = motion.strips.find(({ key }) => key === motion.strip.source);
+  const isArriving = source && tile.isSent && motion.resynced.has(motion.strip);
   element.hsAt = tile;
   if (!isArriving && before?.x === tile.x && before.y === tile.y) return;
   if (element.hsIsDescending && tile.isSent && !still) return;
@@ -183,7 +184,7 @@ function move(element: Placed, tile: TileShape, moving: Moving, still: boolean):
   element.hsIsDescending = false;
   if (still) put(element, tile);
   else if (isArriving) descend(element, source.box.top, tile);
-  else if (!before) enter(element, tile, moving);
+  else if (!before) enter(element, tile, motion);
   else if (tile.isSingle && Math.abs(tile.width - before.width) < 1) slide(element, before, tile);
   else put(element, tile);
 }
@@ -205,14 +206,14 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
         'aria-label': spoken,
       };
       for (const [name, value] of Object.entries(attributes)) setAttribute(this, name, value);
-      const frame = {
+      const focusBox = {
         x: box.left - 4,
         y: box.top - 4,
         width: box.right - box.left + 8,
         height: box.bottom - box.top + 8,
         rx: 8,
       };
-      for (const [name, value] of Object.entries(frame))
+      for (const [name, value] of Object.entries(focusBox))
         setAttribute(this.querySelector('rect'), name, `${rounded(value)}`);
     });
   const fresh = new Set<TileShape>();

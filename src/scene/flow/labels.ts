@@ -18,15 +18,15 @@ function labelOf(
 ): NodeLabel | null {
   const { layout, type } = request;
   const { anchor, x, box, extent } = place;
-  const most = worded.shape.watch ? place.lines : layout.sizes.lines;
-  const isLevel = worded.shape.watch ? anchor === 'start' : layout.sizes.isWide;
+  const maxLines = worded.shape.watch ? place.lines : layout.sizes.lines;
+  const isBesideNode = worded.shape.watch ? anchor === 'start' : layout.sizes.isWide;
   const placed = (wording: LabelWording): NodeLabel => {
     const half = (wording.lines.length * type.line) / 2;
     return {
       ...wording,
       anchor,
       x,
-      y: isLevel ? place.y : worded.shape.watch ? box.top + half : box.bottom - half,
+      y: isBesideNode ? place.y : worded.shape.watch ? box.top + half : box.bottom - half,
     };
   };
   const fits = (label: NodeLabel): boolean =>
@@ -37,7 +37,7 @@ function labelOf(
     );
   return (
     labelWordings(worded)
-      .filter(({ lines }) => lines.length > 0 && lines.length <= most)
+      .filter(({ lines }) => lines.length > 0 && lines.length <= maxLines)
       .map(placed)
       .find(fits) ?? null
   );
@@ -45,7 +45,7 @@ function labelOf(
 
 export function labelledNodes(
   request: FlowRequest,
-  world: StatusContext,
+  statusContext: StatusContext,
   chips: readonly ChipShape[],
 ): NodeShape[] {
   const { input, layout } = request;
@@ -53,7 +53,7 @@ export function labelledNodes(
     input.texts,
     layout.zones.some(({ kind }) => kind === 'zone'),
   );
-  return wordedNodes({ ...request, input: { ...input, texts } }, world).map((worded) => {
+  return wordedNodes({ ...request, input: { ...input, texts } }, statusContext).map((worded) => {
     const { shape } = worded;
     const place = layout.labels.get(shape.name);
     const chip = chips.find(({ node }) => node === shape.name);

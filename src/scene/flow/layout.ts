@@ -44,18 +44,19 @@ export const isFront = (node: NodeView): boolean =>
 function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
   const isShared = row.kind === 'others';
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
-  const small = Math.min(
+  const sharedRadius = Math.min(
     sizes.replica,
     Math.max(radiusOf(row.nodes, type), room / row.nodes.length / SPACING),
   );
-  const r = (node: NodeView): number => (isShared ? small : isFront(node) ? sizes.master : sizes.replica);
-  const least = Math.min(3, (sizes.right - sizes.node) / (small * SPACING));
-  const most = Math.floor(Math.max(1, least, room / (small * SPACING)));
-  return foremost(row.nodes, most, input).map((node, at) => ({
+  const r = (node: NodeView): number =>
+    isShared ? sharedRadius : isFront(node) ? sizes.master : sizes.replica;
+  const minCount = Math.min(3, (sizes.right - sizes.node) / (sharedRadius * SPACING));
+  const maxCount = Math.floor(Math.max(1, minCount, room / (sharedRadius * SPACING)));
+  return foremost(row.nodes, maxCount, input).map((node, at) => ({
     name: node.name,
     shard: shardOf(node),
     front: isFront(node),
-    x: sizes.node + at * small * SPACING,
+    x: sizes.node + at * sharedRadius * SPACING,
     y,
     r: r(node),
   }));
@@ -64,9 +65,9 @@ function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging):
 function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
   const { input, type, size } = request;
   const { isWide, tile, lines, hasNotes } = sizes;
-  const words = lines * type.line;
+  const labelHeight = lines * type.line;
   const isShared = row.kind === 'others';
-  const y = isWide || isShared ? middle : middle + (words - (hasNotes ? type.line : 0)) / 2;
+  const y = isWide || isShared ? middle : middle + (labelHeight - (hasNotes ? type.line : 0)) / 2;
   const seats = seatsIn(row, isWide || hasNotes ? y : middle, sizes, request);
   const button = addButtonOn(size);
   const endAt = (level: number): number =>
@@ -74,9 +75,9 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
   const end = endAt(y + tile / 2);
   const last = seats.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
-  const bottom = isWide || isShared ? y + words / 2 : y - tile / 2 - sizes.lift;
+  const bottom = isWide || isShared ? y + labelHeight / 2 : y - tile / 2 - sizes.lift;
   const right = isWide && !isShared ? sizes.strip - 6 : endAt(bottom);
-  const label: Box = { left, right, top: bottom - words, bottom };
+  const label: Box = { left, right, top: bottom - labelHeight, bottom };
   const strip = isShared ? null : { left: sizes.strip, right: end, top: y - tile / 2, bottom: y + tile / 2 };
   const placed: PlacedRow = { kind: row.kind, names: row.nodes.map(({ name }) => name), y, label, strip };
   return { placed, seats };
@@ -118,8 +119,8 @@ export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label]
  * Returns the width (px) to reserve after the strips for the followed key's value. It is 0 unless rows are
  * too low to show the value below the label.
  */
-const chipRoom = ({ input, type }: Arranging, sizes: Sizes, pitch: number): number =>
-  input.key?.chips.length && sizes.isWide && pitch < type.line * 4.6 ? type.mono * 9 : 0;
+const chipRoom = ({ input, type }: Arranging, sizes: Sizes, rowHeight: number): number =>
+  input.key?.chips.length && sizes.isWide && rowHeight < type.line * 4.6 ? type.mono * 9 : 0;
 
 /**
  * Returns the boxes that buttons and message texts should not cover: strips with their notes, the labels of
@@ -147,7 +148,7 @@ const frameOf = ({ node, master, outer, left, client, isWide }: Sizes) => ({
 
 function diskBox(
   stacked: readonly StackedIsland[],
-  pitch: number,
+  rowHeight: number,
   sizes: Sizes,
   { input, size, type }: Arranging,
 ): Box | undefined {
@@ -155,7 +156,7 @@ function diskBox(
     .flatMap(({ bands }) => bands.flatMap(({ rows }) => rows))
     .find(({ row }) => row.kind === 'disk');
   if (!found) return undefined;
-  const half = (pitch * weightOf(found.row)) / 2;
+  const half = (rowHeight * weightOf(found.row)) / 2;
   const button = addButtonOn(size);
   const bottom = Math.min(found.y + half, input.hasField ? button.y - button.r - 2 : Infinity);
   const left = sizes.right - sizes.node > type.facts * 30 ? sizes.node - sizes.master * 1.4 : sizes.left;
@@ -165,60 +166,70 @@ function diskBox(
 function measured(request: Arranging, before: FlowLayout | null) {
   const { input, size, type, measure } = request;
   const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
-  const least = radiusOf(sentinels, type);
-  const { pitch, stacked, servers } = stack(request, before?.tiles.servers ?? [], least);
-  const usual = sizesOf(size.width, pitch, type, {
+  const sentinelRadius = radiusOf(sentinels, type);
+  const { pitch: rowHeight, stacked, servers } = stack(request, before?.tiles.servers ?? [], sentinelRadius);
+  const baseSizes = sizesOf(size.width, rowHeight, type, {
     word: measure(input.texts.flow.clients, 'strong', type.facts),
     radius: radiusOf(input.nodes, type),
     hasSentinels: sentinels.length > 0,
     hasRedirects: input.deployment === 'cluster',
   });
   // A document's text may count the tiles of a small figure, so a phone must show as many as a laptop.
-  const sizes = input.isBare && !usual.isWide ? { ...usual, tile: Math.min(usual.tile, 20), gap: 3 } : usual;
+  const sizes =
+    input.isBare && !baseSizes.isWide
+      ? { ...baseSizes, tile: Math.min(baseSizes.tile, 20), gap: 3 }
+      : baseSizes;
   const bands = stacked.flatMap((island) => island.bands);
-  const radii = [least, Math.min(sizes.replica, type.facts * 1.6)] as const;
-  const watchers = bands.map((band) =>
+  const radii = [sentinelRadius, Math.min(sizes.replica, type.facts * 1.6)] as const;
+  const sentinelColumns = bands.map((band) =>
     placeSentinels(band.sentinels, { ...sizes.watch, ...band.column, radii }, request),
   );
   const zones = bands.flatMap(({ zone, top, bottom }) =>
     zone ? { ...zone, box: { ...frameOf(sizes), top, bottom } } : [],
   );
-  return { pitch, stacked, servers, sizes, watchers, zones };
+  return { pitch: rowHeight, stacked, servers, sizes, watchers: sentinelColumns, zones };
 }
 
 export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLayout {
   const { size } = request;
-  const { pitch, stacked, servers, sizes, watchers, zones } = measured(request, before);
-  const seated = stacked.map(({ bands }) => placeRows(bands, sizes, request));
-  const disk = diskBox(stacked, pitch, sizes, request);
-  const all = seated.flat();
+  const {
+    pitch: rowHeight,
+    stacked,
+    servers,
+    sizes,
+    watchers: sentinelColumns,
+    zones,
+  } = measured(request, before);
+  const rowsByIsland = stacked.map(({ bands }) => placeRows(bands, sizes, request));
+  const disk = diskBox(stacked, rowHeight, sizes, request);
+  const all = rowsByIsland.flat();
   const rows = all.map(({ placed }) => placed);
   const neighbours = (at: number): string[] => [at - 1, at + 1].flatMap((i) => rows[i]?.names ?? []);
   const seats = [
     ...all.flatMap((row, at) => row.seats.map((seat) => ({ ...seat, beside: neighbours(at) }))),
-    ...watchers.flatMap((column) => column.seats),
+    ...sentinelColumns.flatMap((column) => column.seats),
   ];
   const islands = stacked.map(({ top, bottom, border, bands }, at): PlacedIsland => {
-    const own = (seated[at] ?? []).map(({ placed }) => placed);
+    const islandRows = (rowsByIsland[at] ?? []).map(({ placed }) => placed);
     const box = { left: sizes.outer[0], right: sizes.outer[1], top, bottom };
     return {
       box,
       border,
-      rows: own,
+      rows: islandRows,
       sentinels: bands.flatMap((band) => band.sentinels.map(({ name }) => name)),
     };
   });
   const clients = sizes.client > 0 ? clientsOn(islands, sizes, request) : [];
   const strips = rows.flatMap(({ strip }) => strip ?? []);
-  const chips = chipRoom(request, sizes, pitch);
+  const chips = chipRoom(request, sizes, rowHeight);
   const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
   return {
     ...size,
     ...scalesFor(sizes.master),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
-    labels: new Map([...rowLabels(rows), ...watchers.flatMap(({ labels }) => labels)]),
+    labels: new Map([...rowLabels(rows), ...sentinelColumns.flatMap(({ labels }) => labels)]),
     zones,
-    more: watchers.flatMap(({ more }) => more),
+    more: sentinelColumns.flatMap(({ more }) => more),
     detail: 'labels',
     route,
     lane,
@@ -245,10 +256,10 @@ export function createLayout(): (request: Arranging) => FlowLayout {
   let last: { stage: string; input: StageInput; layout: FlowLayout } | null = null;
   return (request) => {
     const { input, size, type } = request;
-    const stage = `${size.width}x${size.height} ${type.facts} ${type.least}`;
-    if (last?.stage === stage && sameInput(last.input, input)) return last.layout;
+    const stageKey = `${size.width}x${size.height} ${type.facts} ${type.least}`;
+    if (last?.stage === stageKey && sameInput(last.input, input)) return last.layout;
     const before = last?.layout ?? null;
-    last = { stage, input, layout: keptIfSame(before, layoutOf(request, before)) };
+    last = { stage: stageKey, input, layout: keptIfSame(before, layoutOf(request, before)) };
     return last.layout;
   };
 }

@@ -24,10 +24,10 @@ function portOf({ name, y, r }: Seat, { sizes, labels }: FlowLayout): Point {
 }
 
 /** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
-function toPort(seat: Seat, port: Point): Point[] {
+function toPort(seat: Seat, entry: Point): Point[] {
   const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 0.95 };
-  const corner = { x: rim.x + Math.min(seat.r * 0.5, rim.y - port.y), y: port.y };
-  return curve(rim, corner, { x: corner.x + seat.r * 0.8, y: port.y });
+  const corner = { x: rim.x + Math.min(seat.r * 0.5, rim.y - entry.y), y: entry.y };
+  return curve(rim, corner, { x: corner.x + seat.r * 0.8, y: entry.y });
 }
 
 /**
@@ -60,12 +60,12 @@ const edgeOf = ({ name, x, y, r }: Seat, { labels, sizes }: FlowLayout): Point =
  */
 function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean): Path {
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
-  const port = portOf(server, layout);
+  const entry = portOf(server, layout);
   const edge = edgeOf(sentinel, layout);
-  const x = port.x + (layout.sizes.watch.left - port.x) * (isCut ? 0 : 0.35);
+  const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.35);
   const points = [
-    ...toPort(server, port),
-    ...elbow(port, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) }),
+    ...toPort(server, entry),
+    ...elbow(entry, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) }),
   ];
   return measured(server === from ? points : points.toReversed());
 }
@@ -73,12 +73,12 @@ function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean):
 /** Routes a message between two sentinels, clear of their lines to the master. */
 function amongSentinels(from: Seat, to: Seat, layout: FlowLayout): Point[] {
   const { isBeside, left } = layout.sizes.watch;
-  const aside = Math.sign(to.y - from.y) * from.r * 0.45;
+  const offset = Math.sign(to.y - from.y) * from.r * 0.45;
   const start = edgeOf(from, layout);
   const end = edgeOf(to, layout);
-  return elbow({ ...start, y: from.y + aside }, left - (isBeside ? from.r * 0.9 : 1), {
+  return elbow({ ...start, y: from.y + offset }, left - (isBeside ? from.r * 0.9 : 1), {
     ...end,
-    y: to.y - aside,
+    y: to.y - offset,
   });
 }
 
@@ -101,12 +101,12 @@ export const lane = (from: Seat, to: Seat, layout: FlowLayout): Path | null =>
  * row, and in an arc within one row.
  */
 function amongServers(from: Seat, to: Seat): Path {
-  const clear = (seat: Seat, other: Seat) => ({
+  const withClearance = (seat: Seat, other: Seat) => ({
     ...seat,
     r: seat.r * (seat.front && other.y < seat.y ? 1.7 : 1) + Math.min(5, seat.r / 4), // a crown is in the way
   });
-  const start = clear(from, to);
-  const end = clear(to, from);
+  const start = withClearance(from, to);
+  const end = withClearance(to, from);
   if (from.y === to.y) {
     const top = { x: (from.x + to.x) / 2, y: from.y - from.r * 2.2 - Math.abs(to.x - from.x) / 8 };
     return pathBetween(start, curve(from, top, to), end);

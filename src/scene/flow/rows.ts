@@ -46,9 +46,9 @@ const weightOf = (node: NodeView, input: StageInput): number =>
   (input.key?.master === node.name ? 2 : 0);
 
 /** Returns the `maxCount` most important nodes, in their original order. */
-export function foremost<N extends NodeView>(nodes: readonly N[], most: number, input: StageInput): N[] {
+export function foremost<N extends NodeView>(nodes: readonly N[], maxCount: number, input: StageInput): N[] {
   const rank = (node: N): number => weightOf(node, input) + (node.role === 'master' ? 1 : 0);
-  const chosen = new Set(nodes.toSorted((a, b) => rank(b) - rank(a)).slice(0, most));
+  const chosen = new Set(nodes.toSorted((a, b) => rank(b) - rank(a)).slice(0, maxCount));
   return nodes.filter((node) => chosen.has(node));
 }
 
@@ -57,25 +57,29 @@ export function foremost<N extends NodeView>(nodes: readonly N[], most: number, 
  * it returns the headline's servers and one shard: the selected one, one where something happens, or the one
  * shown before. In a tie, a server in `previouslyShown` keeps its row.
  */
-export function shownServers(input: StageInput, room: number, before: readonly string[]): ServerView[] {
+export function shownServers(
+  input: StageInput,
+  maxRows: number,
+  previouslyShown: readonly string[],
+): ServerView[] {
   const isCluster = input.deployment === 'cluster';
   const servers = input.nodes.filter(isServer).toSorted((a, b) => (isCluster ? a.shard - b.shard : 0));
   if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
-  if (servers.length <= room) return servers;
-  const wasShown = ({ name }: ServerView): number => (before.includes(name) ? 1 : 0);
+  if (servers.length <= maxRows) return servers;
+  const wasShown = ({ name }: ServerView): number => (previouslyShown.includes(name) ? 1 : 0);
   const rank = (node: ServerView): number => weightOf(node, input) + wasShown(node);
   const { shard } =
     servers.find(({ name }) => name === input.selection) ??
     servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
   const subjects = servers.filter((node) => isSubject(node, input));
-  const near = servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
-  const most = Math.max(1, room - 1, subjects.length);
+  const candidates = servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
+  const maxCount = Math.max(1, maxRows - 1, subjects.length);
   const chosen = foremost(
-    near.toSorted((a, b) => wasShown(b) - wasShown(a)),
-    most,
+    candidates.toSorted((a, b) => wasShown(b) - wasShown(a)),
+    maxCount,
     input,
   );
-  return near.filter((node) => chosen.includes(node));
+  return candidates.filter((node) => chosen.includes(node));
 }
 
 /** Whether a border cuts its nodes off from all others, with no link left open. */
@@ -109,8 +113,8 @@ export function islandsOf(input: StageInput, shown: readonly ServerView[], zones
       const isHere = ({ name }: NodeView): boolean =>
         borderOf.get(name) === side && (zoneOf.get(name) ?? null) === zone;
       const shared: Row[] = zone === null && rest.length > 0 ? [{ kind: 'others', nodes: rest }] : [];
-      const own = shown.filter(isHere).toSorted((a, b) => (zone ? a.index - b.index : 0));
-      return { zone, rows: [...own.flatMap(rowsOf), ...shared], sentinels: sentinels.filter(isHere) };
+      const servers = shown.filter(isHere).toSorted((a, b) => (zone ? a.index - b.index : 0));
+      return { zone, rows: [...servers.flatMap(rowsOf), ...shared], sentinels: sentinels.filter(isHere) };
     });
     return {
       bands: bands.filter((band) => band.rows.length + band.sentinels.length > 0),

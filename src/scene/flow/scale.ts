@@ -31,9 +31,9 @@ const YOUNG = 240;
 
 /** Returns the share of a strip that a number of writes fills. It is the same in every run. */
 function shareOf(writes: number): number {
-  const even = (writes / EVEN.writes) * EVEN.share;
+  const linear = (writes / EVEN.writes) * EVEN.share;
   const rest = 1 - EVEN.share;
-  const main = even <= EVEN.share ? even : 1 - rest ** 2 / (even - EVEN.share + rest);
+  const main = linear <= EVEN.share ? linear : 1 - rest ** 2 / (linear - EVEN.share + rest);
   return (1 - FIRST.share) * main + (FIRST.share * writes) / (writes + FIRST.writes);
 }
 
@@ -45,11 +45,12 @@ const shareWithin = (total: number, writes: number): number =>
   Math.min(shareOf(writes), shareOf(total) - shareOf(YOUNG + total - writes) + shareOf(YOUNG));
 
 function scaleOfMany({ pace, isPartial, room, cell, named }: Ruler, total: number): Scale {
-  const least = Math.min(cell / 2, room / 4);
-  const usual = pace === 'surge' ? Math.min(room, total * named) : least + (room - least) * shareOf(total);
-  const length = isPartial ? room : usual; // the total is no longer known
+  const minLength = Math.min(cell / 2, room / 4);
+  const lengthForTotal =
+    pace === 'surge' ? Math.min(room, total * named) : minLength + (room - minLength) * shareOf(total);
+  const length = isPartial ? room : lengthForTotal; // the total is no longer known
   const at = (writes: number): number =>
-    writes === 0 ? 0 : least + ((length - least) * shareWithin(total, writes)) / shareOf(total);
+    writes === 0 ? 0 : minLength + ((length - minLength) * shareWithin(total, writes)) / shareOf(total);
   return { at, bundled: total };
 }
 
@@ -57,15 +58,17 @@ function scaleOfMany({ pace, isPartial, room, cell, named }: Ruler, total: numbe
  * Returns the scale for a strip of `total` writes, of which the latest `minVisible` must be visible. When a
  * strip of few writes is full, the older ones are folded into one tile.
  */
-export function scaleOf(ruler: Ruler, total: number, news: number): Scale {
+export function scaleOf(ruler: Ruler, total: number, minVisible: number): Scale {
   const { pace, room, named, fold } = ruler;
   if (pace !== 'few') return scaleOfMany(ruler, total);
-  const shown = Math.max(1, news, Math.floor((room - fold) / named));
+  const shown = Math.max(1, minVisible, Math.floor((room - fold) / named));
   if (total * named <= room || shown >= total)
     return { at: (writes) => writes * Math.min(named, room / total), bundled: 0 };
-  const pitch = Math.min(named, (room - fold) / shown);
+  const tileLength = Math.min(named, (room - fold) / shown);
   const bundled = total - shown;
   const at = (writes: number): number =>
-    writes < bundled ? ((room - shown * pitch) * writes) / bundled : room - (total - writes) * pitch;
+    writes < bundled
+      ? ((room - shown * tileLength) * writes) / bundled
+      : room - (total - writes) * tileLength;
   return { at, bundled };
 }

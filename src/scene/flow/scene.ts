@@ -86,22 +86,22 @@ const withContents = (node: NodeShape, contents: readonly string[]): NodeShape =
 export function flowScene(request: FlowRequest): FlowScene {
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
-  const world = statusContextOf(input, input.deployment);
+  const statusContext = statusContextOf(input, input.deployment);
   const storage = storageShapes(request);
   const chips = rows.flatMap((row) => chipAt(row, request));
-  const nodes = withSpokenChips(labelledNodes(request, world, chips), input.key).map((node) =>
+  const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
     withContents(withCrown(node, request), input.playing ? [] : storage.spoken),
   );
   const links = linkShapes(input, layout);
-  const filled = rows.flatMap((row) =>
+  const rowsWithStrips = rows.flatMap((row) =>
     [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
   );
-  const strips = filled.map(({ strip }) => strip);
+  const strips = rowsWithStrips.map(({ strip }) => strip);
   const titles = zoneShapes(request);
-  const words = [
+  const annotations = [
     ...titles,
     storage,
-    ...filled.map(({ row, strip }) => noteAt(strip, row, nodes, request)),
+    ...rowsWithStrips.map(({ row, strip }) => noteAt(strip, row, nodes, request)),
     ...rows.flatMap((row) => (row.kind === 'server' ? [] : labelAt(row, request))),
   ];
   const { clients, rays, pills, asked } = clientShapes(request);
@@ -122,10 +122,10 @@ export function flowScene(request: FlowRequest): FlowScene {
     tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
     texts: [
       ...absences(request),
-      ...words.flatMap(({ texts }) => texts),
+      ...annotations.flatMap(({ texts }) => texts),
       ...(rays.some(({ rest }) => rest) ? [] : captionOf(strips, request)),
     ],
-    strokes: [...rulesOf(request), ...words.flatMap(({ strokes }) => strokes)],
+    strokes: [...rulesOf(request), ...annotations.flatMap(({ strokes }) => strokes)],
   });
   return {
     ...scene,

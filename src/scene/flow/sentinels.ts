@@ -55,17 +55,24 @@ const seatOf = (node: NodeView, x: number, y: number, r: number): Seat => ({
 function placeOne(node: NodeView, middle: number, height: number, column: Column, { line }: TypeScale) {
   const { isBeside, left, right, radii } = column;
   const lines = isBeside || height >= radii[0] * 3.2 + 2 * line ? 2 : 1;
-  const words = lines * line;
-  const r = Math.max(radii[0], Math.min(radii[1], isBeside ? height / 4 : (height - words) / 3.2));
+  const labelHeight = lines * line;
+  const r = Math.max(radii[0], Math.min(radii[1], isBeside ? height / 4 : (height - labelHeight) / 3.2));
   const seat = isBeside
     ? seatOf(node, left + r, middle, r)
-    : seatOf(node, (left + right) / 2, middle - words / 2, r);
-  const top = isBeside ? middle - words / 2 : seat.y + r * 1.2;
-  const box = { left: isBeside ? seat.x + r * 1.5 : left, right, top, bottom: top + words };
+    : seatOf(node, (left + right) / 2, middle - labelHeight / 2, r);
+  const top = isBeside ? middle - labelHeight / 2 : seat.y + r * 1.2;
+  const box = { left: isBeside ? seat.x + r * 1.5 : left, right, top, bottom: top + labelHeight };
   const at = isBeside
     ? ({ anchor: 'start', x: box.left } as const)
     : ({ anchor: 'middle', x: seat.x } as const);
-  const label: Label = { ...at, y: top + words / 2, beside: false, extent: right - box.left, lines, box };
+  const label: Label = {
+    ...at,
+    y: top + labelHeight / 2,
+    beside: false,
+    extent: right - box.left,
+    lines,
+    box,
+  };
   return { seat, label };
 }
 
@@ -78,23 +85,26 @@ export function placeSentinels(
   const [r] = column.radii;
   const height = bottom - top + 0.5;
   const step = r * PACKED;
-  const cell = columnHeight(1, 1, r, isBeside, type);
-  const across = Math.max(1, Math.floor((right - left) / (r * 2.2)));
-  const linesFor = (labelled: number): number => Math.ceil((nodes.length - labelled) / across);
-  const wanted = Math.max(1, nodes.filter((node) => isSubject(node, input)).length);
+  const labelledHeight = columnHeight(1, 1, r, isBeside, type);
+  const perLine = Math.max(1, Math.floor((right - left) / (r * 2.2)));
+  const linesFor = (labelled: number): number => Math.ceil((nodes.length - labelled) / perLine);
+  const minLabelled = Math.max(1, nodes.filter((node) => isSubject(node, input)).length);
   const fits = (labelled: number): boolean =>
-    labelled * cell + Math.min(linesFor(labelled), labelled > wanted ? Infinity : 1) * step <= height;
+    labelled * labelledHeight + Math.min(linesFor(labelled), labelled > minLabelled ? Infinity : 1) * step <=
+    height;
   let count = nodes.length;
   while (count > 0 && !fits(count)) count--;
-  const lines = Math.min(linesFor(count), Math.max(1, Math.floor((height - count * cell) / step)));
+  const lines = Math.min(linesFor(count), Math.max(1, Math.floor((height - count * labelledHeight) / step)));
   const labelled = foremost(nodes, count, input);
   const rest = nodes.filter((node) => !labelled.includes(node));
-  const packed = rest.length > lines * across ? foremost(rest, lines * across - 1, input) : rest;
-  const each = (height - lines * step) / Math.max(1, count);
-  const placed = labelled.map((node, at) => placeOne(node, top + (at + 0.5) * each, each, column, type));
+  const packed = rest.length > lines * perLine ? foremost(rest, lines * perLine - 1, input) : rest;
+  const heightPerLabel = (height - lines * step) / Math.max(1, count);
+  const placed = labelled.map((node, at) =>
+    placeOne(node, top + (at + 0.5) * heightPerLabel, heightPerLabel, column, type),
+  );
   const packedAt = (at: number): Point => ({
-    x: left + (((at % across) + 0.5) * (right - left)) / across,
-    y: bottom - (lines - Math.floor(at / across) - 0.5) * step,
+    x: left + (((at % perLine) + 0.5) * (right - left)) / perLine,
+    y: bottom - (lines - Math.floor(at / perLine) - 0.5) * step,
   });
   return {
     seats: [

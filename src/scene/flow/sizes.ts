@@ -52,7 +52,7 @@ export interface Contents {
   readonly hasRedirects: boolean;
 }
 
-const within = (least: number, value: number, most: number): number => Math.max(least, Math.min(value, most));
+const within = (min: number, value: number, max: number): number => Math.max(min, Math.min(value, max));
 
 /** The breakpoints of the stage's width, in em. `most` is the widest that the picture gets. */
 const widths = { client: 24, beside: 42, wide: 46, watched: 56, roomy: 64, most: 84 };
@@ -83,11 +83,11 @@ export function watchColumnOn(width: number, { facts: em }: TypeScale): WatchCol
 function clientColumn(width: number, em: number, { word, hasSentinels, hasRedirects }: Contents) {
   if (width < (widths.client + (hasSentinels ? 4.5 : 0)) * em)
     return hasRedirects ? { client: em * 2.3, arrow: em * 2.8 } : { client: 0, arrow: em * 0.65 };
-  const spare = width / em - (hasSentinels ? 16 : 0);
+  const spareEm = width / em - (hasSentinels ? 16 : 0);
   const [client, arrow] =
-    spare >= widths.roomy
+    spareEm >= widths.roomy
       ? [7.4, 7]
-      : spare >= widths.wide
+      : spareEm >= widths.wide
         ? [6.4, 5.4]
         : [4.6, width >= widths.wide * em ? 5 : 2.1];
   const forMessages = within(2, (width / em - widths.client) / 3.5, 7);
@@ -97,7 +97,7 @@ function clientColumn(width: number, em: number, { word, hasSentinels, hasRedire
   };
 }
 
-export function sizesOf(width: number, pitch: number, type: TypeScale, contents: Contents): Sizes {
+export function sizesOf(width: number, rowHeight: number, type: TypeScale, contents: Contents): Sizes {
   const { facts: em, line } = type;
   const { radius, hasSentinels } = contents;
   const wide = isWide(width, type, contents);
@@ -105,8 +105,8 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, contents:
   const margin = marginOn(width, em);
   const left = margin + (isRoomy ? 1.3 * em : wide ? 12 : 3);
   const { client, arrow } = clientColumn(width, em, contents);
-  const largest = em * (wide ? 2.2 : width < widths.client * em ? 1 : hasSentinels ? 1.5 : 1.8);
-  const master = Math.max(Math.min(largest, pitch * 0.29), Math.min(radius, pitch * 0.48));
+  const maxRadius = em * (wide ? 2.2 : width < widths.client * em ? 1 : hasSentinels ? 1.5 : 1.8);
+  const master = Math.max(Math.min(maxRadius, rowHeight * 0.29), Math.min(radius, rowHeight * 0.48));
   const node = left + client + arrow + master;
   const label = node + master * 1.33 + (wide ? em * 0.5 : 4);
   const strip = wide ? label + em * (isRoomy ? 13 : 11.5) : label;
@@ -115,14 +115,14 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, contents:
   const right = hasSentinels ? watch.left - gutter : width - left - (wide ? 0 : 3);
   // If a role and a state cannot share a line, a second line has priority over large tiles, and finally over
   // the notes.
-  const isSlim = right - label < em * 10 && pitch >= 2 * line + 20;
-  const isTall = pitch >= 3 * line + 12 + em * (right - label < em * 16 ? 1.5 : 2.4);
-  const lines = (wide ? pitch >= 2 * line + 4 : isSlim || isTall) ? 2 : 1;
-  const words = wide ? line + 8 : (lines + 1) * line + 10;
+  const isSlim = right - label < em * 10 && rowHeight >= 2 * line + 20;
+  const isTall = rowHeight >= 3 * line + 12 + em * (right - label < em * 16 ? 1.5 : 2.4);
+  const lines = (wide ? rowHeight >= 2 * line + 4 : isSlim || isTall) ? 2 : 1;
+  const textHeight = wide ? line + 8 : (lines + 1) * line + 10;
   const tile = Math.round(
     within(
       em * (wide ? 1.3 : 1.17),
-      pitch - words - (wide ? 10 : 3),
+      rowHeight - textHeight - (wide ? 10 : 3),
       em * (right - strip < em * 16 ? 1.8 : 2.4),
     ),
   );
@@ -140,8 +140,8 @@ export function sizesOf(width: number, pitch: number, type: TypeScale, contents:
     strip,
     tile,
     gap: Math.round(within(3, tile / 6, 8)),
-    lift: within(3, (pitch - words - tile + 3) / 2, 4 + em * 0.3),
-    hasNotes: pitch >= tile + words,
+    lift: within(3, (rowHeight - textHeight - tile + 3) / 2, 4 + em * 0.3),
+    hasNotes: rowHeight >= tile + textHeight,
     watch,
   };
 }

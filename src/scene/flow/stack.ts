@@ -42,34 +42,37 @@ function stackAt({ islands, labelled, radius }: Plan, pitch: number, start: numb
   const { type, size } = request;
   const { line } = type;
   const { isBeside } = watchColumnOn(size.width, type);
-  const isParted = islands.length > 1;
-  const air = Math.max(0, Math.min(1, pitch / line / 2 - 2));
-  const pad = isParted ? 2 + line * 0.5 * air : 0;
-  const gap = line * (1.1 + air);
+  const isPartitioned = islands.length > 1;
+  const roominess = Math.max(0, Math.min(1, pitch / line / 2 - 2));
+  const pad = isPartitioned ? 2 + line * 0.5 * roominess : 0;
+  const gap = line * (1.1 + roominess);
   let y = start + line + 4;
   let spare = Infinity;
   const place = (band: Band) => {
     const { zone, rows, sentinels } = band;
     const top = y + (zone ? line * 0.55 : 0);
     const weight = sum(rows.map(weightOf));
-    const from = top + (zone ? line * 0.45 : 0);
-    const head = zone ? top + 3 : isParted || y > start + line + 4 ? from : from - line;
+    const rowsTop = top + (zone ? line * 0.45 : 0);
+    const columnTop = zone ? top + 3 : isPartitioned || y > start + line + 4 ? rowsTop : rowsTop - line;
     const labels = Math.max(labelled, sentinels.filter((node) => isSubject(node, request.input)).length);
-    const least = head + columnHeight(sentinels.length, labels, radius, isBeside, type);
+    const minBottom = columnTop + columnHeight(sentinels.length, labels, radius, isBeside, type);
     const height = Math.max(
       weight * pitch,
-      least - from,
-      Math.min(3, sentinels.length) * pitch * SHORT * air,
+      minBottom - rowsTop,
+      Math.min(3, sentinels.length) * pitch * SHORT * roominess,
     );
-    if (sentinels.length > 0) spare = columnFloorOf(request) - least;
+    if (sentinels.length > 0) spare = columnFloorOf(request) - minBottom;
     // The note of the last strip has to stay in its box.
-    const tail = (zone || isParted) && pitch > line * 2.6 ? line * 0.4 : 0;
+    const tail = (zone || isPartitioned) && pitch > line * 2.6 ? line * 0.4 : 0;
     const middleOf = (row: Row, at: number): number =>
-      from + ((sum(rows.slice(0, at).map(weightOf)) + weightOf(row) / 2) * height) / weight;
-    const bottom = from + height + tail;
-    y = bottom + (zone ? line * 0.4 * air : 0);
-    const foot = Math.min(from + height, Math.max(least, columnFloorOf(request)));
-    const column = { top: Math.max(head, Math.min(from, head + foot - least)), bottom: foot };
+      rowsTop + ((sum(rows.slice(0, at).map(weightOf)) + weightOf(row) / 2) * height) / weight;
+    const bottom = rowsTop + height + tail;
+    y = bottom + (zone ? line * 0.4 * roominess : 0);
+    const columnBottom = Math.min(rowsTop + height, Math.max(minBottom, columnFloorOf(request)));
+    const column = {
+      top: Math.max(columnTop, Math.min(rowsTop, columnTop + columnBottom - minBottom)),
+      bottom: columnBottom,
+    };
     return { ...band, rows: rows.map((row, at) => ({ row, y: middleOf(row, at) })), top, bottom, column };
   };
   const stacked = islands.map(({ border, bands }) => {
@@ -88,11 +91,11 @@ export type StackedIsland = ReturnType<typeof stackAt>['stacked'][number];
  * Yields the layout plans to try, richest first. The labels of sentinels are dropped first, then the zones'
  * boxes, then rows.
  */
-function* plansOf(request: Arranging, before: readonly string[], radius: number) {
+function* plansOf(request: Arranging, previouslyShown: readonly string[], radius: number) {
   const { input } = request;
   const zones = zonesOf(input);
-  for (let room = MOST_SERVERS; room >= 2; room--) {
-    const shown = shownServers(input, room, before);
+  for (let maxRows = MOST_SERVERS; maxRows >= 2; maxRows--) {
+    const shown = shownServers(input, maxRows, previouslyShown);
     const boxed = islandsOf(input, shown, zones);
     const plain = islandsOf(input, shown, []);
     for (const labelled of LABELS.slice(0, 2)) yield { shown, islands: boxed, labelled, radius };
@@ -105,18 +108,18 @@ function* plansOf(request: Arranging, before: readonly string[], radius: number)
  * height (`pitch`), and the islands with their y positions. `previouslyShown` is the servers that had rows
  * before.
  */
-export function stack(request: Arranging, before: readonly string[], radius: number) {
-  const [least, most] = pitchesOf(request.type);
+export function stack(request: Arranging, previouslyShown: readonly string[], radius: number) {
+  const [minPitch, maxPitch] = pitchesOf(request.type);
   const spareAt = (plan: Plan, pitch: number): number => stackAt(plan, pitch, 0, request).spare;
   let best: (Plan & { readonly shown: readonly { readonly name: string }[] }) | null = null;
-  for (const plan of plansOf(request, before, radius)) {
-    if (!best || spareAt(plan, least) > spareAt(best, least)) best = plan;
-    if (spareAt(best, least) >= 0) break;
+  for (const plan of plansOf(request, previouslyShown, radius)) {
+    if (!best || spareAt(plan, minPitch) > spareAt(best, minPitch)) best = plan;
+    if (spareAt(best, minPitch) >= 0) break;
   }
   const plan = best ?? { shown: [], islands: [], labelled: 0, radius };
-  let pitch = most;
+  let pitch = maxPitch;
   while (pitch > LEAST_PITCH && spareAt(plan, pitch) < 0)
-    pitch = pitch > least ? Math.max(least, pitch - 1) : pitch - 1;
+    pitch = pitch > minPitch ? Math.max(minPitch, pitch - 1) : pitch - 1;
   const servers = plan.shown.map(({ name }) => name);
   return { servers, ...stackAt(plan, pitch, Math.max(0, spareAt(plan, pitch)) * 0.45, request) };
 }

@@ -34,8 +34,8 @@ export const isSent = ({ catchUp }: TileRow, place: number): boolean =>
  * replaced them. Missing writes are left out from where the server's history diverges.
  */
 function columnsIn({ tiles: all }: TileRow) {
-  const parted = all.find(({ state }) => state === 'at-risk')?.place ?? Infinity;
-  const shown = all.filter(({ state, place }) => state !== 'missing' || place < parted);
+  const divergesAt = all.find(({ state }) => state === 'at-risk')?.place ?? Infinity;
+  const shown = all.filter(({ state, place }) => state !== 'missing' || place < divergesAt);
   return [...new Set(shown.flatMap(({ place }) => (place < 0 ? [] : place)))].map((place) => {
     const tiles = shown.filter((tile) => tile.place === place);
     const lost = writesOf(tiles.filter(isLost));
@@ -62,10 +62,10 @@ export function lossApart(row: TileRow, ruler: Ruler) {
   const tiles = [...new Set(lost.map(({ state }) => state))].map((state) =>
     lost.filter((tile) => tile.state === state).reduce(joined),
   );
-  const before = ruler.isPartial ? writesOf(others) : (lost[0]?.place ?? 0);
-  const total = before + writesOf(lost);
+  const writesBefore = ruler.isPartial ? writesOf(others) : (lost[0]?.place ?? 0);
+  const total = writesBefore + writesOf(lost);
   const scale = scaleOf(ruler, total, 0);
-  const length = Math.min(ruler.room * MOST_LOST, Math.max(LEAST, scale.at(total) - scale.at(before)));
+  const length = Math.min(ruler.room * MOST_LOST, Math.max(LEAST, scale.at(total) - scale.at(writesBefore)));
   return { rest: { ...row, tiles: others }, tiles, length };
 }
 
@@ -75,10 +75,10 @@ export function lossApart(row: TileRow, ruler: Ruler) {
  */
 function widen(stretches: readonly Stretch[]): void {
   let right = stretches.at(-1)?.right ?? 0;
-  const least = Math.min(LEAST, right / stretches.length);
+  const minWidth = Math.min(LEAST, right / stretches.length);
   for (const [at, stretch] of [...stretches.entries()].toReversed()) {
     stretch.right = right;
-    right = stretch.left = Math.max(at * least, Math.min(stretch.left, right - least));
+    right = stretch.left = Math.max(at * minWidth, Math.min(stretch.left, right - minWidth));
   }
 }
 
@@ -88,13 +88,13 @@ function widen(stretches: readonly Stretch[]): void {
  */
 export function stretchesOf(row: TileRow, ruler: Ruler) {
   const columns = columnsIn(row).sort((a, b) => a.place - b.place);
-  const before = (limit: number): number =>
+  const writesBefore = (limit: number): number =>
     columns.reduce((sum, { place, size }) => sum + (place < limit ? size : 0), 0);
-  const total = before(Infinity);
-  const scale = scaleOf(ruler, total, total - before(row.news));
+  const total = writesBefore(Infinity);
+  const scale = scaleOf(ruler, total, total - writesBefore(row.news));
   const stretches: Stretch[] = [];
   let count = 0;
-  let lastLook = '';
+  let lastAppearance = '';
   for (const { place, tiles, size } of columns) {
     const left = scale.at(count);
     const right = scale.at((count += size));
@@ -105,13 +105,13 @@ export function stretchesOf(row: TileRow, ruler: Ruler) {
         : !isOld && size === 1 && right - left >= LEAST
           ? 'single'
           : 'bar';
-    const look = `${kind} ${isSent(row, place)} ${tiles.map(({ state, isPromoted }) => `${state} ${isPromoted && kind !== 'fold'}`).join()}`;
+    const appearance = `${kind} ${isSent(row, place)} ${tiles.map(({ state, isPromoted }) => `${state} ${isPromoted && kind !== 'fold'}`).join()}`;
     const last = stretches.at(-1);
-    if (last && kind !== 'single' && look === lastLook) {
+    if (last && kind !== 'single' && appearance === lastAppearance) {
       last.tiles = last.tiles.map((tile, at) => joined(tile, tiles[at] as Tile));
       last.right = right;
     } else stretches.push({ tiles, kind, left, right });
-    lastLook = look;
+    lastAppearance = appearance;
   }
   widen(stretches);
   /**
@@ -121,7 +121,7 @@ export function stretchesOf(row: TileRow, ruler: Ruler) {
   function edgeAt(place: number): number {
     const stretch = stretches.findLast(({ tiles }) => (tiles[0]?.place ?? 0) < place);
     if (!stretch) return 0;
-    return Math.min(stretch.right, Math.max(stretch.left + LEAST, scale.at(before(place))));
+    return Math.min(stretch.right, Math.max(stretch.left + LEAST, scale.at(writesBefore(place))));
   }
   return { stretches, spanOf: ({ from, to }: Places) => [edgeAt(from), edgeAt(to)] as const };
 }

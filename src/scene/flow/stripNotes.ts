@@ -48,11 +48,11 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   const { input } = request;
   const { data, texts } = input;
   const inState = (wanted: WriteState) => tiles.filter(({ state }) => state === wanted);
-  const own = <T extends { readonly name: string }>(all: readonly T[] = []) =>
+  const forThisServer = <T extends { readonly name: string }>(all: readonly T[] = []) =>
     all.find(({ name }) => name === key);
-  const atRisk = own(data?.atRisk);
-  const lost = own(data?.lost);
-  const alone = own(data?.unreplicated);
+  const atRisk = forThisServer(data?.atRisk);
+  const lost = forThisServer(data?.lost);
+  const unreplicated = forThisServer(data?.unreplicated);
   if (atRisk) {
     const wordings = joined(texts.data.atRisk(atRisk.writes, atRisk.isOnDisk));
     return { pile: 'atRisk', tone: 'suspected', tiles: inState('at-risk'), wordings };
@@ -68,8 +68,8 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   if (catchUp) return catchUp;
   if (data?.lost.length && inState('dropped').length > 0)
     return { tone: 'failed', tiles: tiles.filter(isLost), wordings: [texts.flow.states.dropped] };
-  if (alone) {
-    const wordings = joined(texts.data.unreplicated(alone.writes, alone.isPartial ? '+' : ''));
+  if (unreplicated) {
+    const wordings = joined(texts.data.unreplicated(unreplicated.writes, unreplicated.isPartial ? '+' : ''));
     return { pile: 'unreplicated', tone: 'quiet', tiles: inState('only-here'), wordings };
   }
   const moved = inState('moved');
@@ -151,28 +151,28 @@ export function noteAt(
 ): Words {
   const { input, layout, type, measure } = request;
   const note = noteOf(strip, request);
-  const usual = placed(note, strip, row, nodes, request);
+  const noteOnly = placed(note, strip, row, nodes, request);
   const { backlog } = strip;
   const word = input.texts.flow.backlog;
-  const [other] = usual.texts;
-  if (!backlog || !word || (note && note.tone !== 'quiet')) return usual;
-  if (input.isBare && !isDeciding(strip, request)) return usual;
+  const [noteText] = noteOnly.texts;
+  if (!backlog || !word || (note && note.tone !== 'quiet')) return noteOnly;
+  if (input.isBare && !isDeciding(strip, request)) return noteOnly;
   const { left, right, top, bottom } = backlog;
   const path = `M${rounded(left)},${rounded(top)}H${rounded(right)}V${rounded(bottom)}H${rounded(left)}Z`;
-  const frame = { kind: 'backlog', path, tone: 'agreed' } as const;
-  const named: Note = { tone: 'agreed', tiles: [{ x: left, width: right - left }], wordings: [word] };
-  const [name] = placed(named, strip, row, nodes, request).texts;
-  if (!name) return usual;
-  if (!other || isDeciding(strip, request)) return { texts: [name], strokes: [frame] };
-  const half = measure(other.text, 'plain', type.facts) / 2;
-  const x = Math.max(other.x, left + measure(word, 'strong', type.facts) + type.facts + half);
-  if (!layout.sizes.hasNotes || x + half > strip.box.right) return usual;
+  const outline = { kind: 'backlog', path, tone: 'agreed' } as const;
+  const backlogNote: Note = { tone: 'agreed', tiles: [{ x: left, width: right - left }], wordings: [word] };
+  const [name] = placed(backlogNote, strip, row, nodes, request).texts;
+  if (!name) return noteOnly;
+  if (!noteText || isDeciding(strip, request)) return { texts: [name], strokes: [outline] };
+  const half = measure(noteText.text, 'plain', type.facts) / 2;
+  const x = Math.max(noteText.x, left + measure(word, 'strong', type.facts) + type.facts + half);
+  if (!layout.sizes.hasNotes || x + half > strip.box.right) return noteOnly;
   return {
     texts: [
       { ...name, key: `backlog ${strip.key}`, anchor: 'start', x: left },
-      { ...other, x },
+      { ...noteText, x },
     ],
-    strokes: [frame, ...usual.strokes],
+    strokes: [outline, ...noteOnly.strokes],
   };
 }
 

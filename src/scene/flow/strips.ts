@@ -132,8 +132,8 @@ function shapesOf(
   // Squeezed tiles lose their names together.
   const nameWidth = Math.min(widthOf(keyText(view.longestKey), request), ruler.named - gap - 1);
   const { state, writes, place, isPromoted } = tile;
-  const isHeld = state === 'copied' || state === 'only-here';
-  const bundle = `${row.name} ${place} ${isHeld && kind === 'single' ? 'held' : state}`;
+  const isOnServer = state === 'copied' || state === 'only-here';
+  const bundle = `${row.name} ${place} ${isOnServer && kind === 'single' ? 'held' : state}`;
   const edges = kind === 'bar' ? edgesOf(box, origin, ruler.cell, writes) : [box.left, box.right];
   const height = box.bottom - box.top;
   const told = toldOf(tile, view.isPartial && left === 0, request);
@@ -141,7 +141,7 @@ function shapesOf(
   const wordings = height < type.mono * 1.15 ? [] : wordingsOf(tile, isSqueezed ? 'bar' : kind, request);
   const values = kind === 'single' && !isLost(tile) && state !== 'missing' ? valueTiles(request) : null;
   const value = values?.textAt(row.name, tile);
-  const upTo = (at: number): number => Math.round((writes * at) / (edges.length - 1));
+  const writesBefore = (at: number): number => Math.round((writes * at) / (edges.length - 1));
   return edges.slice(1).map((end, at) => {
     const width = Math.max(1, end - (edges[at] ?? 0) - gap);
     const text = value ?? wordings.find((each) => widthOf(each, request) <= width) ?? '';
@@ -153,13 +153,13 @@ function shapesOf(
       width,
       height,
       state,
-      writes: upTo(at + 1) - upTo(at),
+      writes: writesBefore(at + 1) - writesBefore(at),
       place,
       text,
       ...(values?.places.get(row.name) === place && { valueOn: row.name }),
       isSingle: kind === 'single',
-      isSent: isHeld && isSent(row, place),
-      hasDot: isPromoted && isHeld && kind !== 'fold',
+      isSent: isOnServer && isSent(row, place),
+      hasDot: isPromoted && isOnServer && kind !== 'fold',
       isPicked: input.pickedTile?.key === bundle,
       told,
     };

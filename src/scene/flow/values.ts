@@ -22,7 +22,7 @@ export interface ValueTiles {
 export function valueTiles({ input: { data, key }, layout, type, measure }: FlowRequest): ValueTiles | null {
   const { rows = [], pace, hasInitialKeys, longestKey = '' } = data?.tiles ?? {};
   if (!key || layout.disk || layout.sizes.isWide || pace !== 'few' || hasInitialKeys) return null;
-  const held = key.chips.flatMap(({ node, isEmpty, value }) => {
+  const currentValues = key.chips.flatMap(({ node, isEmpty, value }) => {
     const tile = rows
       .find(({ name, isDisk }) => name === node && !isDisk)
       ?.tiles.findLast(
@@ -35,21 +35,22 @@ export function valueTiles({ input: { data, key }, layout, type, measure }: Flow
   });
   const count = Math.max(...rows.map(({ tiles }) => tiles.reduce((sum, { writes }) => sum + writes, 0)));
   // After a promotion, two masters may have different writes at the same place.
-  const isParted = rows.some(({ tiles }) => tiles.some(({ isPromoted }) => isPromoted));
+  const hasDiverged = rows.some(({ tiles }) => tiles.some(({ isPromoted }) => isPromoted));
   const widthOf = (text: string): number => measure(text, 'mono', type.mono);
-  for (const prefix of held.length > 0 ? [`${keyText(key.name ?? '')} `, ''] : []) {
+  for (const prefix of currentValues.length > 0 ? [`${keyText(key.name ?? '')} `, ''] : []) {
     const textAt: ValueTiles['textAt'] = (server, { place, state }) => {
-      const here = held.filter((each) => each.place === place);
+      const here = currentValues.filter((each) => each.place === place);
       const found =
         here.find(({ node }) => node === server) ??
-        here.find((each) => state === 'copied' && each.state === state && !isParted);
+        here.find((each) => state === 'copied' && each.state === state && !hasDiverged);
       return found && prefix + found.value;
     };
-    const [longest = ''] = [keyText(longestKey), ...held.map(({ value }) => prefix + value)].toSorted(
-      (a, b) => widthOf(b) - widthOf(a),
-    );
+    const [longest = ''] = [
+      keyText(longestKey),
+      ...currentValues.map(({ value }) => prefix + value),
+    ].toSorted((a, b) => widthOf(b) - widthOf(a));
     if (Math.max(1.5, count) * (widthOf(longest) + layout.sizes.gap + 8) <= layout.stripLength)
-      return { textAt, longest, places: new Map(held.map(({ node, place }) => [node, place])) };
+      return { textAt, longest, places: new Map(currentValues.map(({ node, place }) => [node, place])) };
   }
   return null;
 }

@@ -14,16 +14,16 @@ function linesOf({ names, label }: PlacedRow, request: FlowRequest): Line[] {
   const { input, layout, type, measure } = request;
   const members = input.nodes.filter(({ name }) => names.includes(name));
   const { flow } = input.texts;
-  const seated = names.filter((name) => layout.seats.has(name)).length;
+  const drawnCount = names.filter((name) => layout.seats.has(name)).length;
   const title = flow.others(
     names.length,
     members.every(({ role }) => role === 'master'),
   );
   if (measure(title, 'strong', type.title) > label.right - label.left)
-    return seated < names.length ? [{ text: `+${names.length - seated}`, tone: 'ink' }] : [];
+    return drawnCount < names.length ? [{ text: `+${names.length - drawnCount}`, tone: 'ink' }] : [];
   return [
     { text: title, tone: 'ink' },
-    ...(seated < names.length ? [{ text: flow.shown(seated), tone: 'quiet' as const }] : []),
+    ...(drawnCount < names.length ? [{ text: flow.shown(drawnCount), tone: 'quiet' as const }] : []),
   ];
 }
 
@@ -59,15 +59,17 @@ export function labelAt(row: PlacedRow, request: FlowRequest): Words {
 export function absences({ input, layout, type }: FlowRequest): TextShape[] {
   const { left, client } = layout.sizes;
   const style = { tone: 'quiet', isStrong: false, size: type.facts, anchor: 'middle' } as const;
-  const isDeserted = ({ kind, names: [name = ''] }: PlacedRow): boolean =>
+  const hasNoClients = ({ kind, names: [name = ''] }: PlacedRow): boolean =>
     kind === 'server' &&
     input.nodes.some((node) => node.name === name && node.role === 'master' && node.process === 'up') &&
     layout.clients.every(({ nodes }) => !nodes.includes(name));
-  const isTold = layout.islands.length > 1 && client > type.facts * 4;
-  const deserted = isTold ? layout.islands.flatMap(({ rows }) => rows.find(isDeserted) ?? []) : [];
+  const hasRoom = layout.islands.length > 1 && client > type.facts * 4;
+  const rowsWithoutClients = hasRoom
+    ? layout.islands.flatMap(({ rows }) => rows.find(hasNoClients) ?? [])
+    : [];
   return [
     ...layout.more.map(({ x, y, count }, at) => ({ ...style, key: `more ${at}`, text: `+${count}`, x, y })),
-    ...deserted.flatMap(({ names, y }) =>
+    ...rowsWithoutClients.flatMap(({ names, y }) =>
       input.texts.flow.noClients.map((text, at) => ({
         ...style,
         key: `clients ${names[0]} ${at}`,

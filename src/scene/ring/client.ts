@@ -22,23 +22,23 @@ const GAP = 5;
  * Stacks the client cards in the middle of the ring. They are ordered by the height of their servers, so that
  * no arrow crosses a card.
  */
-function stackedCards(exchange: Exchange | null, drawn: Drawn, input: StageInput) {
-  const { geometry, seats } = drawn.layout;
+function stackedCards(exchange: Exchange | null, context: Drawn, input: StageInput) {
+  const { geometry, seats } = context.layout;
   const { client, ringInner } = geometry;
-  const em = drawn.type.mono;
-  const most = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((ringInner * 1.3) / (em * 3))));
-  const levelOf = ({ delivery, command }: ClientContent): number =>
+  const em = context.type.mono;
+  const maxCards = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((ringInner * 1.3) / (em * 3))));
+  const serverYOf = ({ delivery, command }: ClientContent): number =>
     seats.get(delivery?.from ?? command?.hops.at(-1)?.to ?? '')?.y ?? geometry.y;
-  const contents = chooseClients(input, exchange, most).toSorted((a, b) => levelOf(a) - levelOf(b));
+  const contents = chooseClients(input, exchange, maxCards).toSorted((a, b) => serverYOf(a) - serverYOf(b));
   const height =
     contents.length > 1 ? (ringInner * 1.3) / contents.length - GAP : Math.max(client * 1.5, em * 2.8);
-  const request = { ...drawn, input };
+  const request = { ...context, input };
   const cards = contents.map((content) => {
-    const needs =
+    const neededWidth =
       contents.length > 1 || content.table.length > 0
         ? ringInner * 1.25
         : Math.min(em * 5.6, ringInner * 1.8);
-    return fitCard(content, { width: Math.max(client * 2, needs), height }, request);
+    return fitCard(content, { width: Math.max(client * 2, neededWidth), height }, request);
   });
   let top = geometry.y - cards.reduce((sum, card) => sum + card.height + GAP, -GAP) / 2;
   return cards.map((card) => {
@@ -55,29 +55,29 @@ function stackedCards(exchange: Exchange | null, drawn: Drawn, input: StageInput
 export function clientShapes(
   exchange: Exchange | null,
   quiet: boolean,
-  given: Drawn,
+  baseContext: Drawn,
   input: StageInput,
 ): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark'> {
-  const cards = input.whatIf ? [] : stackedCards(exchange, given, input);
+  const cards = input.whatIf ? [] : stackedCards(exchange, baseContext, input);
   const clients = cards.map(({ shape }) => shape);
   const boxes = clients.map(({ box }) => box);
   if (!exchange) return { clients, rays: [], pills: [], mark: null };
-  const drawn = {
-    ...given,
-    taken: [...(given.taken ?? []), ...boxes.map((box) => grown(box, clearance))],
+  const context = {
+    ...baseContext,
+    taken: [...(baseContext.taken ?? []), ...boxes.map((box) => grown(box, clearance))],
   };
-  const parts = (quiet ? [] : cards).map(({ content, shape }) => {
-    const own = raysFrom((to) => startOf(shape.box, boxes, to), content, exchange, drawn, input).map((ray) =>
-      withFreeStep(ray, drawn),
+  const perCard = (quiet ? [] : cards).map(({ content, shape }) => {
+    const cardRays = raysFrom((to) => startOf(shape.box, boxes, to), content, exchange, context, input).map(
+      (ray) => withFreeStep(ray, context),
     );
-    const taken = [...drawn.taken, ...beyondOthers(shape.box, boxes)];
-    return { own, taken, callout: calloutOf(content, shape, own, input) };
+    const taken = [...context.taken, ...beyondOthers(shape.box, boxes)];
+    return { cardRays, taken, callout: calloutOf(content, shape, cardRays, input) };
   });
-  const all = parts.flatMap(({ own }) => own);
+  const allRays = perCard.flatMap(({ cardRays }) => cardRays);
   // A terminal or a node's own redis-cli is not in the middle, so its command must not be drawn across a cut
   // from there.
   const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
-  const rays = all.filter(({ server }) => isInMiddle || !isCutFromClients(server, input.cuts));
+  const rays = allRays.filter(({ server }) => isInMiddle || !isCutFromClients(server, input.cuts));
   if (isMuted(exchange, input)) {
     const last = rays.slice(-1).map((ray) => ({ ...ray, past: true, step: undefined }));
     return { clients, rays: last, pills: [], mark: null };
@@ -85,9 +85,9 @@ export function clientShapes(
   return {
     clients,
     rays,
-    pills: parts.flatMap(
+    pills: perCard.flatMap(
       ({ callout, taken }) =>
-        (callout && pillOf(callout.wordings, callout.ray, all, { ...drawn, taken })) ?? [],
+        (callout && pillOf(callout.wordings, callout.ray, allRays, { ...context, taken })) ?? [],
     ),
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
   };
@@ -97,10 +97,10 @@ export function clientShapes(
  * Returns the other cards, each extended away from `card` to the edge of the stage. A reply placed there
  * would seem to belong to the other client.
  */
-const beyondOthers = (own: Box, all: readonly Box[]): Box[] =>
-  all
-    .filter((box) => box !== own)
-    .map((box) => (box.top < own.top ? { ...box, top: 0 } : { ...box, bottom: Infinity }));
+const beyondOthers = (card: Box, cards: readonly Box[]): Box[] =>
+  cards
+    .filter((box) => box !== card)
+    .map((box) => (box.top < card.top ? { ...box, top: 0 } : { ...box, bottom: Infinity }));
 
 /**
  * Moves a ray's step number along the ray to where it hides no text, or removes the number if there is no
@@ -127,12 +127,12 @@ function exitOf({ left, right, top, bottom }: Box, to: Point): Point {
  * Returns where an arrow to `to` starts on a card. An arrow that would pass behind another card starts at the
  * side instead.
  */
-function startOf(own: Box, all: readonly Box[], to: Point): Point {
-  const exit = exitOf(grown(own, 5), to);
-  const isHidden = all.some((other) => other !== own && touchesCircle(other, { ...exit, r: GAP }));
+function startOf(card: Box, cards: readonly Box[], to: Point): Point {
+  const exit = exitOf(grown(card, 5), to);
+  const isHidden = cards.some((other) => other !== card && touchesCircle(other, { ...exit, r: GAP }));
   if (!isHidden) return exit;
-  const isRight = to.x > (own.left + own.right) / 2;
-  return { x: isRight ? own.right + 5 : own.left - 5, y: (own.top + own.bottom) / 2 };
+  const isRight = to.x > (card.left + card.right) / 2;
+  return { x: isRight ? card.right + 5 : card.left - 5, y: (card.top + card.bottom) / 2 };
 }
 
 function raysFrom(
@@ -144,15 +144,16 @@ function raysFrom(
 ): RayShape[] {
   const { geometry, seats } = layout;
   const last = exchange.hops.at(-1);
-  const swallowedAt = last?.answer === '' && cutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
+  const unreachableNode =
+    last?.answer === '' && cutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
   return raysOf(content, exchange, (server) => {
     const seat = seats.get(server);
     if (!seat) return undefined;
     const start = startTowards(seat);
     return [start, towards(seat, start, seat.r + 5)];
   }).map((ray, at, all) =>
-    swallowedAt && at === all.length - 1 && isOutward(ray.kind)
-      ? { ...ray, to: towards(geometry, swallowedAt, fenceRadius(geometry) - 3) }
+    unreachableNode && at === all.length - 1 && isOutward(ray.kind)
+      ? { ...ray, to: towards(geometry, unreachableNode, fenceRadius(geometry) - 3) }
       : ray,
   );
 }

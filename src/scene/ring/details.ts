@@ -43,21 +43,21 @@ export function detailsIn(input: StageInput): (node: Worded) => Details[] {
     )
     .slice(0, MOST_CHIPS);
   return ({ shape: { name, failing, look }, status, rivalry }) => {
-    const own = piles.filter((pile) => pile.name === name);
+    const nodePiles = piles.filter((pile) => pile.name === name);
     const chip = chips.find(({ node }) => node === name);
     const cause = 'blocker' in status ? status.blocker?.cause : undefined;
     const counted = failing > 0 && cause ? texts.failing(failing) : [];
     const failures = look === 'master' && refusing.has(name) ? texts.refusing : counted;
-    const names = key ? ownKeyLines(name, key, texts) : [];
-    if (own.length + failures.length + names.length === 0 && !chip && !rivalry) return [];
+    const keyLines = key ? ownKeyLines(name, key, texts) : [];
+    if (nodePiles.length + failures.length + keyLines.length === 0 && !chip && !rivalry) return [];
     return Array.from({ length: LENGTHS }, (_, length) => ({
       lines: [
         ...(rivalry ? [{ text: rivalry, tone: 'ink' } as const] : []),
         ...failures.slice(length, length + 1).map((text): Line => ({ text, tone: 'failed' })),
-        ...own.flatMap(({ kind, wordings }) =>
+        ...nodePiles.flatMap(({ kind, wordings }) =>
           (nth(wordings, length) ?? []).map((text): Line => ({ text, tone: tones[kind], pile: kind })),
         ),
-        ...(length < LENGTHS - 1 ? [nth(names, length) ?? []].flat() : []),
+        ...(length < LENGTHS - 1 ? [nth(keyLines, length) ?? []].flat() : []),
       ],
       chip: chip && nth(chip.wordings, length),
     }));
@@ -73,7 +73,7 @@ const namesIn = (lines: readonly Line[]): number =>
  */
 export function withDetails(wordings: readonly Wording[], details: readonly Details[]): readonly Wording[] {
   if (details.length === 0) return wordings;
-  const all = wordings
+  const combined = wordings
     .filter(({ isWrapped }) => !isWrapped)
     .flatMap((wording) =>
       details.map(({ lines, chip }) => ({
@@ -83,13 +83,13 @@ export function withDetails(wordings: readonly Wording[], details: readonly Deta
         lines: [...wording.lines, ...lines],
       })),
     );
-  const most = Math.max(
+  const maxLines = Math.max(
     MOST_LINES - (details[0]?.chip ? 1 : 0),
-    Math.min(...all.map(({ lines }) => lines.length)),
+    Math.min(...combined.map(({ lines }) => lines.length)),
   );
   return [
-    ...all
-      .filter(({ lines }) => lines.length <= most)
+    ...combined
+      .filter(({ lines }) => lines.length <= maxLines)
       .toSorted((a, b) => namesIn(b.lines) - namesIn(a.lines)),
     ...wordings.slice(-1).map((wording) => ({ ...wording, isTight: true, isLastResort: true })),
   ];

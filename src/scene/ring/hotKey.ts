@@ -13,12 +13,13 @@ export function hotShape(
   const { ring, ringInner, client } = geometry;
   const angle = slotAngle(data.hot.slot + 0.5);
   const size = Math.max(8, ring * 0.06);
-  const half = measure(texts.data.hot, 'strong', type.mono) / 2;
-  const reach = Math.abs(Math.sin(angle)) * half + Math.abs(Math.cos(angle)) * type.mono * 0.6;
-  const middle = ringInner - size - 6 - reach;
+  const halfTextWidth = measure(texts.data.hot, 'strong', type.mono) / 2;
+  const radialExtent =
+    Math.abs(Math.sin(angle)) * halfTextWidth + Math.abs(Math.cos(angle)) * type.mono * 0.6;
+  const textRadius = ringInner - size - 6 - radialExtent;
   return {
     path: arrowHead(polar(geometry, angle, ringInner - 2), geometry, size),
-    text: middle - reach > client ? texts.data.hot : '',
-    ...polar(geometry, angle, middle),
+    text: textRadius - radialExtent > client ? texts.data.hot : '',
+    ...polar(geometry, angle, textRadius),
   };
 }

@@ -72,13 +72,13 @@ const edges: Readonly<Record<Deployment, number>> = {
  * Their arrow runs along the circle of the nodes, and needs room there.
  */
 function bulgesOf({ nodes, angles }: LayoutRequest): number[] {
-  const round = nodes
+  const clockwise = nodes
     .map((node) => ({ node, angle: angles.get(node.name) ?? 0 }))
     .toSorted((a, b) => a.angle - b.angle);
   return [TURN / 4, TURN / 2, (TURN * 3) / 4].filter((direction) =>
     [
-      round.findLast(({ angle }) => angle < direction),
-      round.find(({ angle }) => angle >= direction) ?? round[0],
+      clockwise.findLast(({ angle }) => angle < direction),
+      clockwise.find(({ angle }) => angle >= direction) ?? clockwise[0],
     ].every((seat) => seat && isServer(seat.node)),
   );
 }
@@ -104,12 +104,12 @@ function fit(request: LayoutRequest, master: number, pad: number) {
     [box.left, box.right] = [Math.min(box.left, x), Math.max(box.right, x)];
     [box.top, box.bottom] = [Math.min(box.top, y), Math.max(box.bottom, y)];
   }
-  const across = width - 2 * pad;
-  const down = height - 2 * pad;
+  const usableWidth = width - 2 * pad;
+  const usableHeight = height - 2 * pad;
   const ring = Math.min(
-    across / (box.right - box.left),
-    down / (box.bottom - box.top),
-    down * mostOfHeight,
+    usableWidth / (box.right - box.left),
+    usableHeight / (box.bottom - box.top),
+    usableHeight * mostOfHeight,
     largest,
   );
   return { ring, shift: { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 } };
@@ -133,26 +133,26 @@ function namedRadius({ nodes, angles, letters }: LayoutRequest, ring: number): n
  * Returns the factor by which nodes are scaled, at most `maxScale`. On a small stage it keeps them large
  * enough for their names.
  */
-function shareOf(extent: number, master: number, request: LayoutRequest): number {
+function shareOf(maxScale: number, master: number, request: LayoutRequest): number {
   const named = namedRadius(request, master / usual.master);
-  return Math.min(extent, Math.max(1, Math.max(leastMaster, named, (request.letters ?? 0) * 1.4) / master));
+  return Math.min(maxScale, Math.max(1, Math.max(leastMaster, named, (request.letters ?? 0) * 1.4) / master));
 }
 
 function geometryOf(request: LayoutRequest, pad: number, shrunk = 1): Geometry {
   const { nodes, angles } = request;
   const sizes = sizesOf(nodes);
-  const extent = spaceOf(nodes, angles, sizes);
-  const wanted = fit(request, sizes.master * Math.min(1, extent), pad).ring;
-  const share = shareOf(extent, wanted * shrunk * sizes.master, request);
-  const { ring: most, shift } = fit(request, Math.max(leastEdge, sizes.master * share), pad);
-  return geometryAt(request, most * shrunk, share, shift);
+  const maxScale = spaceOf(nodes, angles, sizes);
+  const unscaledRadius = fit(request, sizes.master * Math.min(1, maxScale), pad).ring;
+  const nodeScale = shareOf(maxScale, unscaledRadius * shrunk * sizes.master, request);
+  const { ring: maxRadius, shift } = fit(request, Math.max(leastEdge, sizes.master * nodeScale), pad);
+  return geometryAt(request, maxRadius * shrunk, nodeScale, shift);
 }
 
 /**
  * Returns the geometry for a ring of radius `ring` (px). `nodeScale` scales the nodes, and `shift` is the
  * middle of the drawing in ring radii.
  */
-function geometryAt(request: LayoutRequest, ring: number, share: number, shift: Point): Geometry {
+function geometryAt(request: LayoutRequest, ring: number, nodeScale: number, shift: Point): Geometry {
   const { nodes, width, height } = request;
   const sizes = sizesOf(nodes);
   return {
@@ -163,8 +163,8 @@ function geometryAt(request: LayoutRequest, ring: number, share: number, shift: 
     road: ring * bus.middle,
     lane: Math.max(2, ring * bus.half),
     nodes: ring * usual.nodes,
-    masterRadius: ring * sizes.master * share,
-    replicaRadius: Math.max(ring * sizes.replica * share, namedRadius(request, ring)),
+    masterRadius: ring * sizes.master * nodeScale,
+    replicaRadius: Math.max(ring * sizes.replica * nodeScale, namedRadius(request, ring)),
     client: Math.max(
       ring * 0.273,
       Math.min(46, ring * 0.405),
@@ -178,11 +178,11 @@ function geometryAt(request: LayoutRequest, ring: number, share: number, shift: 
  */
 function limited(request: LayoutRequest, sized: Sized, ring: number): Sized {
   const { nodes, angles, width, height } = request;
-  const { x, y, ring: own } = sized.geometry;
-  if (own <= ring) return sized;
-  const share = shareOf(spaceOf(nodes, angles, sizesOf(nodes)), ring * sizesOf(nodes).master, request);
-  const shift = { x: (width / 2 - x) / own, y: (height / 2 - y) / own };
-  return { ...sized, geometry: geometryAt(request, ring, share, shift) };
+  const { x, y, ring: radius } = sized.geometry;
+  if (radius <= ring) return sized;
+  const nodeScale = shareOf(spaceOf(nodes, angles, sizesOf(nodes)), ring * sizesOf(nodes).master, request);
+  const shift = { x: (width / 2 - x) / radius, y: (height / 2 - y) / radius };
+  return { ...sized, geometry: geometryAt(request, ring, nodeScale, shift) };
 }
 
 /** The radius in px of the dots that approximate an arrow in collision tests. */
@@ -190,9 +190,9 @@ export const ARROW_DOT = 4;
 
 /** Returns rows of dots along the replication arrows between neighbouring nodes, for collision tests. */
 function arrowsIn(seats: readonly RingSeat[], { x, y, nodes }: Geometry): Circle[] {
-  const round = seats.toSorted((a, b) => a.angle - b.angle);
-  return round.flatMap((seat, place) => {
-    const next = round[(place + 1) % round.length] ?? seat;
+  const clockwise = seats.toSorted((a, b) => a.angle - b.angle);
+  return clockwise.flatMap((seat, place) => {
+    const next = clockwise[(place + 1) % clockwise.length] ?? seat;
     if (next === seat || next.shard !== seat.shard || seats.length >= crowdFrom) return [];
     const turn = normal(next.angle - seat.angle);
     const count = Math.floor((turn * nodes) / 16);
@@ -246,8 +246,8 @@ function labelsOf(
   const { nodes, angles } = request;
   const r = Math.max(geometry.masterRadius, nodes.length < bandsFrom ? 0 : geometry.ring * leastEdge);
   const seats = seatsOf(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
-  const some = names.flatMap((name) => seats.find((seat) => seat.name === name) ?? []);
-  return space ? placeLabels(some, space, surroundingsOf(seats, geometry, request)) : new Map();
+  const positions = names.flatMap((name) => seats.find((seat) => seat.name === name) ?? []);
+  return space ? placeLabels(positions, space, surroundingsOf(seats, geometry, request)) : new Map();
 }
 
 interface Sized {
@@ -303,26 +303,26 @@ const sideRoom = 76;
 export function sizing(request: LayoutRequest): Sized {
   const { nodes, spaces, width, height } = request;
   const pad = Math.min(18, Math.max(5, Math.min(width, height) / 45));
-  const heads = new Map(nodes.toReversed().map((node) => [shardOf(node), node]));
+  const firstOfShard = new Map(nodes.toReversed().map((node) => [shardOf(node), node]));
   for (const { labelsAll, lines, maxShrinkSteps } of bargainsFor(request)) {
     const space = spaces.find((some) => some.lines === lines) ?? null;
-    const named = nodes
-      .filter((node) => labelsAll || heads.get(shardOf(node)) === node)
+    const labelled = nodes
+      .filter((node) => labelsAll || firstOfShard.get(shardOf(node)) === node)
       .map(({ name }) => name);
     for (let step = 0; step <= maxShrinkSteps; step++) {
       const sized = { geometry: geometryOf(request, pad, 1 - step / 50), space, labelsAll };
-      if (labelsOf(request, sized, named).size === named.length) return sized;
+      if (labelsOf(request, sized, labelled).size === labelled.length) return sized;
     }
   }
-  const [words] = spaces;
-  const isWide = words && nodes.length >= crowdFrom && Math.min(width, height) > 12 * words.height;
+  const [fullLabel] = spaces;
+  const isWide = fullLabel && nodes.length >= crowdFrom && Math.min(width, height) > 12 * fullLabel.height;
   const hasPorts = nodes.length < crowdFrom && nodes.some(({ name }) => isLabName(name));
-  const geometry = geometryOf(request, isWide ? words.height + 14 : hasPorts ? portPad : pad);
-  const sized = { geometry, space: isWide ? words : null, labelsAll: false };
-  const roomy = (width / 2 - sideRoom) / (bus.middle + bus.half);
+  const geometry = geometryOf(request, isWide ? fullLabel.height + 14 : hasPorts ? portPad : pad);
+  const sized = { geometry, space: isWide ? fullLabel : null, labelsAll: false };
+  const radiusWithSideRoom = (width / 2 - sideRoom) / (bus.middle + bus.half);
   return nodes.length > mostLabels || width < 4 * sideRoom
     ? sized
-    : limited(request, sized, Math.max(roomy, geometry.ring * 0.9));
+    : limited(request, sized, Math.max(radiusWithSideRoom, geometry.ring * 0.9));
 }
 
 /**
@@ -349,16 +349,20 @@ const hasTrack = ({ nodes, deployment }: LayoutRequest): boolean =>
   nodes.length > MOST_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
 
 /** Computes the positions of nodes and label boxes, for a ring with a radius of at most `maxRadius` px. */
-export function layout(request: LayoutRequest, full: Sized = sizing(request), most = Infinity): RingLayout {
-  const sized = limited(request, full, most);
+export function layout(
+  request: LayoutRequest,
+  full: Sized = sizing(request),
+  maxRadius = Infinity,
+): RingLayout {
+  const sized = limited(request, full, maxRadius);
   const { nodes, angles, width, height, notable } = request;
   const { geometry } = sized;
   const outsiders = outsidersIn(nodes, request.deployment);
-  const named = sized.labelsAll ? nodes.map(({ name }) => name) : notable;
+  const labelled = sized.labelsAll ? nodes.map(({ name }) => name) : notable;
   const labels = labelsOf(
     request,
     sized,
-    named.filter((name) => !outsiders.has(name)),
+    labelled.filter((name) => !outsiders.has(name)),
   );
   const seats = seatsOf(nodes, angles, geometry).map((seat) =>
     outsiders.has(seat.name)

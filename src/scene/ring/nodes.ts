@@ -125,9 +125,9 @@ function wishOf(
 ) {
   const { input, layout } = request;
   const { name, x, y, r, recedes, cutOff } = node.shape;
-  const named = input.subject?.nodes.indexOf(name) ?? -1;
-  const isSubject = named >= 0 && named < LABELLED;
-  const hasHome = layout.labels.has(name);
+  const subjectIndex = input.subject?.nodes.indexOf(name) ?? -1;
+  const isSubject = subjectIndex >= 0 && subjectIndex < LABELLED;
+  const hasReservedBox = layout.labels.has(name);
   const isTiny = layout.width < LEAST_WIDTH;
   const isLeftOut =
     layout.detail !== 'labels' ||
@@ -135,13 +135,13 @@ function wishOf(
     (!isMixed && reason === 'role' && (isTiny || layout.seats.size > MOST_ROLES)) ||
     (!isMixed && reason === 'master' && isTiny && recedes);
   const hasData = details.some(({ chip, lines }) => chip !== undefined || lines.some(({ pile }) => pile));
-  if (isLeftOut && !isSubject && !hasHome && !hasData) return [];
-  const usual = wordingsOf(isTiny ? { ...node, keys: null } : node, {
+  if (isLeftOut && !isSubject && !hasReservedBox && !hasData) return [];
+  const baseWordings = wordingsOf(isTiny ? { ...node, keys: null } : node, {
     isSubject,
-    isBrief: !isSubject && !hasHome && !isMixed && (recedes || isTiny || reason === 'role'),
+    isBrief: !isSubject && !hasReservedBox && !isMixed && (recedes || isTiny || reason === 'role'),
     vote: reason === 'vote' ? `${name}: ${input.texts.says('vote', null).at(-1)}` : null,
   });
-  const wordings = withDetails(usual, details);
+  const wordings = withDetails(baseWordings, details);
   const rank = reasons.indexOf(reason);
   const isFramed = cutOff || input.nodes.some(({ zone }) => zone !== null);
   const claim: Claim = {
@@ -152,7 +152,7 @@ function wishOf(
     need: isSubject ? 'subject' : rank < reasons.indexOf('master') ? 'needed' : 'wanted',
     sizes: wordings.map((wording) => sizeOf(isMixed ? markedForVersion(wording) : wording, node, request)),
   };
-  return [{ claim, wordings, rank: isSubject ? named - LABELLED : rank }];
+  return [{ claim, wordings, rank: isSubject ? subjectIndex - LABELLED : rank }];
 }
 
 /**
@@ -219,28 +219,28 @@ export function ringNodes(
   taken: readonly Box[],
 ): { nodes: NodeShape[]; chips: ChipShape[] } {
   const { input, layout } = request;
-  const world = statusContextOf(input, input.deployment);
-  const all = wordedNodes(request, world).map((node) =>
+  const statusContext = statusContextOf(input, input.deployment);
+  const worded = wordedNodes(request, statusContext).map((node) =>
     withWatched({ ...node, shape: withCrownInSight(node.shape, layout) }, input),
   );
   const voters = votersIn(input);
   const detailsOf = detailsIn(input);
-  const wishes = all
+  const claims = worded
     .flatMap((node) => {
       const details = detailsOf(node);
-      return wishOf(node, reasonOf(node, voters, details), details, world.isMixed, request);
+      return wishOf(node, reasonOf(node, voters, details), details, statusContext.isMixed, request);
     })
     .toSorted((a, b) => a.rank - b.rank);
   const fixed = [
     ...taken,
-    ...all.flatMap(({ shape }) => ballotBoxes(shape)),
+    ...worded.flatMap(({ shape }) => ballotBoxes(shape)),
     ...viewSwitchBoxes(input, layout),
   ];
-  const places = placeClaims({ claims: wishes.map(({ claim }) => claim), fixed }, layout);
+  const places = placeClaims({ claims: claims.map(({ claim }) => claim), fixed }, layout);
   const chips: ChipShape[] = [];
-  const nodes = all.map(({ shape }) => {
+  const nodes = worded.map(({ shape }) => {
     const place = places.get(shape.name);
-    const wording = place && wishes.find(({ claim }) => claim.name === shape.name)?.wordings[place.wording];
+    const wording = place && claims.find(({ claim }) => claim.name === shape.name)?.wordings[place.wording];
     if (wording) chips.push(...chipAt(place, wording, shape.name, request));
     return {
       ...shape,

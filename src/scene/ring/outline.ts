@@ -18,20 +18,22 @@ export interface Row {
  */
 export function rowsOf(names: readonly string[], { seats }: RingLayout, margin: number): Row[] {
   const members = new Set(names);
-  const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
-  const start = round.findIndex(({ name }) => !members.has(name));
+  const clockwise = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
+  const start = clockwise.findIndex(({ name }) => !members.has(name));
   if (start < 0) return [{ names, from: 0, to: TURN }];
-  const angleAt = (place: number) => round[place % round.length]?.angle ?? 0;
-  const room = (place: number) => Math.min(margin, normal(angleAt(place + 1) - angleAt(place)) * 0.5);
+  const angleAt = (position: number) => clockwise[position % clockwise.length]?.angle ?? 0;
+  const room = (position: number) =>
+    Math.min(margin, normal(angleAt(position + 1) - angleAt(position)) * 0.5);
   const rows: { names: string[]; from: number; to: number }[] = [];
-  let open: (typeof rows)[number] | null = null;
-  for (let place = start + 1; place < start + round.length; place++) {
-    const name = round[place % round.length]?.name ?? '';
-    if (!members.has(name)) open = null;
+  let currentRow: (typeof rows)[number] | null = null;
+  for (let position = start + 1; position < start + clockwise.length; position++) {
+    const name = clockwise[position % clockwise.length]?.name ?? '';
+    if (!members.has(name)) currentRow = null;
     else {
-      if (!open) rows.push((open = { names: [], from: angleAt(place) - room(place - 1), to: 0 }));
-      open.names.push(name);
-      open.to = angleAt(place) + room(place);
+      if (!currentRow)
+        rows.push((currentRow = { names: [], from: angleAt(position) - room(position - 1), to: 0 }));
+      currentRow.names.push(name);
+      currentRow.to = angleAt(position) + room(position);
     }
   }
   const gaps = rows.map(({ from }, index) => normal(from - (rows.at(index - 1)?.to ?? 0)));
@@ -86,14 +88,14 @@ export function outlineOf(
   const { geometry, seats, detail } = layout;
   const { ring, nodes } = geometry;
   const width = (ring * 0.12) / lanes;
-  const floor = ring * 1.04 + width * lane;
-  const ceiling = floor + width * 0.65;
+  const corridorInner = ring * 1.04 + width * lane;
+  const corridorOuter = corridorInner + width * 0.65;
   const margin = marginOf(geometry);
   const corners = rows.flatMap(({ from, to }, index): Corner[] => [
-    { x: from * nodes, y: index === 0 ? floor : ceiling, r: margin / 3 },
+    { x: from * nodes, y: index === 0 ? corridorInner : corridorOuter, r: margin / 3 },
     { x: from * nodes, y: nodes + margin, r: margin * 1.2 },
     { x: to * nodes, y: nodes + margin, r: margin * 1.2 },
-    { x: to * nodes, y: index === rows.length - 1 ? floor : ceiling, r: margin / 3 },
+    { x: to * nodes, y: index === rows.length - 1 ? corridorInner : corridorOuter, r: margin / 3 },
   ]);
   const members =
     detail === 'labels' ? rows.flatMap(({ names }) => names.flatMap((name) => seats.get(name) ?? [])) : [];
@@ -109,6 +111,6 @@ const within = (at: number, size: number): number => Math.min(size - 2, Math.max
 
 function pastCrown(point: Point, node: Circle): Point {
   const fromTop = Math.atan2(point.x - node.x, node.y - point.y);
-  const least = node.r * (1.1 + 0.8 * Math.exp(-(fromTop ** 2)));
-  return distance(node, point) < least ? towards(node, point, least) : point;
+  const minDistance = node.r * (1.1 + 0.8 * Math.exp(-(fromTop ** 2)));
+  return distance(node, point) < minDistance ? towards(node, point, minDistance) : point;
 }

@@ -15,22 +15,24 @@ export function ownKeyLines(
   { name, master, kept = [], lost = [] }: StageKey,
   texts: StageTexts,
 ): Line[] {
-  const all = [...lost, ...kept.filter(({ key }) => key !== name).toReversed()]
-    .filter((own) => own.master === server)
+  const keyNames = [...lost, ...kept.filter(({ key }) => key !== name).toReversed()]
+    .filter((entry) => entry.master === server)
     .map(({ key }): KeyName => {
-      const loss = lost.find((own) => own.key === key);
+      const loss = lost.find((entry) => entry.key === key);
       const text = keyTextWithin(key, KEY_LETTERS);
       if (!loss) return { key, text, isLost: false };
       return { key, isLost: !loss.isOlder, text: loss.isOlder ? texts.shards.older(text) : `×${text}` };
     });
-  if (all.every(({ key }) => key === name)) return [];
-  const hasChip = master === server && all.every(({ key }) => key !== name);
-  const most = Math.min(all.length, MOST_NAMES - (hasChip ? 1 : 0));
-  return Array.from({ length: most }, (_, fewer) => {
-    const rest = all.length - most + fewer;
+  if (keyNames.every(({ key }) => key === name)) return [];
+  const hasChip = master === server && keyNames.every(({ key }) => key !== name);
+  const maxNames = Math.min(keyNames.length, MOST_NAMES - (hasChip ? 1 : 0));
+  return Array.from({ length: maxNames }, (_, fewer) => {
+    const hiddenCount = keyNames.length - maxNames + fewer;
     const others =
-      rest > 0 ? [{ key: null, isLost: all.every(({ isLost }) => isLost), text: `+${rest}` }] : [];
-    const keys = [...all.slice(0, most - fewer), ...others];
+      hiddenCount > 0
+        ? [{ key: null, isLost: keyNames.every(({ isLost }) => isLost), text: `+${hiddenCount}` }]
+        : [];
+    const keys = [...keyNames.slice(0, maxNames - fewer), ...others];
     return { keys, tone: 'ink', text: keys.map(({ text }) => text).join(', ') };
   });
 }

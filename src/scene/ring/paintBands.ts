@@ -61,7 +61,7 @@ function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: G
   const turns = members.map(({ angle }) => turnTo(first.angle, angle));
   const middle = first.angle + (Math.min(...turns) + Math.max(...turns)) / 2;
   const half = (members.length * width * 0.9) / 2;
-  const behind = members.filter(({ front }) => !front);
+  const replicas = members.filter(({ front }) => !front);
   const edge = nodes + deep.gap * ring;
   return members.map(({ name, shard, front }) => {
     if (front)
@@ -74,14 +74,14 @@ function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: G
         inner: nodes - deep.master * ring,
         outer: nodes,
       };
-    const part = (2 * half) / behind.length;
-    const from = middle - half + part * behind.findIndex((seat) => seat.name === name);
+    const replicaWidth = (2 * half) / replicas.length;
+    const from = middle - half + replicaWidth * replicas.findIndex((seat) => seat.name === name);
     return {
       name,
       shard,
       front,
       from,
-      to: from + part * 0.85,
+      to: from + replicaWidth * 0.85,
       inner: edge,
       outer: edge + deep.replica * ring,
     };
@@ -89,21 +89,21 @@ function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: G
 }
 
 function allCells({ seats, geometry }: RingLayout): Cell[] {
-  const families = new Map<number, RingSeat[]>();
+  const byShard = new Map<number, RingSeat[]>();
   for (const seat of seats.values()) {
-    const family = families.get(seat.shard);
-    if (family) family.push(seat);
-    else families.set(seat.shard, [seat]);
+    const positions = byShard.get(seat.shard);
+    if (positions) positions.push(seat);
+    else byShard.set(seat.shard, [seat]);
   }
   const width = (2 * Math.PI) / Math.max(1, seats.size);
-  return [...families.values()].flatMap((members) => cellsOf(members, width, geometry));
+  return [...byShard.values()].flatMap((members) => cellsOf(members, width, geometry));
 }
 
 function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: RingScene, palette: Palette): void {
   const { x, y } = layout.geometry;
-  const gone = new Set(nodes.filter(({ process }) => process === 'dead').map(({ name }) => name));
+  const deadNames = new Set(nodes.filter(({ process }) => process === 'dead').map(({ name }) => name));
   for (const { name, shard, front, from, to, inner, outer } of allCells(layout)) {
-    if (gone.has(name)) continue;
+    if (deadNames.has(name)) continue;
     pen.beginPath();
     pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
     pen.lineWidth = outer - inner;
@@ -117,12 +117,12 @@ function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: RingScene,
 /** Hit test: returns the name of the node whose cell is within 8 px of a point, or null. */
 export function nodeAt(point: Point, layout: RingLayout): string | null {
   const { geometry } = layout;
-  const away = distance(point, geometry);
+  const radius = distance(point, geometry);
   const angle = normal(Math.atan2(point.x - geometry.x, geometry.y - point.y));
   let best: { readonly name: string; readonly off: number } | null = null;
   for (const { name, from, to, inner, outer } of allCells(layout)) {
-    const aside = Math.max(0, Math.abs(turnTo((from + to) / 2, angle)) - (to - from) / 2) * away;
-    const off = aside + Math.max(0, inner - away, away - outer);
+    const sidewaysGap = Math.max(0, Math.abs(turnTo((from + to) / 2, angle)) - (to - from) / 2) * radius;
+    const off = sidewaysGap + Math.max(0, inner - radius, radius - outer);
     if (off < 8 && off < (best?.off ?? Infinity)) best = { name, off };
   }
   return best?.name ?? null;

@@ -16,11 +16,11 @@ import type { RingLayout } from './shapes';
 
 export interface Placing {
   input: StageInput | null;
-  world: string;
+  nodesKey: string;
   angles: Angles;
-  stage: string;
-  sized: ReturnType<typeof sizing> | null;
-  seated: string;
+  stageKey: string;
+  sizing: ReturnType<typeof sizing> | null;
+  layoutKey: string;
   layout: RingLayout | null;
 }
 
@@ -31,11 +31,11 @@ interface StageSize {
 
 export const createPlacing = (): Placing => ({
   input: null,
-  world: '',
+  nodesKey: '',
   angles: new Map(),
-  stage: '',
-  sized: null,
-  seated: '',
+  stageKey: '',
+  sizing: null,
+  layoutKey: '',
   layout: null,
 });
 
@@ -49,10 +49,10 @@ const longestReach = 0.9;
  * Whether every node is still near its shard's slots. While slots move, nodes keep their places as long as
  * this holds; otherwise they would wander round the ring. A paused picture has no such memory.
  */
-const areNear = (nodes: readonly NodeView[], angles: Angles, homes: Homes): boolean =>
+const areNear = (nodes: readonly NodeView[], angles: Angles, slotArcs: Homes): boolean =>
   nodes.every((node) => {
-    const home = homes.get(shardOf(node));
-    return !home || reachTo(home, angles.get(node.name) ?? 0) < longestReach;
+    const arc = slotArcs.get(shardOf(node));
+    return !arc || reachTo(arc, angles.get(node.name) ?? 0) < longestReach;
   });
 
 /** The largest number of labels in a crowd. */
@@ -77,16 +77,16 @@ function notableIn({ nodes, selection, whatIf }: StageInput): string[] {
     .map(({ name }) => name);
 }
 
-function takeSeats(placing: Placing, { deployment, nodes, ring, playing }: StageInput): void {
-  const world = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}:${node.zone}`).join()}`;
-  const homes = homesOf(ring);
-  const isSame = world === placing.world;
-  if (isSame && deployment === 'cluster' && playing && areNear(nodes, placing.angles, homes)) return;
-  const angles = deployment === 'cluster' ? clusterAngles(nodes, homes) : groupAngles(nodes);
-  if (isSame && [...angles].every(([name, angle]) => placing.angles.get(name) === angle)) return;
-  placing.world = world;
-  placing.angles = angles;
-  placing.sized = null;
+function takeSeats(cache: Placing, { deployment, nodes, ring, playing }: StageInput): void {
+  const nodesKey = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}:${node.zone}`).join()}`;
+  const slotArcs = homesOf(ring);
+  const isSame = nodesKey === cache.nodesKey;
+  if (isSame && deployment === 'cluster' && playing && areNear(nodes, cache.angles, slotArcs)) return;
+  const angles = deployment === 'cluster' ? clusterAngles(nodes, slotArcs) : groupAngles(nodes);
+  if (isSame && [...angles].every(([name, angle]) => cache.angles.get(name) === angle)) return;
+  cache.nodesKey = nodesKey;
+  cache.angles = angles;
+  cache.sizing = null;
 }
 
 /**
@@ -99,19 +99,22 @@ function spacesFor(
   measure: Measure,
 ): Space[] {
   const server = nodes.find(isServer);
-  const long = nodes.filter(({ name }) => isLong(name));
-  const names = Math.max(0, ...long.map(({ name }) => measure(shownName(name), 'strong', title) + 2));
+  const longNamed = nodes.filter(({ name }) => isLong(name));
+  const nameWidth = Math.max(
+    0,
+    ...longNamed.map(({ name }) => measure(shownName(name), 'strong', title) + 2),
+  );
   if (!server || nodes.length >= crowdFrom)
     return [
       {
-        width: Math.max(facts * 8, names),
+        width: Math.max(facts * 8, nameWidth),
         height: line * 2,
         lines: 2,
-        hasName: long.length > 0,
+        hasName: longNamed.length > 0,
         isCrowd: true,
       },
     ];
-  const calm = {
+  const healthyStatus = {
     offset: 0,
     lag: 0,
     behind: 0,
@@ -120,7 +123,7 @@ function spacesFor(
     blocker: null,
     others: [],
   } as const;
-  const roles = nodes.map(({ name, zone }) => {
+  const roleWidths = nodes.map(({ name, zone }) => {
     const node = { ...server, zone, master: isLong(name) ? null : 'n1' };
     if (!isLong(name)) return measure(texts.role(node, 'replica'), 'strong', title) + 2;
     return (
@@ -129,31 +132,35 @@ function spacesFor(
       ) + 2
     );
   });
-  const [state = ''] = texts.state({ ...server, role: 'master', slots: [[10_923, 16_383]] }, calm);
-  const hasName = long.length > 0;
-  const first = Math.max(names, ...roles.filter((_, at) => !isLong(nodes[at]?.name ?? '')));
+  const [state = ''] = texts.state({ ...server, role: 'master', slots: [[10_923, 16_383]] }, healthyStatus);
+  const hasName = longNamed.length > 0;
+  const firstLineWidth = Math.max(nameWidth, ...roleWidths.filter((_, at) => !isLong(nodes[at]?.name ?? '')));
   return [
     {
-      width: Math.max(first, ...roles, hasName ? facts * 6 : measure(state, 'plain', facts) + 2),
+      width: Math.max(
+        firstLineWidth,
+        ...roleWidths,
+        hasName ? facts * 6 : measure(state, 'plain', facts) + 2,
+      ),
       height: line * 2,
       lines: 2,
       hasName,
     },
-    { width: first, height: line, lines: 1, hasName },
+    { width: firstLineWidth, height: line, lines: 1, hasName },
   ];
 }
 
 /** Returns the ring's layout for this input and stage size, and updates the cache if it is out of date. */
 export function place(
-  placing: Placing,
+  cache: Placing,
   input: StageInput,
   { width, height }: StageSize,
   measure: Measure,
 ): RingLayout {
   const { nodes, ring, selection, settings, deployment, largestRing = Infinity } = input;
-  const before = placing.input;
+  const before = cache.input;
   const type = typeScale(width, settings.theme);
-  const stage = `${width}x${height} ${type.title} ${input.texts.stage}`;
+  const stageKey = `${width}x${height} ${type.title} ${input.texts.stage}`;
   const isSame =
     before?.nodes === nodes &&
     before.ring === ring &&
@@ -161,31 +168,31 @@ export function place(
     before.selection === selection &&
     before.whatIf === input.whatIf &&
     before.largestRing === input.largestRing &&
-    placing.stage === stage;
-  if (isSame && placing.layout) return placing.layout;
-  takeSeats(placing, input);
+    cache.stageKey === stageKey;
+  if (isSame && cache.layout) return cache.layout;
+  takeSeats(cache, input);
   const request: LayoutRequest = {
     deployment,
     nodes,
-    angles: placing.angles,
+    angles: cache.angles,
     width,
     height,
     spaces: spacesFor(input, type, measure),
     letters: type.least,
     notable: notableIn(input),
   };
-  if (placing.stage !== stage || !placing.sized) {
-    placing.stage = stage;
-    placing.sized = sizing(request);
-    placing.layout = null;
+  if (cache.stageKey !== stageKey || !cache.sizing) {
+    cache.stageKey = stageKey;
+    cache.sizing = sizing(request);
+    cache.layout = null;
   }
-  const masters = nodes.map((node) =>
+  const roleCodes = nodes.map((node) =>
     hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
   );
-  const radius = Math.min(largestRing, placing.sized.geometry.ring);
-  const seated = `${masters.join('')} ${request.notable.join()} ${radius} ${[...outsidersIn(nodes, deployment)].join()}`;
-  if (seated !== placing.seated) placing.layout = null;
-  placing.seated = seated;
-  placing.input = input;
-  return (placing.layout ??= layout(request, placing.sized, radius));
+  const radius = Math.min(largestRing, cache.sizing.geometry.ring);
+  const layoutKey = `${roleCodes.join('')} ${request.notable.join()} ${radius} ${[...outsidersIn(nodes, deployment)].join()}`;
+  if (layoutKey !== cache.layoutKey) cache.layout = null;
+  cache.layoutKey = layoutKey;
+  cache.input = input;
+  return (cache.layout ??= layout(request, cache.sizing, radius));
 }

@@ -23,14 +23,14 @@ export function linkPath(from: RingSeat, to: RingSeat, geometry: Geometry): Path
   const shorter = turnTo(from.angle, to.angle);
   const turn = Math.abs(shorter) < Math.PI - 1e-6 ? shorter : from.angle < to.angle ? Math.PI : -Math.PI;
   const { nodes, road, lane, masterRadius } = geometry;
-  const passing = Math.min((road + lane + nodes - masterRadius) / 2, nodes - masterRadius - clearance);
-  const inside = from.beside.includes(to.name) ? nodes : passing;
+  const passingRadius = Math.min((road + lane + nodes - masterRadius) / 2, nodes - masterRadius - clearance);
+  const pathRadius = from.beside.includes(to.name) ? nodes : passingRadius;
   const ramp = Math.min(Math.abs(turn) / 2, (2 * masterRadius) / nodes);
-  const steps = Math.ceil(12 + Math.abs(turn) * (inside === nodes ? 20 : 60));
+  const steps = Math.ceil(12 + Math.abs(turn) * (pathRadius === nodes ? 20 : 60));
   const points = Array.from({ length: steps + 1 }, (_, step) => {
     const along = (Math.abs(turn) * step) / steps;
-    const sunk = smooth(Math.min(1, along / ramp, (Math.abs(turn) - along) / ramp));
-    return polar(geometry, from.angle + Math.sign(turn) * along, nodes + (inside - nodes) * sunk);
+    const dip = smooth(Math.min(1, along / ramp, (Math.abs(turn) - along) / ramp));
+    return polar(geometry, from.angle + Math.sign(turn) * along, nodes + (pathRadius - nodes) * dip);
   });
   return pathBetween({ ...from, r: from.r + inset }, points, { ...to, r: to.r + inset });
 }
@@ -101,14 +101,14 @@ export const track: Track = {
     Math.min(1, Math.max(0, 1 - (stubOf(to, geometry) + geometry.lane) / Math.max(1, lengthOf(path)))),
   cut([a, b]: readonly [RingSeat, RingSeat], path, { geometry }: RingLayout, walls) {
     const turn = turnTo(a.angle, b.angle);
-    const ahead = walls
+    const anglesToWalls = walls
       .flatMap(({ names, crossings }) => (names.includes(a.name) === names.includes(b.name) ? [] : crossings))
       .map((angle) => normal((angle - a.angle) * Math.sign(turn)))
       .filter((away) => away < Math.abs(turn));
-    if (ahead.length === 0) return null;
+    if (anglesToWalls.length === 0) return null;
     return Math.min(
       0.95,
-      (stubOf(a, geometry) + Math.min(...ahead) * geometry.road) / Math.max(1, lengthOf(path)),
+      (stubOf(a, geometry) + Math.min(...anglesToWalls) * geometry.road) / Math.max(1, lengthOf(path)),
     );
   },
 };

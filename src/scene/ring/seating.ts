@@ -36,9 +36,9 @@ export function homesOf(ring: readonly Segment[]): Map<number, Home> {
     if (owner === null) continue;
     const before = latest.get(shard);
     const from = before && first - before.first - before.length <= widestHole ? before.first : first;
-    const open = { first: from, length: last + 1 - from };
-    latest.set(shard, open);
-    if (open.length > (largest.get(shard)?.length ?? 0)) largest.set(shard, open);
+    const range = { first: from, length: last + 1 - from };
+    latest.set(shard, range);
+    if (range.length > (largest.get(shard)?.length ?? 0)) largest.set(shard, range);
   }
   return new Map(
     [...largest].map(([shard, { first, length }]) => [
@@ -64,13 +64,13 @@ function widestGap(angles: readonly number[]): number {
 }
 
 /** Moves sorted angles apart, as little as possible, until each is at least `minGaps[i]` from the next. */
-function spread(wanted: readonly number[], needs: readonly number[]): number[] {
+function spread(wanted: readonly number[], minGaps: readonly number[]): number[] {
   const angles = [...wanted];
   const lackAfter = (at: number): number =>
-    (needs[at] ?? 0) - ((angles[at + 1] ?? (angles[0] ?? 0) + TURN) - (angles[at] ?? 0));
+    (minGaps[at] ?? 0) - ((angles[at + 1] ?? (angles[0] ?? 0) + TURN) - (angles[at] ?? 0));
   for (let round = 0; round < 80 && angles.length > 1; round++) {
     let moved = 0;
-    needs.forEach((_, at) => {
+    minGaps.forEach((_, at) => {
       const lack = lackAfter(at);
       const next = (at + 1) % angles.length;
       if (lack <= 1e-6) return;
@@ -80,17 +80,17 @@ function spread(wanted: readonly number[], needs: readonly number[]): number[] {
     });
     if (moved < 1e-4) break;
   }
-  return needs.some((need, at) => lackAfter(at) > need / 100) ? packed(wanted, needs) : angles;
+  return minGaps.some((minGap, at) => lackAfter(at) > minGap / 100) ? packed(wanted, minGaps) : angles;
 }
 
 /**
  * Places angles one after the other round the circle, rotated to match the wanted angles on average. It is
  * the fallback for many shards with very uneven slots.
  */
-function packed(wanted: readonly number[], needs: readonly number[]): number[] {
-  const scale = TURN / sum(needs);
+function packed(wanted: readonly number[], minGaps: readonly number[]): number[] {
+  const scale = TURN / sum(minGaps);
   let next = 0;
-  const angles = needs.map((need) => (next += need * scale) - need * scale);
+  const angles = minGaps.map((minGap) => (next += minGap * scale) - minGap * scale);
   const turn = (sum(wanted) - sum(angles)) / angles.length;
   return angles.map((angle) => angle + turn);
 }
@@ -121,26 +121,26 @@ function inOrder(members: readonly string[]): string[] {
  * Returns the angle of each node of a cluster, by name. Each shard goes as near as possible to its arc in
  * `slotArcs`.
  */
-export function clusterAngles(nodes: readonly NodeView[], homes: Homes): Angles {
-  const families = new Map<number, NodeView[]>();
+export function clusterAngles(nodes: readonly NodeView[], slotArcs: Homes): Angles {
+  const byShard = new Map<number, NodeView[]>();
   for (const node of nodes.toSorted((a, b) => a.index - b.index))
-    families.set(shardOf(node), [...(families.get(shardOf(node)) ?? []), node]);
-  const placed = new Map([...homes].map(([shard, { middle }]) => [shard, middle]));
-  for (const shard of families.keys())
-    if (!placed.has(shard)) placed.set(shard, widestGap([...placed.values()]));
-  const shards = [...families].toSorted(([a], [b]) => (placed.get(a) ?? 0) - (placed.get(b) ?? 0));
+    byShard.set(shardOf(node), [...(byShard.get(shardOf(node)) ?? []), node]);
+  const wantedAngles = new Map([...slotArcs].map(([shard, { middle }]) => [shard, middle]));
+  for (const shard of byShard.keys())
+    if (!wantedAngles.has(shard)) wantedAngles.set(shard, widestGap([...wantedAngles.values()]));
+  const shards = [...byShard].toSorted(([a], [b]) => (wantedAngles.get(a) ?? 0) - (wantedAngles.get(b) ?? 0));
   const sizes = shards.map(([, members]) => members.length);
   const distances = sizes.map((size, at) => distanceOf(size, sizes[(at + 1) % sizes.length] ?? size));
-  const space = Math.min(mostSpace, TURN / sum(distances));
+  const anglePerNode = Math.min(mostSpace, TURN / sum(distances));
   const middles = spread(
-    shards.map(([shard]) => placed.get(shard) ?? 0),
-    distances.map((distance) => distance * space),
+    shards.map(([shard]) => wantedAngles.get(shard) ?? 0),
+    distances.map((distance) => distance * anglePerNode),
   );
   return new Map(
     shards.flatMap(([, members], index) =>
       inOrder(members.map(({ name }) => name)).map((name, place) => {
-        const aside = (place - (members.length - 1) / 2) * space * close;
-        return [name, normal((middles[index] ?? 0) + aside)] as const;
+        const offset = (place - (members.length - 1) / 2) * anglePerNode * close;
+        return [name, normal((middles[index] ?? 0) + offset)] as const;
       }),
     ),
   );
@@ -157,11 +157,11 @@ function withChains(servers: readonly ServerView[]): readonly ServerView[] {
     node,
     ...chained.filter(({ master }) => master === node.name).flatMap(chainOf),
   ];
-  const seated = servers.flatMap((node, at) => {
+  const ordered = servers.flatMap((node, at) => {
     if (chained.includes(node)) return [];
     return 2 * at < servers.length ? chainOf(node) : chainOf(node).toReversed();
   });
-  return seated.length === servers.length ? seated : servers; // a cycle of replicas
+  return ordered.length === servers.length ? ordered : servers; // a cycle of replicas
 }
 
 /**
@@ -192,10 +192,10 @@ export function hasZoneRows(
   angleOf: (name: string) => number | undefined,
 ): boolean {
   if (nodes.length >= crowdFrom) return false;
-  const round = nodes
+  const clockwise = nodes
     .toSorted((a, b) => (angleOf(a.name) ?? 0) - (angleOf(b.name) ?? 0))
     .map(({ zone }) => zone);
-  const firsts = round.filter((zone, at) => zone !== null && zone !== round.at(at - 1));
+  const firsts = clockwise.filter((zone, at) => zone !== null && zone !== clockwise.at(at - 1));
   return firsts.length > 0 && new Set(firsts).size === firsts.length;
 }
 
@@ -206,8 +206,8 @@ function isFront(node: NodeView, owned: ReadonlySet<number>): boolean {
 
 export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Geometry): RingSeat[] {
   const owned = ownedShards(nodes);
-  const round = [...angles].toSorted(([, a], [, b]) => a - b).map(([name]) => name);
-  const placeOf = new Map(round.map((name, place) => [name, place]));
+  const clockwise = [...angles].toSorted(([, a], [, b]) => a - b).map(([name]) => name);
+  const placeOf = new Map(clockwise.map((name, place) => [name, place]));
   return nodes.map((node) => {
     const { name } = node;
     const angle = angles.get(name) ?? 0;
@@ -218,7 +218,7 @@ export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Ge
       shard: shardOf(node),
       angle,
       front,
-      beside: [round.at(place - 1) ?? '', round[(place + 1) % round.length] ?? ''],
+      beside: [clockwise.at(place - 1) ?? '', clockwise[(place + 1) % clockwise.length] ?? ''],
       ...polar(geometry, angle, geometry.nodes),
       r: front ? geometry.masterRadius : geometry.replicaRadius,
     };
@@ -228,10 +228,10 @@ export function seatsOf(nodes: readonly NodeView[], angles: Angles, geometry: Ge
 /** Returns the factor by which nodes may grow before two could touch, whichever of them are masters. */
 export function spaceOf(nodes: readonly NodeView[], angles: Angles, sizes: Sizes): number {
   const shards = new Map(nodes.map((node) => [node.name, shardOf(node)]));
-  const round = [...angles].toSorted(([, a], [, b]) => a - b);
+  const clockwise = [...angles].toSorted(([, a], [, b]) => a - b);
   return Math.min(
-    ...round.map(([name, angle], index) => {
-      const [next = name, after = 0] = round[(index + 1) % round.length] ?? [];
+    ...clockwise.map(([name, angle], index) => {
+      const [next = name, after = 0] = clockwise[(index + 1) % clockwise.length] ?? [];
       if (next === name) return Infinity;
       const gap = 2 * sizes.nodes * Math.sin(Math.abs(turnTo(angle, after)) / 2);
       const both = sizes.master + (shards.get(name) === shards.get(next) ? sizes.replica : sizes.master);

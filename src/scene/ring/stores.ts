@@ -16,23 +16,23 @@ const GAP = 14;
  * Returns the memory and disk bars, in a row or a column near the server. If there is no room, they go in the
  * top left corner of the stage.
  */
-export function storeShapes(input: StageInput, taken: readonly Box[], drawn: Drawn): StoreShape[] {
-  const { layout, texts, type, measure } = drawn;
+export function storeShapes(input: StageInput, taken: readonly Box[], context: Drawn): StoreShape[] {
+  const { layout, texts, type, measure } = context;
   const stores = storesIn(input);
   const seat = layout.seats.get(input.data?.disk?.name ?? '');
   if (!seat || stores.length === 0) return [];
   const widest = [texts.data.unsynced(999), `${texts.data.disk} · ${texts.data.file.aof}`];
   const width = Math.max(...widest.map((text) => measure(text, 'plain', type.mono)));
   const height = 3 * type.line + 8;
-  const all = surroundingsOf([seat], layout.geometry, layout);
-  const around = { ...all, disc: { ...all.disc, r: layout.geometry.ring + 6 } };
-  const room = { taken, around, reach: 4 * seat.r + width };
-  const row = roomNear(seat, { width: 2 * width + GAP, height }, room);
-  const corner = row ?? roomNear(seat, { width, height: 2 * height + GAP / 2 }, room);
-  if (!corner) return inFirstCorner(stores, { width, height }, input.data?.disk?.file === 'aof', drawn);
-  return stores.map((store, place) => {
-    const left = corner.left + (row ? place * (width + GAP) : 0);
-    const top = corner.top + (row ? 0 : place * (height + GAP / 2));
+  const obstacles = surroundingsOf([seat], layout.geometry, layout);
+  const around = { ...obstacles, disc: { ...obstacles.disc, r: layout.geometry.ring + 6 } };
+  const search = { taken, around, reach: 4 * seat.r + width };
+  const row = roomNear(seat, { width: 2 * width + GAP, height }, search);
+  const bounds = row ?? roomNear(seat, { width, height: 2 * height + GAP / 2 }, search);
+  if (!bounds) return inFirstCorner(stores, { width, height }, input.data?.disk?.file === 'aof', context);
+  return stores.map((store, index) => {
+    const left = bounds.left + (row ? index * (width + GAP) : 0);
+    const top = bounds.top + (row ? 0 : index * (height + GAP / 2));
     return { ...store, box: { left, top, right: left + width, bottom: top + height } };
   });
 }
@@ -49,20 +49,20 @@ const MARGIN = 16;
 function inFirstCorner(
   stores: readonly Store[],
   { width, height }: { readonly width: number; readonly height: number },
-  isLogged: boolean,
+  hasAof: boolean,
   { layout: { geometry }, type }: Drawn,
 ): StoreShape[] {
   const left = MARGIN;
-  const first = isLogged ? height - type.line : height;
-  const tops = [4, 4 + first + GAP / 2];
+  const firstHeight = hasAof ? height - type.line : height;
+  const tops = [4, 4 + firstHeight + GAP / 2];
   const barEnd = (tops[1] ?? 0) + height - type.line;
   const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - Math.max(0, geometry.y - barEnd) ** 2));
   const right = Math.min(
     left + width,
     Math.max(left + NARROWEST, geometry.x - Math.max(halfChord, geometry.masterRadius) - GAP),
   );
-  return stores.map((store, place) => {
-    const top = tops[place] ?? 0;
-    return { ...store, box: { left, top, right, bottom: top + (place === 0 ? first : height) } };
+  return stores.map((store, index) => {
+    const top = tops[index] ?? 0;
+    return { ...store, box: { left, top, right, bottom: top + (index === 0 ? firstHeight : height) } };
   });
 }

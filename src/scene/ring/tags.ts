@@ -36,12 +36,12 @@ function sharedHosts(nodes: readonly NodeView[]): ReadonlySet<string> {
 function choicesOf(
   { nodes, whatIf }: StageInput,
   { detail }: RingLayout,
-  isSaid: boolean,
+  areZonesShown: boolean,
 ): readonly (readonly Placed[])[] {
   const shared = sharedHosts(nodes);
   const all = nodes.map(({ name, zone, host }) => ({
     name,
-    zone: isSaid || (host === null && detail !== 'labels') || zone === null ? null : zoneName(zone),
+    zone: areZonesShown || (host === null && detail !== 'labels') || zone === null ? null : zoneName(zone),
     host: host !== null && shared.has(host) ? host : null,
   }));
   const zones = marksOf([...new Set(all.flatMap(({ zone }) => zone ?? []))], LONGEST);
@@ -80,7 +80,7 @@ function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized &
  * A function that returns the distances from the track at which a tag may be placed, in multiples of its font
  * size.
  */
-type Lanes = (placed: Placed) => readonly number[];
+type Lanes = (content: Placed) => readonly number[];
 
 /**
  * The largest number of tags of many kinds that may be scattered off the track. More would be a cloud of
@@ -93,25 +93,25 @@ const anyLane = [0, 1.2, -1.2, 2.4, -2.4, 0.6, -0.6, 1.8, -1.8, 3];
  * Returns the placement strategies to try, tidiest first: all on the track; one lane for each of a few zones;
  * wherever there is room.
  */
-function lanesFor(all: readonly Placed[]): readonly Lanes[] {
-  const texts = [...new Set(all.map(({ text }) => text))].toSorted();
-  const own: Lanes = ({ text }) => [(texts.indexOf(text) - (texts.length - 1) / 2) * 1.2 + 0.4];
-  if (texts.length <= 4) return [() => [0], own, () => anyLane];
-  return all.length > MOST_SCATTERED ? [() => [0]] : [() => [0], () => anyLane];
+function lanesFor(contents: readonly Placed[]): readonly Lanes[] {
+  const texts = [...new Set(contents.map(({ text }) => text))].toSorted();
+  const laneByText: Lanes = ({ text }) => [(texts.indexOf(text) - (texts.length - 1) / 2) * 1.2 + 0.4];
+  if (texts.length <= 4) return [() => [0], laneByText, () => anyLane];
+  return contents.length > MOST_SCATTERED ? [() => [0]] : [() => [0], () => anyLane];
 }
 
 /** Places every tag in the first of its lanes that is free. Returns null if any tag has no room. */
-function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Drawn): TagShape[] | null {
-  const { seats, geometry } = drawn.layout;
+function arrange(contents: readonly Placed[], size: number, lanes: Lanes, context: Drawn): TagShape[] | null {
+  const { seats, geometry } = context.layout;
   const angleOf = ({ name }: Placed): number => seats.get(name)?.angle ?? 0;
   const tags: TagShape[] = [];
-  for (const placed of all.toSorted((a, b) => angleOf(a) - angleOf(b))) {
-    const { name, text } = placed;
-    const sized = sizeOf(text, size, drawn);
+  for (const content of contents.toSorted((a, b) => angleOf(a) - angleOf(b))) {
+    const { name, text } = content;
+    const sized = sizeOf(text, size, context);
     const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(boxOf);
     const circles = [{ ...geometry, r: geometry.ringInner - 2 }, seats.get(name) ?? { ...geometry, r: 0 }];
-    const at = lanes(placed)
-      .map((lane) => polar(geometry, angleOf(placed), geometry.road + lane * size))
+    const at = lanes(content)
+      .map((lane) => polar(geometry, angleOf(content), geometry.road + lane * size))
       .find((point) => {
         const box = boxOf({ ...point, ...sized });
         return (
@@ -128,10 +128,10 @@ function arrange(all: readonly Placed[], size: number, lanes: Lanes, drawn: Draw
  * Returns the legend, which is a sample tag with its meaning, in the first free corner. The list is empty if
  * no corner is free.
  */
-function legendOf({ text, zone, host }: Placed, input: StageInput, drawn: Drawn): TagShape[] {
-  const { layout, texts, type, measure } = drawn;
+function legendOf({ text, zone, host }: Placed, input: StageInput, context: Drawn): TagShape[] {
+  const { layout, texts, type, measure } = context;
   const size = type.mono;
-  const sized = sizeOf(text, size, drawn);
+  const sized = sizeOf(text, size, context);
   const taken = [
     ...[...layout.labels.values()].map(({ box }) => box),
     ...[...layout.seats.values()].map(boxAround),
@@ -158,9 +158,9 @@ function legendOf({ text, zone, host }: Placed, input: StageInput, drawn: Drawn)
 }
 
 /** Places the tags with the tidiest strategy that fits them all, or returns null. */
-function tagsFor(all: readonly Placed[], drawn: Drawn): TagShape[] | null {
-  for (const lanes of lanesFor(all)) {
-    const tags = arrange(all, drawn.type.mono, lanes, drawn);
+function tagsFor(contents: readonly Placed[], context: Drawn): TagShape[] | null {
+  for (const lanes of lanesFor(contents)) {
+    const tags = arrange(contents, context.type.mono, lanes, context);
     if (tags) return tags;
   }
   return null;
@@ -170,25 +170,25 @@ function tagsFor(all: readonly Placed[], drawn: Drawn): TagShape[] | null {
  * Returns only the tags with the same text as that of a lost or selected node. It is the fallback when not
  * all tags have room.
  */
-function inFocus(all: readonly Placed[], { whatIf, selection }: StageInput): readonly Placed[] {
-  const wanted = all.filter(({ name }) => name === selection || whatIf?.names.includes(name));
-  return all.filter(({ text }) => wanted.some((one) => one.text === text));
+function inFocus(contents: readonly Placed[], { whatIf, selection }: StageInput): readonly Placed[] {
+  const wanted = contents.filter(({ name }) => name === selection || whatIf?.names.includes(name));
+  return contents.filter(({ text }) => wanted.some((one) => one.text === text));
 }
 
-export function tagShapes(input: StageInput, areZonesSaid: boolean, drawn: Drawn): readonly TagShape[] {
-  if (drawn.layout.detail === 'bands' || input.nodes.every(({ host, zone }) => (host ?? zone) === null))
+export function tagShapes(input: StageInput, areZonesShown: boolean, context: Drawn): readonly TagShape[] {
+  if (context.layout.detail === 'bands' || input.nodes.every(({ host, zone }) => (host ?? zone) === null))
     return [];
   const lost = new Set(input.whatIf?.names);
-  const choices = choicesOf(input, drawn.layout, areZonesSaid);
+  const choices = choicesOf(input, context.layout, areZonesShown);
   for (const choice of choices.flatMap((all) =>
-    drawn.layout.detail === 'labels' ? [all] : [all, inFocus(all, input)],
+    context.layout.detail === 'labels' ? [all] : [all, inFocus(all, input)],
   )) {
     const example = choice.find(({ zone, host }) => zone !== null && host !== null) ?? choice[0];
-    const tags = example && tagsFor(choice, drawn);
+    const tags = example && tagsFor(choice, context);
     if (tags)
       return [
         ...tags.map((tag) => ({ ...tag, lost: lost.has(tag.name) })),
-        ...legendOf(example, input, drawn),
+        ...legendOf(example, input, context),
       ];
   }
   return [];

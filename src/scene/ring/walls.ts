@@ -133,9 +133,10 @@ function placeWords(
   { layout, type, measure }: Drawn,
 ): Point | null {
   const { geometry, width, height, seats } = layout;
-  const across = measure(text, 'plain', type.facts) / 2 + 4;
-  const down = type.facts * 0.75;
-  const reach = (angle: number) => Math.abs(Math.sin(angle)) * across + Math.abs(Math.cos(angle)) * down;
+  const halfWidth = measure(text, 'plain', type.facts) / 2 + 4;
+  const halfHeight = type.facts * 0.75;
+  const reach = (angle: number) =>
+    Math.abs(Math.sin(angle)) * halfWidth + Math.abs(Math.cos(angle)) * halfHeight;
   const around = (sign: Point): Point[] =>
     [0, 0.4, -0.4, 0.8, -0.8, 1.1, -1.1].map((turn) => {
       const angle = Math.atan2(sign.x - geometry.x, geometry.y - sign.y) + turn;
@@ -153,7 +154,7 @@ function placeWords(
     ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner)),
   ];
   for (const { x, y } of places) {
-    const box = { left: x - across, right: x + across, top: y - down, bottom: y + down };
+    const box = { left: x - halfWidth, right: x + halfWidth, top: y - halfHeight, bottom: y + halfHeight };
     if (box.left < 0 || box.top < 0 || box.right > width || box.bottom > height) continue;
     if (taken.some((other) => overlaps(box, other))) continue;
     if (
@@ -183,7 +184,7 @@ interface Beside {
 export function wallsOf(
   input: StageInput,
   { client, arrows, labels, taken: tags }: Beside,
-  drawn: Drawn,
+  context: Drawn,
 ): WallShape[] {
   if (input.cuts.length === 0) return [];
   const { borders, links } = divisionOf(input.cuts, input.nodes);
@@ -193,16 +194,16 @@ export function wallsOf(
     [...links, ...borders.flatMap(({ open }) => open)],
     cutBothWays,
     input.cuts,
-  ).flatMap((pair) => linkShape(pair, input, drawn));
-  const gaps = labels.flatMap((label) => boxesOf(label, drawn));
-  const taken = [...gaps, ...tags, ...[...drawn.layout.labels.values()].map(({ box }) => box)];
+  ).flatMap((pair) => linkShape(pair, input, context));
+  const gaps = labels.flatMap((label) => boxesOf(label, context));
+  const taken = [...gaps, ...tags, ...[...context.layout.labels.values()].map(({ box }) => box)];
   return [
-    ...borderShapes(borders, input, drawn, gaps),
+    ...borderShapes(borders, input, context, gaps),
     ...lines,
-    ...(client === null ? [] : fenceShapes(client, input, drawn)),
+    ...(client === null ? [] : fenceShapes(client, input, context)),
   ].map((shape) => {
     const { text, ...wall } = shape;
-    const at = text === '' ? null : placeWords(shape, taken, drawn);
+    const at = text === '' ? null : placeWords(shape, taken, context);
     return { ...wall, words: at && { ...at, text } };
   });
 }

@@ -21,15 +21,15 @@ function fitted(
   kind: CentreLine['kind'],
   text: string,
   y: number,
-  largest: number,
-  drawn: Drawn,
+  maxSize: number,
+  context: Drawn,
 ): CentreLine {
-  const { layout, measure } = drawn;
+  const { layout, measure } = context;
   const face = kind === 'command' ? 'mono' : 'plain';
-  const space = chord(layout.geometry.client, Math.abs(y) + largest * 0.4);
+  const space = chord(layout.geometry.client, Math.abs(y) + maxSize * 0.4);
   const size = Math.max(
-    Math.min(drawn.type.least ?? least, largest),
-    Math.min(largest, (largest * space) / measure(text, face, largest)),
+    Math.min(context.type.least ?? least, maxSize),
+    Math.min(maxSize, (maxSize * space) / measure(text, face, maxSize)),
   );
   return { kind, text: shortened(text, space + 0.5, face, size, measure), size, y };
 }
@@ -51,22 +51,22 @@ function breaksOf(words: readonly string[], count: number): readonly (readonly s
  * Returns the circle and the lines of text for a hypothetical failure. A long line is broken in two, or in
  * three if a name would be truncated.
  */
-export function whatIfCentre({ title, line }: WhatIf, drawn: Drawn): CentreShape {
-  const { type, measure, layout } = drawn;
+export function whatIfCentre({ title, line }: WhatIf, context: Drawn): CentreShape {
+  const { type, measure, layout } = context;
   const widthOf = (texts: readonly string[]) =>
     Math.max(...texts.map((text) => measure(text, 'plain', type.facts)));
   const isShort = widthOf([line]) * 0.85 <= chord(layout.geometry.client, type.title);
-  const ways = (isShort ? [1, 2, 3] : [2, 3, 1]).flatMap((count) =>
+  const breakings = (isShort ? [1, 2, 3] : [2, 3, 1]).flatMap((count) =>
     breaksOf(line.split(' '), count).toSorted((a, b) => widthOf(a) - widthOf(b)),
   );
-  const centres = ways.map((details) => centreWith(title, details, widthOf(details), drawn));
-  const shown = ({ lines }: CentreShape): number =>
+  const candidates = breakings.map((details) => centreWith(title, details, widthOf(details), context));
+  const visibleChars = ({ lines }: CentreShape): number =>
     lines
       .slice(1)
       .map(({ text }) => text)
       .join(' ')
       .replaceAll('…', '').length;
-  return centres.reduce((best, centre) => (shown(centre) > shown(best) ? centre : best));
+  return candidates.reduce((best, centre) => (visibleChars(centre) > visibleChars(best) ? centre : best));
 }
 
 /** Lays out a title and detail lines in a circle, which grows to fit lines that are `width` px wide. */
@@ -79,13 +79,13 @@ function centreWith(
   const { type } = letters;
   const { client, ring } = layout.geometry;
   const radius = Math.max(client, Math.min(ring * widest, width * 0.58));
-  const drawn = { ...letters, layout: { ...layout, geometry: { ...layout.geometry, client: radius } } };
+  const context = { ...letters, layout: { ...layout, geometry: { ...layout.geometry, client: radius } } };
   const gap = type.title * (details.length > 2 ? 1 : 1.2);
   const top = (-gap * details.length) / 2;
-  const below = details.map((text, at) => fitted('detail', text, top + gap * (at + 1), type.facts, drawn));
+  const below = details.map((text, at) => fitted('detail', text, top + gap * (at + 1), type.facts, context));
   const size = Math.min(...below.map((each) => each.size));
   const lines = [
-    fitted('command', title, top, type.title, drawn),
+    fitted('command', title, top, type.title, context),
     ...below.map((each) => ({ ...each, size })),
   ];
   return { radius, lines };

@@ -17,26 +17,33 @@ import { withoutZoneTexts, zoneShapes, zoneTeller } from './zones';
 export function wordShapes(
   input: StageInput,
   { links, client }: Pick<RingScene, 'links'> & { readonly client: string | null },
-  drawn: Drawn,
+  context: Drawn,
 ): Pick<RingScene, 'zones' | 'tags' | 'nodes' | 'walls' | 'data' | 'pin' | 'chips' | 'taken'> {
-  const zones = zoneShapes(input, drawn);
-  const teller = zoneTeller(input, zones, drawn);
-  const tags = tagShapes(input, teller !== 'tags', drawn);
-  const taken = [...tags.map((tag) => tagBox(tag, drawn)), ...zones.flatMap(({ title }) => title?.box ?? [])];
-  const isZoneTold = teller === 'borders' || (teller === 'tags' && tags.length > 0);
-  const beside = { client, arrows: links, labels: [], taken };
+  const zones = zoneShapes(input, context);
+  const zonesShownBy = zoneTeller(input, zones, context);
+  const tags = tagShapes(input, zonesShownBy !== 'tags', context);
+  const taken = [
+    ...tags.map((tag) => tagBox(tag, context)),
+    ...zones.flatMap(({ title }) => title?.box ?? []),
+  ];
+  const isZoneShownElsewhere = zonesShownBy === 'borders' || (zonesShownBy === 'tags' && tags.length > 0);
+  const surroundings = { client, arrows: links, labels: [], taken };
   const signs = wallBoxes(
-    wallsOf(input, beside, drawn).map((wall) => ({ ...wall, words: null })),
-    drawn,
+    wallsOf(input, surroundings, context).map((wall) => ({ ...wall, words: null })),
+    context,
   );
-  const { nodes, chips } = ringNodes({ ...drawn, input: isZoneTold ? withoutZoneTexts(input) : input }, [
-    ...taken,
-    ...signs,
-  ]);
+  const { nodes, chips } = ringNodes(
+    { ...context, input: isZoneShownElsewhere ? withoutZoneTexts(input) : input },
+    [...taken, ...signs],
+  );
   const labels = nodes.flatMap(({ label }) => label ?? []);
-  const written = [...taken, ...labels.flatMap(({ kept }) => kept ?? [])];
+  const takenWithLabels = [...taken, ...labels.flatMap(({ kept }) => kept ?? [])];
   const stores = input.data?.disk
-    ? storeShapes(input, [...written, ...[...drawn.layout.labels.values()].map(({ box }) => box)], drawn)
+    ? storeShapes(
+        input,
+        [...takenWithLabels, ...[...context.layout.labels.values()].map(({ box }) => box)],
+        context,
+      )
     : [];
   const slot = input.deployment === 'cluster' ? pinnedSlot(input) : null;
   return {
@@ -44,9 +51,9 @@ export function wordShapes(
     tags,
     chips,
     pin: slot === null ? null : slotAngle(slot + 0.5),
-    data: input.data ? { hot: hotShape(input, drawn), stores } : null,
+    data: input.data ? { hot: hotShape(input, context), stores } : null,
     nodes: withSpokenChips(nodes, input.key),
-    walls: wallsOf(input, { ...beside, labels, taken: written }, drawn),
+    walls: wallsOf(input, { ...surroundings, labels, taken: takenWithLabels }, context),
     taken: [...stores.map(({ box }) => box), ...taken],
   };
 }

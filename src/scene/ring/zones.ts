@@ -21,12 +21,12 @@ const STEP = TURN / 120;
  * Returns a free box for a zone's title: between two of its nodes if there is room, or else beside its
  * border. Null if there is no room.
  */
-function titleBox(text: string, rows: readonly Row[], taken: readonly Box[], drawn: Drawn): Box | null {
-  const { layout, type, measure } = drawn;
+function titleBox(text: string, rows: readonly Row[], taken: readonly Box[], context: Drawn): Box | null {
+  const { layout, type, measure } = context;
   const { geometry } = layout;
   const size = { width: measure(text, 'strong', type.facts), height: type.line };
-  const all = surroundingsOn(layout);
-  const around = { ...all, disc: { ...all.disc, r: geometry.ring } };
+  const obstacles = surroundingsOn(layout);
+  const around = { ...obstacles, disc: { ...obstacles.disc, r: geometry.ring } };
   const points = [0.5, 0.4, 0.6, 0.25, 0.75].flatMap((share) =>
     rows.map(({ from, to }) => polar(geometry, from + (to - from) * share, geometry.nodes)),
   );
@@ -36,8 +36,8 @@ function titleBox(text: string, rows: readonly Row[], taken: readonly Box[], dra
   );
 }
 
-function shapeOf(zone: string, input: StageInput, taken: Box[], drawn: Drawn): ZoneShape[] {
-  const { layout, texts } = drawn;
+function shapeOf(zone: string, input: StageInput, taken: Box[], context: Drawn): ZoneShape[] {
+  const { layout, texts } = context;
   const { geometry } = layout;
   const members = input.nodes.filter((node) => node.zone === zone || node.host === zone);
   if (members.length === 0) return [];
@@ -50,7 +50,7 @@ function shapeOf(zone: string, input: StageInput, taken: Box[], drawn: Drawn): Z
     members[0]?.zone === zone
       ? texts.place(shownName(zoneName(zone)), null)
       : texts.place(null, shownName(zone));
-  const box = titleBox(text, rows, taken, drawn);
+  const box = titleBox(text, rows, taken, context);
   if (box) taken.push(box);
   const lines = rows.map(({ from, to }) => {
     const span = normal(to - from);
@@ -64,14 +64,14 @@ function shapeOf(zone: string, input: StageInput, taken: Box[], drawn: Drawn): Z
   return [{ zone, lines, width, isLost: members.every(isGone), title: box && { text, box } }];
 }
 
-export function zoneShapes(input: StageInput, drawn: Drawn): readonly ZoneShape[] {
-  const { seats, labels, detail } = drawn.layout;
+export function zoneShapes(input: StageInput, context: Drawn): readonly ZoneShape[] {
+  const { seats, labels, detail } = context.layout;
   if (detail !== 'labels') return [];
   const zones = hasZoneRows(input.nodes, (name) => seats.get(name)?.angle)
     ? input.nodes.map(({ zone }) => zone)
     : [input.subject?.place];
   const taken = [...labels.values()].map(({ box }) => box);
-  return [...new Set(zones)].flatMap((zone) => (zone ? shapeOf(zone, input, taken, drawn) : []));
+  return [...new Set(zones)].flatMap((zone) => (zone ? shapeOf(zone, input, taken, context) : []));
 }
 
 /** Returns what shows each node's zone: titled `borders`, the nodes' `labels`, or `tags`. */

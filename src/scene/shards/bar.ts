@@ -35,8 +35,8 @@ function titleOf(
   const owner = shownName(segmentAt(ring, first)?.owner ?? '');
   // Once a shard has several pieces, funnels cross each other, so the title names the owner too.
   const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
-  const usual = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
-  for (const text of trouble ? [`${range} · ${trouble}`, trouble] : usual) {
+  const healthyTitles = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
+  for (const text of trouble ? [`${range} · ${trouble}`, trouble] : healthyTitles) {
     const width = measure(text, 'strong', type.facts);
     const pad = Math.min(type.facts * 0.45, (box.right - box.left - width) / 2);
     if (pad >= 2) return { text, left: box.left + pad, right: box.left + pad + width };
@@ -89,17 +89,17 @@ export function funnelsOf(
     const column = cardOf(owner, layout)?.box;
     if (!column) return [];
     const [entry, ...rest] = wayTo(owner, layout);
-    const turn = rest.length > 0 ? entry : undefined;
-    const own = pieces.flatMap((piece) => (piece.shard === shard ? piece.box : []));
-    const whole = own.reduce((sum, box) => sum + widthOf(box), 0);
-    const scale = Math.min(4, (turn ? CHANNEL : widthOf(column) - type.facts * 1.4) / whole);
-    let right = (turn?.x ?? (column.left + column.right) / 2) - (whole * scale) / 2;
-    const paths = own.map((box) =>
+    const channelStart = rest.length > 0 ? entry : undefined;
+    const shardPieces = pieces.flatMap((piece) => (piece.shard === shard ? piece.box : []));
+    const totalWidth = shardPieces.reduce((sum, box) => sum + widthOf(box), 0);
+    const scale = Math.min(4, (channelStart ? CHANNEL : widthOf(column) - type.facts * 1.4) / totalWidth);
+    let right = (channelStart?.x ?? (column.left + column.right) / 2) - (totalWidth * scale) / 2;
+    const paths = shardPieces.map((box) =>
       band(box, box.bottom, { left: right, right: (right += widthOf(box) * scale) }, bottom),
     );
     const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
-    return turn
-      ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...turn, y: bottom }, ...rest]) }]
+    return channelStart
+      ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...channelStart, y: bottom }, ...rest]) }]
       : [funnel];
   });
 }

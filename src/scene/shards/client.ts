@@ -56,9 +56,9 @@ export function wayTo(server: string, layout: ShardsLayout): Point[] {
 }
 
 /** Returns a path that runs parallel to another, with its first leg `offset` px to the right. */
-function straddled(way: readonly Point[], aside: number): Point[] {
-  const turn = Math.sign((way.at(-1)?.x ?? 0) - (way[0]?.x ?? 0));
-  return way.map(({ x, y }, at) => ({ x: at < 2 ? x + aside : x, y: at > 0 ? y - turn * aside * 2 : y }));
+function straddled(path: readonly Point[], offset: number): Point[] {
+  const turn = Math.sign((path.at(-1)?.x ?? 0) - (path[0]?.x ?? 0));
+  return path.map(({ x, y }, at) => ({ x: at < 2 ? x + offset : x, y: at > 0 ? y - turn * offset * 2 : y }));
 }
 
 function raysFrom(
@@ -77,12 +77,12 @@ function raysFrom(
     // On a flat ray, keep the number above it away from the client, and the one below it away from the card.
     const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
     const stepAt = 0.5 + slant * (isOutward(ray.kind) ? 0.2 : -0.2);
-    const way = wayTo(ray.server, layout);
-    if (way.length < 2) return { ...ray, stepAt };
+    const path = wayTo(ray.server, layout);
+    if (path.length < 2) return { ...ray, stepAt };
     // A request and its answer run side by side.
     const isPair = all.some((other) => other !== ray && other.server === ray.server);
-    const aside = isPair ? Math.min(5, layout.gap.x / 4) * (isOutward(ray.kind) ? -1 : 1) : 0;
-    const [end = ray.to, ...rest] = smooth(straddled(way, aside));
+    const offset = isPair ? Math.min(5, layout.gap.x / 4) * (isOutward(ray.kind) ? -1 : 1) : 0;
+    const [end = ray.to, ...rest] = smooth(straddled(path, offset));
     return { ...ray, stepAt, rest, ...(isOutward(ray.kind) ? { to: end } : { from: end }) };
   });
 }
@@ -124,13 +124,13 @@ const pillWidth = (lines: readonly string[], { type, measure }: ShardsRequest): 
  * Returns the width (px) to reserve after the sender's card for a redirect or an error, or 0 if there is none
  * or it exceeds `maxWidth`.
  */
-function calloutRoom({ isSender, command }: ClientContent, most: number, request: ShardsRequest): number {
+function calloutRoom({ isSender, command }: ClientContent, maxWidth: number, request: ShardsRequest): number {
   const hop = isSender && command && answeredHop(command);
   if (!hop || hop.how === 'ok') return 0;
   const widths = wordingsOf(hop, request.input).map(
     (lines) => pillWidth(lines, request) + request.type.facts / 2,
   );
-  return widths.find((width) => width <= most) ?? 0;
+  return widths.find((width) => width <= maxWidth) ?? 0;
 }
 
 /**
@@ -149,35 +149,45 @@ function wantedX(
 
 function cardsIn(line: Box, exchange: Exchange | null, request: ShardsRequest) {
   const { input, type } = request;
-  const whole = line.right - line.left;
+  const lineWidth = line.right - line.left;
   const gap = type.facts * 0.7;
   const contents = chooseClients(
     input,
     exchange,
-    Math.max(1, Math.min(MOST_CLIENTS, Math.floor(whole / type.facts / 8))),
+    Math.max(1, Math.min(MOST_CLIENTS, Math.floor(lineWidth / type.facts / 8))),
   ).toSorted((a, b) => wantedX(a, request) - wantedX(b, request));
-  const kept = contents.map((content) => calloutRoom(content, whole / (contents.length + 1), request));
-  const width = (whole - Math.max(...kept) + gap) / contents.length - gap;
+  const calloutWidths = contents.map((content) =>
+    calloutRoom(content, lineWidth / (contents.length + 1), request),
+  );
+  const width = (lineWidth - Math.max(...calloutWidths) + gap) / contents.length - gap;
   const room = { width, height: line.bottom - line.top, isInline: true, omitsSlot: true };
   const cards = contents.map((content) => fitCard(content, room, request));
-  let rest = cards.reduce((sum, card) => sum + card.width + gap, Math.max(...kept) - gap);
+  let remainingWidth = cards.reduce((sum, card) => sum + card.width + gap, Math.max(...calloutWidths) - gap);
   let free = line.left;
   return cards.map((card, at) => {
-    const left = Math.max(free, Math.min(wantedX(card.content, request) - card.width / 2, line.right - rest));
+    const left = Math.max(
+      free,
+      Math.min(wantedX(card.content, request) - card.width / 2, line.right - remainingWidth),
+    );
     const shape = placeCard(card, { x: left + card.width / 2, y: line.bottom - card.height / 2 }, request);
-    const taken = card.width + gap + (kept[at] ?? 0);
+    const taken = card.width + gap + (calloutWidths[at] ?? 0);
     free = left + taken;
-    rest -= taken;
+    remainingWidth -= taken;
     return { content: card.content, shape, free: at === cards.length - 1 ? line.right : free - gap };
   });
 }
 
 /** Returns the reply pill between a client's card and `rightLimit`, or an empty list if no wording fits. */
-function pillAfter(box: Box, free: number, { ray, wordings }: Callout, request: ShardsRequest): PillShape[] {
+function pillAfter(
+  box: Box,
+  rightLimit: number,
+  { ray, wordings }: Callout,
+  request: ShardsRequest,
+): PillShape[] {
   const em = request.type.facts;
   const left = box.right + em / 2;
   const lines = wordings.find(
-    (each) => left + pillWidth(each, request) <= free + 1 && !each.join().endsWith('…'),
+    (each) => left + pillWidth(each, request) <= rightLimit + 1 && !each.join().endsWith('…'),
   );
   if (!lines) return [];
   const width = pillWidth(lines, request);
@@ -190,32 +200,32 @@ export function clientShapes(
   hasPins: boolean,
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, quiet } = request;
-  const isDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
-  const isInSight = !isDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
+  const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
+  const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
   const exchange = isInSight ? request.exchange : null;
   if (!layout.client || input.whatIf || (!exchange && clientIn(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
   // A request that is drawn without text is not worth a detour around other cards.
   const isDirect = ({ server }: RayShape): boolean =>
     !quiet && layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
-  const parts = cardsIn(layout.client, exchange, request).map(({ content, shape, free }) => {
-    const all = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, hasPins));
+  const perCard = cardsIn(layout.client, exchange, request).map(({ content, shape, free }) => {
+    const rays = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, hasPins));
     if (exchange && isMuted(exchange, input))
       return {
         shape,
         pills: [],
-        rays: all.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true })),
+        rays: rays.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true })),
       };
-    const callout = calloutOf(content, shape, all, input);
+    const callout = calloutOf(content, shape, rays, input);
     return {
       shape,
-      rays: withStepsApart(all, request),
+      rays: withStepsApart(rays, request),
       pills: callout ? pillAfter(shape.box, free, callout, request) : [],
     };
   });
   return {
-    clients: parts.map(({ shape }) => shape),
-    rays: parts.flatMap(({ rays }) => rays),
-    pills: parts.flatMap(({ pills }) => pills),
+    clients: perCard.map(({ shape }) => shape),
+    rays: perCard.flatMap(({ rays }) => rays),
+    pills: perCard.flatMap(({ pills }) => pills),
   };
 }

@@ -73,11 +73,11 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
 function arrowFrom(box: Box, slot: Point, em: number) {
   const inset = Math.min(2.5 * em, (box.right - box.left) / 2);
   const x = Math.max(box.left + inset, Math.min(box.right - inset, slot.x));
-  const aside = Math.max(-0.3 * em, Math.min(0.3 * em, (x - slot.x) / 8));
+  const offset = Math.max(-0.3 * em, Math.min(0.3 * em, (x - slot.x) / 8));
   return arrowAlong(
     [
       { x, y: box.bottom + 3 },
-      { x: slot.x + aside, y: slot.y },
+      { x: slot.x + offset, y: slot.y },
     ],
     0.7 * em,
   );
@@ -91,8 +91,8 @@ export function drawPins(
   /** Whether a pin at `x` must end at the top of the bar, because it would hide a title or a narrow piece. */
   const isShort = (x: number): boolean =>
     pieces.some(({ title, box }) => {
-      const kept = box.right - box.left < type.facts ? box : title;
-      return kept && kept.left - 2 < x && x < kept.right + 2;
+      const keepVisible = box.right - box.left < type.facts ? box : title;
+      return keepVisible && keepVisible.left - 2 < x && x < keepVisible.right + 2;
     });
   const groups = layer.selectAll<SVGGElement, PinShape>('g.hs-pin').data(pins).join('g');
   mend(

@@ -86,9 +86,10 @@ export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: Brush
       });
       const before = drawn.get(this);
       drawn.set(this, shape);
-      const had = before ? Math.ceil((before.count * before.keysEach) / keysEach) : count;
+      const previousCount = before ? Math.ceil((before.count * before.keysEach) / keysEach) : count;
       const from = squares.find((other) => other.server === source);
-      if (from && !brush.still && had < count) fly(layer, shape, had, { from, to: shape });
+      if (from && !brush.still && previousCount < count)
+        fly(layer, shape, previousCount, { from, to: shape });
       if (before?.hollow === 0 && shape.hollow > 0 && !brush.still) scatter(layer, shape, squares);
     })
     .call(settle, brush, (shape: SquaresShape) => ({ transform: moveTo(shape) }));

@@ -24,14 +24,14 @@ export function evictedShapes(request: ShardsRequest): EvictedShape[] {
     const card = cardOf(server, layout);
     if (!card || card.lines === 0) return [];
     const room = card.keys.right - card.keys.left;
-    const [every, lasts] = room > 18 * em ? [2, 1.5 * SECOND] : [4, 0.98 * SECOND];
-    const share = (now - at) / lasts;
+    const [every, duration] = room > 18 * em ? [2, 1.5 * SECOND] : [4, 0.98 * SECOND];
+    const progress = (now - at) / duration;
     const text = keyText(key);
-    if (share < 0 || share >= 1 || Math.floor((4 * at) / SECOND) % every !== 0) return [];
+    if (progress < 0 || progress >= 1 || Math.floor((4 * at) / SECOND) % every !== 0) return [];
     const width = chipWidth(text, request);
-    const left = card.keys.left + share * Math.max(em, room + em - Math.min(room, 6 * em));
+    const left = card.keys.left + progress * Math.max(em, room + em - Math.min(room, 6 * em));
     const top = card.keys.top + (card.lines - 1) * KEY_LINE * em;
     const box = { left, right: left + width, top, bottom: top + KEY_HEIGHT * em };
-    return width > room ? [] : { server, text, box, opacity: Math.min(1, 3 * (1 - share)) };
+    return width > room ? [] : { server, text, box, opacity: Math.min(1, 3 * (1 - progress)) };
   });
 }

@@ -51,15 +51,16 @@ export function gaugesOf(
   const { input, type, measure } = request;
   const em = type.facts;
   const { name: server, shard } = node;
-  return card.gauges.flatMap(({ kind, box: whole, isThin }) => {
+  return card.gauges.flatMap(({ kind, box: gaugeBox, isThin }) => {
     const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
     if (!reading) return [];
     const { share, isAtLimit, titles } = reading;
-    const { right, ticks } = kind === 'memory' ? containerIn(whole, node, input) : { ...whole, ticks: [] };
-    const box = right - whole.left >= LEAST_FOR_WORDS * em ? { ...whole, right } : whole;
+    const { right, ticks } =
+      kind === 'memory' ? containerIn(gaugeBox, node, input) : { ...gaugeBox, ticks: [] };
+    const box = right - gaugeBox.left >= LEAST_FOR_WORDS * em ? { ...gaugeBox, right } : gaugeBox;
     const value = input.texts.shards.percent(share);
     const room = box.right - box.left - measure(input.texts.shards.percent(1), 'strong', em) - em * 0.2;
-    const fitting = (most: number) => titles.find((text) => measure(text, 'plain', em) <= most);
+    const fitting = (maxWidth: number) => titles.find((text) => measure(text, 'plain', em) <= maxWidth);
     // The bar shows the share anyway, so with two gauges the name matters more than the percentage.
     const onlyName = card.gauges.length > 1 && !fitting(room) ? fitting(box.right - box.left) : undefined;
     const title = onlyName ?? fitting(room) ?? '';

@@ -43,13 +43,13 @@ function important({
   ring,
   nodes,
 }: StageInput): string[] {
-  const asked = exchanges.flatMap(({ client, hops }) => (isTrafficName(client) ? [] : hops));
+  const userHops = exchanges.flatMap(({ client, hops }) => (isTrafficName(client) ? [] : hops));
   return [
     selection,
     ...draftKeys.map((draft) => segmentAt(ring, keySlot(draft))?.owner),
     ...(subject?.nodes ?? []),
     key?.master,
-    ...asked.map(({ to }) => to),
+    ...userHops.map(({ to }) => to),
     ...nodes.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
   ].flatMap((name) => name ?? []);
 }
@@ -58,14 +58,14 @@ function important({
  * Returns at most `maxCount` items in their original order, choosing the preferred ones first and then the
  * earliest.
  */
-function limited<T>(all: readonly T[], most: number, preferred: readonly T[]): T[] {
-  const kept = new Set([...new Set([...preferred, ...all])].slice(0, most));
+function limited<T>(all: readonly T[], maxCount: number, preferred: readonly T[]): T[] {
+  const kept = new Set([...new Set([...preferred, ...all])].slice(0, maxCount));
   return all.filter((each) => kept.has(each));
 }
 
 const rowOf = (node: NodeView): number => (isServer(node) ? (node.row ?? 0) : 0);
 
-export function columnsOf(input: StageInput, most: number): Column[] {
+export function columnsOf(input: StageInput, maxColumns: number): Column[] {
   const { nodes, deployment, only } = input;
   const isSlotted = deployment === 'cluster';
   const outsiders = outsidersIn(nodes, deployment);
@@ -79,13 +79,15 @@ export function columnsOf(input: StageInput, most: number): Column[] {
   );
   const all = [...new Set(groups.values())].toSorted((a, b) => a - b);
   const preferred = important(input).flatMap((name) => groups.get(name) ?? []);
-  const shards = MOST_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
-  return limited(all, Math.min(most, shards + (outsiders.size > 0 ? 1 : 0)), preferred).map((group) => ({
-    isApart: group === APART,
-    members: nodes
-      .filter(({ name }) => groups.get(name) === group)
-      .toSorted((a, b) => (isSlotted && group !== APART ? rowOf(a) - rowOf(b) : 0)),
-  }));
+  const maxShards = MOST_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
+  return limited(all, Math.min(maxColumns, maxShards + (outsiders.size > 0 ? 1 : 0)), preferred).map(
+    (group) => ({
+      isApart: group === APART,
+      members: nodes
+        .filter(({ name }) => groups.get(name) === group)
+        .toSorted((a, b) => (isSlotted && group !== APART ? rowOf(a) - rowOf(b) : 0)),
+    }),
+  );
 }
 
 const packed = (columns: readonly (readonly NodeView[])[], first = 0): Cell[] =>
@@ -120,7 +122,7 @@ function inZones(columns: readonly Column[], input: StageInput): Grid | null {
  * Returns a grid in which each server of a cluster keeps its own row. If a spare replica could migrate to a
  * full column, a row is kept free for it.
  */
-function inOwnRows(columns: readonly Column[], most: number): Grid {
+function inOwnRows(columns: readonly Column[], maxRows: number): Grid {
   const cells = columns.flatMap(({ members, isApart }, column) =>
     members.map((node, at) => ({ name: node.name, column, row: isApart ? at : Math.max(at, rowOf(node)) })),
   );
@@ -128,7 +130,7 @@ function inOwnRows(columns: readonly Column[], most: number): Grid {
   const used = rowsIn(cells);
   const deepest = Math.max(used, ...servers.map(({ rows = 0 }) => rows));
   const mayGrow = deepest > 2 && columns.filter(({ members }) => members.length === deepest).length > 1;
-  return { cells, zones: [], rows: Math.max(used, Math.min(most, deepest + (mayGrow ? 1 : 0))) };
+  return { cells, zones: [], rows: Math.max(used, Math.min(maxRows, deepest + (mayGrow ? 1 : 0))) };
 }
 
 /**
@@ -154,16 +156,16 @@ function withOwnersOnTop(cells: readonly Cell[], columns: readonly Column[]): Ce
 export function gridOf(
   columns: readonly Column[],
   input: StageInput,
-  most: { readonly zoned: number; readonly plain: number },
+  maxRows: { readonly zoned: number; readonly plain: number },
 ): Grid {
   const zoned = inZones(columns, input);
-  if (zoned && zoned.rows <= most.zoned) return zoned;
-  const own = input.deployment === 'cluster' && !input.only && inOwnRows(columns, most.plain);
-  if (own && own.rows <= most.plain) return { ...own, cells: withOwnersOnTop(own.cells, columns) };
+  if (zoned && zoned.rows <= maxRows.zoned) return zoned;
+  const fixed = input.deployment === 'cluster' && !input.only && inOwnRows(columns, maxRows.plain);
+  if (fixed && fixed.rows <= maxRows.plain) return { ...fixed, cells: withOwnersOnTop(fixed.cells, columns) };
   const names = important(input);
   const cells = packed(
     columns.map(({ members }) =>
-      limited(members, most.plain, [
+      limited(members, maxRows.plain, [
         ...names.flatMap((name) => members.filter((node) => node.name === name)),
         ...members.filter(({ role }) => role === 'master'),
       ]),

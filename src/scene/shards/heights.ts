@@ -84,14 +84,14 @@ const titleOf = ({ hasZones }: Room): number => (hasZones ? 0.8 : 0);
 
 /** Returns the height that is left for keys with these heights. It is negative if they do not fit. */
 function spare(
-  room: Room,
+  constraints: Room,
   rows: number,
   head: Head,
   { pins, funnel, gauges: [first, others] }: Wish,
 ): number {
-  const above = funnel + titleOf(room) + pins + (room.isSlotted ? bands.bar : 0);
-  const gauges = room.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
-  return room.height - above - gauges - rows * headHeight(head) - (rows - 1) * gapOf(room);
+  const above = funnel + titleOf(constraints) + pins + (constraints.isSlotted ? bands.bar : 0);
+  const gauges = constraints.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
+  return constraints.height - above - gauges - rows * headHeight(head) - (rows - 1) * gapOf(constraints);
 }
 
 const least: Wish = { pins: 0, funnel: bands.funnel, gauges: ['thin', 'thin'], lines: 0 };
@@ -100,18 +100,21 @@ const least: Wish = { pins: 0, funnel: bands.funnel, gauges: ['thin', 'thin'], l
 const aboveBar = ({ isSlotted }: Room): number => CLIENT_HEIGHT + (isSlotted ? 2 : 0.4);
 
 /** Returns the largest number of rows of cards that fit, at least 1. */
-export function mostRows(room: Room): number {
-  const wish = room.isHeavy ? { ...least, pins: aboveBar(room) } : least;
+export function mostRows(constraints: Room): number {
+  const candidate = constraints.isHeavy ? { ...least, pins: aboveBar(constraints) } : least;
   let rows = 1;
-  while (headsFor(room).some((head) => spare(room, rows + 1, head, wish) >= 0)) rows++;
+  while (headsFor(constraints).some((head) => spare(constraints, rows + 1, head, candidate) >= 0)) rows++;
   return rows;
 }
 
 /** Divides the lines for keys among the rows. The first row gets more, since it usually has the masters. */
 function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room): number[] {
   const isNarrow = cardWidth < 14;
-  const fair = Math.floor(lines / rows);
-  const others = Math.min(isNarrow ? 3 : 2, hasZones || fair < 2 ? fair : Math.floor((lines - 1) / rows));
+  const evenShare = Math.floor(lines / rows);
+  const others = Math.min(
+    isNarrow ? 3 : 2,
+    hasZones || evenShare < 2 ? evenShare : Math.floor((lines - 1) / rows),
+  );
   const first = hasZones ? others : Math.min(isNarrow ? 6 : 3, lines - others * (rows - 1));
   return Array.from({ length: rows }, (_, row) => (row === 0 ? first : others));
 }
@@ -120,33 +123,39 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room):
  * Returns the first candidate that fits, with the best header for it and the height that is `left`. If none
  * fits, it returns the last.
  */
-const firstFitting = (wishes: readonly Wish[], room: Room, rows: number) =>
-  wishes
-    .flatMap((wish) => headsFor(room).map((head) => ({ ...wish, head, left: spare(room, rows, head, wish) })))
+const firstFitting = (candidates: readonly Wish[], constraints: Room, rows: number) =>
+  candidates
+    .flatMap((candidate) =>
+      headsFor(constraints).map((head) => ({
+        ...candidate,
+        head,
+        left: spare(constraints, rows, head, candidate),
+      })),
+    )
     .reduce((best, next) => (best.left >= best.lines * KEY_LINE ? best : next));
 
 /**
  * Returns the candidate heights for a run with a workload, best first. The client stays as long as it can, in
  * the end without a line for pins.
  */
-function wishesWithWorkload(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
-  const pins = aboveBar(room);
-  const fewest = room.hasZones ? rows : 1;
+function wishesWithWorkload(constraints: Room, rows: number): Omit<Wish, 'gauges'>[] {
+  const pins = aboveBar(constraints);
+  const fewest = constraints.hasZones ? rows : 1;
   return [
     { pins: pins + 1.5, funnel: 3, lines: rows + 2 },
     ...[rows, fewest, 0].map((lines) => ({ pins, funnel: 2.2, lines })),
     { pins, funnel: bands.funnel, lines: 0 },
     { pins: CLIENT_HEIGHT + 0.3, funnel: 0.7, lines: 0 },
-  ].map((wish) => ({ ...wish, client: CLIENT_HEIGHT }));
+  ].map((candidate) => ({ ...candidate, client: CLIENT_HEIGHT }));
 }
 
-function wishesWithout(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
-  const fewest = room.hasZones ? rows : 1;
+function wishesWithout(constraints: Room, rows: number): Omit<Wish, 'gauges'>[] {
+  const fewest = constraints.hasZones ? rows : 1;
   // With many rows, a run is about its replicas, so their keys matter more than the client.
   const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
-  const withArrows = room.hasArrows ? [rows + 2, rows + 1] : [];
-  const pins = room.isSlotted ? bands.pins : 0;
-  const wishOf = (client: number, lines: number, arrows = 0) => ({
+  const withArrows = constraints.hasArrows ? [rows + 2, rows + 1] : [];
+  const pins = constraints.isSlotted ? bands.pins : 0;
+  const candidateOf = (client: number, lines: number, arrows = 0) => ({
     client,
     lines,
     arrows,
@@ -154,20 +163,21 @@ function wishesWithout(room: Room, rows: number): Omit<Wish, 'gauges'>[] {
     funnel: 2.2,
   });
   return [
-    ...withArrows.map((lines) => wishOf(CLIENT_HEIGHT, lines, bands.arrows)),
-    ...withClient.map((lines) => wishOf(TALL_CLIENT, lines)),
-    ...withClient.map((lines) => wishOf(CLIENT_HEIGHT, lines)),
+    ...withArrows.map((lines) => candidateOf(CLIENT_HEIGHT, lines, bands.arrows)),
+    ...withClient.map((lines) => candidateOf(TALL_CLIENT, lines)),
+    ...withClient.map((lines) => candidateOf(CLIENT_HEIGHT, lines)),
     ...[rows, fewest, 0].map((lines) => ({ pins, funnel: bands.funnel, lines })),
   ];
 }
 
-function usualHeights(room: Room, rows: number): Heights {
-  const wishes = (room.hasWorkload ? wishesWithWorkload : wishesWithout)(room, rows).flatMap(
-    (wish): Wish[] => [
-      { ...wish, gauges: ['full', 'full'] },
-      { ...wish, gauges: ['full', 'thin'] },
-    ],
-  );
+function usualHeights(constraints: Room, rows: number): Heights {
+  const candidates = (constraints.hasWorkload ? wishesWithWorkload : wishesWithout)(
+    constraints,
+    rows,
+  ).flatMap((candidate): Wish[] => [
+    { ...candidate, gauges: ['full', 'full'] },
+    { ...candidate, gauges: ['full', 'thin'] },
+  ]);
   const {
     head,
     pins,
@@ -176,21 +186,21 @@ function usualHeights(room: Room, rows: number): Heights {
     left,
     client = 0,
     arrows = 0,
-  } = firstFitting([...wishes, least], room, rows);
-  const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE)), rows, room);
+  } = firstFitting([...candidates, least], constraints, rows);
+  const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE)), rows, constraints);
   const rest = Math.max(0, left - KEY_LINE * keyLines.reduce((sum, lines) => sum + lines));
-  const air = Math.min(1, rest / (rows + 2.5));
+  const extraSpacing = Math.min(1, rest / (rows + 2.5));
   return {
     head,
     keyLines,
     gauges,
-    pins: pins + (client > 0 ? air : 0),
-    bar: room.isSlotted ? bands.bar + air / 2 : 0,
-    funnel: funnel + titleOf(room) + (client > 0 ? 2 : 3) * air,
+    pins: pins + (client > 0 ? extraSpacing : 0),
+    bar: constraints.isSlotted ? bands.bar + extraSpacing / 2 : 0,
+    funnel: funnel + titleOf(constraints) + (client > 0 ? 2 : 3) * extraSpacing,
     client,
     arrows,
-    gap: gapOf(room) + air,
-    unused: rest - air * (rows + 2.5),
+    gap: gapOf(constraints) + extraSpacing,
+    unused: rest - extraSpacing * (rows + 2.5),
   };
 }
 
@@ -198,10 +208,10 @@ function usualHeights(room: Room, rows: number): Heights {
  * Returns the heights under heavy traffic, where requests fly above the bar and queue below it. The first row
  * has a line for keys, including those that are evicted.
  */
-function heavyHeights(room: Room, rows: number): Heights {
-  const pins = aboveBar(room);
-  const evicts = room.gauges.includes('memory') ? 1 : 0;
-  const wishes: Wish[] = [
+function heavyHeights(constraints: Room, rows: number): Heights {
+  const pins = aboveBar(constraints);
+  const evicts = constraints.gauges.includes('memory') ? 1 : 0;
+  const candidates: Wish[] = [
     { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 2 },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
     ...(evicts ? [] : [{ ...least, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
@@ -209,24 +219,24 @@ function heavyHeights(room: Room, rows: number): Heights {
     { ...least, pins, funnel: 2.6 },
     { ...least, pins },
   ];
-  const { head, gauges, left, ...wish } = firstFitting(wishes, room, rows);
-  const lines = Math.max(wish.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE)));
+  const { head, gauges, left, ...candidate } = firstFitting(candidates, constraints, rows);
+  const lines = Math.max(candidate.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE)));
   const rest = Math.max(0, left - lines * KEY_LINE);
-  const air = Math.min(1.5, rest / (rows + 6));
+  const extraSpacing = Math.min(1.5, rest / (rows + 6));
   return {
     head,
     gauges,
     keyLines: Array.from({ length: rows }, (_, row) => (row === 0 ? lines : 0)),
-    pins: wish.pins + 4 * air,
-    bar: room.isSlotted ? bands.bar : 0,
-    funnel: wish.funnel + titleOf(room) + 3 * air,
+    pins: candidate.pins + 4 * extraSpacing,
+    bar: constraints.isSlotted ? bands.bar : 0,
+    funnel: candidate.funnel + titleOf(constraints) + 3 * extraSpacing,
     client: CLIENT_HEIGHT,
     arrows: 0,
-    gap: gapOf(room) + air,
-    unused: rest - air * (rows + 6),
+    gap: gapOf(constraints) + extraSpacing,
+    unused: rest - extraSpacing * (rows + 6),
   };
 }
 
 /** Returns the best heights that fit this number of rows. */
-export const heightsOf = (room: Room, rows: number): Heights =>
-  (room.isHeavy ? heavyHeights : usualHeights)(room, rows);
+export const heightsOf = (constraints: Room, rows: number): Heights =>
+  (constraints.isHeavy ? heavyHeights : usualHeights)(constraints, rows);

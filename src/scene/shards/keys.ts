@@ -65,8 +65,9 @@ function rankOf(key: PlacedKey, all: readonly PlacedKey[], pinned: readonly stri
       : key.reason
         ? 1
         : 0;
-  const turn = all.filter(({ state }) => state === key.state).indexOf(key) + (key.state === 'gone' ? 0.5 : 0);
-  return weight + 1 / (2 + turn);
+  const positionInState =
+    all.filter(({ state }) => state === key.state).indexOf(key) + (key.state === 'gone' ? 0.5 : 0);
+  return weight + 1 / (2 + positionInState);
 }
 
 const lossOf = (key: string, server: string, input: StageInput) =>
@@ -82,15 +83,15 @@ function itemsOf(
   const widest = room.right - room.left;
   const items = keys.map((key): Item => {
     const plain = keyTextWithin(key.key, KEY_LETTERS);
-    const whole = lossOf(key.key, name, input)?.isOlder ? input.texts.shards.older(plain) : plain;
-    const text = shortened(whole, widest - 2, 'mono', type.facts, measure);
+    const fullText = lossOf(key.key, name, input)?.isOlder ? input.texts.shards.older(plain) : plain;
+    const text = shortened(fullText, widest - 2, 'mono', type.facts, measure);
     return { key, text, width: Math.min(widest, chipWidth(text, request)), rank: rankOf(key, keys, pinned) };
   });
   const at = keys.findIndex(({ key }) => key === input.key?.name);
   const chip = input.key?.chips.find(({ node }) => node === name);
   // With several followed keys, one value would seem to belong to all.
-  const isMuted = chip?.isEmpty || input.key?.names !== undefined;
-  if (!chip || keys[at]?.state === 'gone' || (isMuted && !chip.differs)) return items;
+  const hidesValue = chip?.isEmpty || input.key?.names !== undefined;
+  if (!chip || keys[at]?.state === 'gone' || (hidesValue && !chip.differs)) return items;
   // Only the first wording names the key.
   const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => chipWidth(each, request) <= widest);
   return text === undefined
@@ -155,7 +156,7 @@ function freeIn({ keys: room, lines }: Card, taken: readonly Box[], em: number):
  * those of a slot that a person migrates by hand.
  */
 function namedKeys(
-  held: ServerKeys,
+  serverKeys: ServerKeys,
   node: NodeShape,
   { input, layout }: ShardsRequest,
 ): readonly PlacedKey[] {
@@ -164,12 +165,12 @@ function namedKeys(
   const isMoveNamed = (key: PlacedKey): boolean =>
     node.role === 'master' &&
     (!hasSquares(layout) || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
-  const named = held.keys.filter(
+  const named = serverKeys.keys.filter(
     (key) => !hasManyKeys || (key.reason === 'migration' ? isMoveNamed(key) : key.reason !== undefined),
   );
   const lost = (input.key?.lost ?? []).filter(
     ({ key, master, isOlder }) =>
-      master === node.name && !isOlder && held.keys.every((each) => each.key !== key),
+      master === node.name && !isOlder && serverKeys.keys.every((each) => each.key !== key),
   );
   return [
     ...named,
@@ -195,33 +196,33 @@ function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { inp
 
 /** Returns the key chips, the value chip and the count of other keys in a node's card. */
 export function contentsOf(
-  whole: Card,
+  fullCard: Card,
   node: NodeShape,
   pinned: readonly string[],
   request: ShardsRequest,
 ): Contents {
   const { input, type } = request;
   const { name: server, label, votes, ballots, process } = node;
-  const held = input.data?.placement?.servers.find(({ name }) => name === server);
-  if (!held || process === 'dead') return { count: null, keys: [], chips: [], texts: [], free: [] };
-  const { count } = held;
+  const serverKeys = input.data?.placement?.servers.find(({ name }) => name === server);
+  if (!serverKeys || process === 'dead') return { count: null, keys: [], chips: [], texts: [], free: [] };
+  const { count } = serverKeys;
   // Evicted keys leave along the last line.
   const isEvicting = input.data?.evictions?.some((each) => each.server === server);
   const left =
-    votes && ballots === 1 ? node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) : whole.keys.left;
+    votes && ballots === 1 ? node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) : fullCard.keys.left;
   const card = {
-    ...whole,
-    keys: { ...whole.keys, left },
-    lines: Math.max(0, whole.lines - (isEvicting ? 1 : 0)),
+    ...fullCard,
+    keys: { ...fullCard.keys, left },
+    lines: Math.max(0, fullCard.lines - (isEvicting ? 1 : 0)),
   };
-  const keys = namedKeys(held, node, request);
+  const keys = namedKeys(serverKeys, node, request);
   const total = input.texts.data.keys(count);
-  const isCounted = label?.lines.some(({ text }) => text.endsWith(total));
+  const isCountInLabel = label?.lines.some(({ text }) => text.endsWith(total));
   const tailsOf = (shown: readonly Item[]): readonly string[] => {
     const named = storedIn(shown);
     const isComplete = shown.filter(({ key }) => key).length === keys.length;
-    if (named === count || (isComplete && isCounted)) return [''];
-    return named > 0 ? input.texts.shards.more(count - named) : [isCounted ? '' : total];
+    if (named === count || (isComplete && isCountInLabel)) return [''];
+    return named > 0 ? input.texts.shards.more(count - named) : [isCountInLabel ? '' : total];
   };
   const { items, boxes, tail } = fitted(itemsOf(card, keys, pinned, request), tailsOf, card, request);
   const placed = items.map((item, at) => ({ ...item, box: boxes[at] ?? card.keys }));

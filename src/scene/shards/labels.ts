@@ -93,7 +93,7 @@ function labelOf(worded: Worded, place: Label, request: ShardsRequest): NodeLabe
   );
 }
 
-export function labelledNodes(request: ShardsRequest, world: StatusContext): NodeShape[] {
+export function labelledNodes(request: ShardsRequest, statusContext: StatusContext): NodeShape[] {
   const { input, layout } = request;
   const texts = labelTexts(
     input.texts,
@@ -101,7 +101,7 @@ export function labelledNodes(request: ShardsRequest, world: StatusContext): Nod
   );
   // Only nodes with a card need a name that fits inside, however large the cluster is.
   const nodes = input.nodes.filter(({ name }) => layout.seats.has(name));
-  return wordedNodes({ ...request, input: { ...input, nodes, texts } }, world).map((worded) => {
+  return wordedNodes({ ...request, input: { ...input, nodes, texts } }, statusContext).map((worded) => {
     const place = layout.labels.get(worded.shape.name);
     return {
       ...worded.shape,

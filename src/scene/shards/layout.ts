@@ -61,14 +61,17 @@ const clientsFrom = (stage: Box, top: number, { input, size }: Arranging): numbe
 
 function across(stage: Box, columns: number, hasZones: boolean, { input, type: { facts: em } }: Arranging) {
   const single = Math.max(widths.small, widths.single * widthShare(input));
-  const whole = stage.right - stage.left;
-  const names = hasZones && whole >= (widths.zones + 13 * columns) * em ? widths.zones * em : 0;
-  const each = (whole - names) / columns / em;
-  const gap = em * (each < widths.least ? 0.4 : each < 14 ? 0.9 : 1.7);
-  const card = Math.min((columns > 1 ? widths.card : single) * em, (whole - names + gap) / columns - gap);
+  const stageWidth = stage.right - stage.left;
+  const zoneNamesWidth = hasZones && stageWidth >= (widths.zones + 13 * columns) * em ? widths.zones * em : 0;
+  const columnEm = (stageWidth - zoneNamesWidth) / columns / em;
+  const gap = em * (columnEm < widths.least ? 0.4 : columnEm < 14 ? 0.9 : 1.7);
+  const card = Math.min(
+    (columns > 1 ? widths.card : single) * em,
+    (stageWidth - zoneNamesWidth + gap) / columns - gap,
+  );
   const width = columns * (card + gap) - gap;
-  const left = stage.left + (whole + names - width) / 2;
-  return { names, gap, card, left, right: left + width };
+  const left = stage.left + (stageWidth + zoneNamesWidth - width) / 2;
+  return { names: zoneNamesWidth, gap, card, left, right: left + width };
 }
 
 function seatIn({ box }: Card, node: NodeView, { r, isStacked }: Head, em: number): Seat {
@@ -109,8 +112,8 @@ function gaugesIn(input: StageInput): GaugeKind[] {
 function plan(request: Arranging, stage: Box) {
   const { input, type } = request;
   const em = type.facts;
-  const least = isHeavy(input) ? widths.heavy : widths.least;
-  const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / least)));
+  const minColumnEm = isHeavy(input) ? widths.heavy : widths.least;
+  const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / minColumnEm)));
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
   const gauges = gaugesIn(input);
@@ -118,8 +121,8 @@ function plan(request: Arranging, stage: Box) {
   const hasLineForScale = shown === columns.length && expectsSquares(input);
   const roomWith = (hasZones: boolean) => {
     const x = across(stage, Math.max(1, columns.length), hasZones, request);
-    const note = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE : 0;
-    const height = (stage.bottom - stage.top) / em - note;
+    const captionHeight = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE : 0;
+    const height = (stage.bottom - stage.top) / em - captionHeight;
     const isSlotted = input.deployment === 'cluster';
     const hasArrows = (input.key?.names?.length ?? 0) > 1;
     return {
@@ -208,7 +211,7 @@ function layoutOf(request: Arranging): ShardsLayout {
       isApart: columns[cell.column]?.isApart ?? false,
     };
   });
-  const seated = input.nodes.flatMap((node) =>
+  const positioned = input.nodes.flatMap((node) =>
     cards.flatMap((card) => (card.name === node.name ? { card, seat: seatIn(card, node, head, em) } : [])),
   );
   const span = { left: x.left, right: x.right };
@@ -219,8 +222,8 @@ function layoutOf(request: Arranging): ShardsLayout {
     ...scalesFor(Math.max(22, head.r * em * 1.2)),
     detail: 'labels',
     route,
-    seats: new Map(seated.map(({ seat }) => [seat.name, seat])),
-    labels: new Map(seated.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
+    seats: new Map(positioned.map(({ seat }) => [seat.name, seat])),
+    labels: new Map(positioned.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
     cards,
     nodeTargets: cards.map(({ name, box }) => ({ name, box })),
     hasFooter: true,
@@ -249,7 +252,7 @@ function layoutOf(request: Arranging): ShardsLayout {
 /** Returns every value that the layout depends on, as the key of its cache. */
 function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
   const { nodes, subject, selection, key, draftKeys, exchanges, only, hasField } = input;
-  const asked = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();
+  const requestTargets = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();
   return [
     size.width,
     size.height,
@@ -260,7 +263,7 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     key?.master,
     key?.names?.length,
     draftKeys,
-    asked,
+    requestTargets,
     only,
     hasField,
     input.viewSwitch,

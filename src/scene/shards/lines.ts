@@ -24,12 +24,12 @@ export function arrowsOf({ input, layout }: ShardsRequest): ArrowShape[] {
       if (process === 'dead' || hidesConditions) return [];
       const keys =
         node.role === 'master' ? data?.placement?.servers.find((each) => each.name === name)?.keys : [];
-      const present = [
+      const currentTargets = [
         movesSlotsTo ?? [],
         migrations.flatMap(({ end, peer }) => (end === 'source' ? peer : [])),
         subject?.message === 'migration' && subject.link?.[0] === name ? subject.link[1] : [],
       ].flat();
-      const targets = new Set([...present, ...(keys ?? []).flatMap(({ to }) => to ?? [])]);
+      const targets = new Set([...currentTargets, ...(keys ?? []).flatMap(({ to }) => to ?? [])]);
       return [...targets].map((to): Line => ({ kind: 'keys', from: name, to }));
     });
   return lines.flatMap(({ kind, from, to }) => {
@@ -80,7 +80,7 @@ export function wallsOf(
 ): WallShape[] {
   const { input, layout, type } = request;
   const { borders, links } = divisionOf(input.cuts, input.nodes);
-  const around = borders.flatMap(({ inside, against, open, letsIn, letsOut }) =>
+  const borderWalls = borders.flatMap(({ inside, against, open, letsIn, letsOut }) =>
     boxesAround(inside, request).map((box): WallShape => ({
       ...plainWall,
       kind: against || open.length > 0 ? 'partial' : 'border',
@@ -106,9 +106,9 @@ export function wallsOf(
       signs: [{ x: box.right + type.facts / 2, y: (box.top + box.bottom) / 2, kind: 'cut', turn: 0 }],
     })),
   );
-  const single = cutLinksOf(links, arrows, input.cuts).flatMap((ends) => {
+  const linkWalls = cutLinksOf(links, arrows, input.cuts).flatMap((ends) => {
     const path = pathOf(...ends, 'ping', layout);
     return path ? cutLinkShape(ends, path, 0.5, input.cuts) : [];
   });
-  return [...around, ...fences, ...single.slice(0, MOST_CUT_LINKS)];
+  return [...borderWalls, ...fences, ...linkWalls.slice(0, MOST_CUT_LINKS)];
 }

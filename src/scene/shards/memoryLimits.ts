@@ -28,9 +28,9 @@ export function widthShare(input: StageInput): number {
 export function containerIn(room: Box, { maxmemory }: ServerView, input: StageInput) {
   const initial = initialLimit(input);
   const pxPerByte = (room.right - room.left) / largestLimit(input);
-  const length = maxmemory <= MOST_TICKS * initial ? Math.ceil(maxmemory / initial) - 1 : 0;
+  const tickCount = maxmemory <= MOST_TICKS * initial ? Math.ceil(maxmemory / initial) - 1 : 0;
   return {
     right: room.left + maxmemory * pxPerByte,
-    ticks: Array.from({ length }, (_, at) => room.left + (at + 1) * initial * pxPerByte),
+    ticks: Array.from({ length: tickCount }, (_, at) => room.left + (at + 1) * initial * pxPerByte),
   };
 }

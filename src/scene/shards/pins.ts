@@ -18,15 +18,19 @@ import { segmentAt, shardAt, slotX } from './slots';
  */
 export function pinnedKeys({ input, layout, exchange }: ShardsRequest): readonly string[] {
   const { draftKeys = [], key, data } = input;
-  const asked = exchange && !isTrafficName(exchange.client) ? (exchange.keys ?? []) : [];
+  const commandKeys = exchange && !isTrafficName(exchange.client) ? (exchange.keys ?? []) : [];
   const names = key?.names ?? (key?.name === undefined ? [] : [key.name]);
-  const followed = asked.length > 1 && asked.some((each) => !names.includes(each)) ? [] : names;
-  const own = [
+  const followed = commandKeys.length > 1 && commandKeys.some((each) => !names.includes(each)) ? [] : names;
+  const userKeys = [
     ...new Set(
-      draftKeys.length > 0 ? draftKeys : key?.names ? [...followed, ...asked] : [...asked, ...followed],
+      draftKeys.length > 0
+        ? draftKeys
+        : key?.names
+          ? [...followed, ...commandKeys]
+          : [...commandKeys, ...followed],
     ),
   ];
-  return own.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : own;
+  return userKeys.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : userKeys;
 }
 
 function partsOf(key: string): PinShape['parts'] {
@@ -68,17 +72,13 @@ type Span = Pick<Box, 'left' | 'right'>;
  * Places items in a line, each as near to its preferred middle as the others allow. Returns null if they do
  * not fit.
  */
-function spread(
-  things: readonly { middle: number; width: number }[],
-  line: Span,
-  gap: number,
-): Span[] | null {
-  let free = line.left;
-  let rest = things.reduce((sum, { width }) => sum + width + gap, -gap);
-  if (rest > line.right - line.left) return null;
-  return things.map(({ middle, width }) => {
-    const left = Math.min(Math.max(middle - width / 2, free), line.right - rest);
-    [free, rest] = [left + width + gap, rest - width - gap];
+function spread(items: readonly { middle: number; width: number }[], line: Span, gap: number): Span[] | null {
+  let nextLeft = line.left;
+  let remainingWidth = items.reduce((sum, { width }) => sum + width + gap, -gap);
+  if (remainingWidth > line.right - line.left) return null;
+  return items.map(({ middle, width }) => {
+    const left = Math.min(Math.max(middle - width / 2, nextLeft), line.right - remainingWidth);
+    [nextLeft, remainingWidth] = [left + width + gap, remainingWidth - width - gap];
     return { left, right: left + width };
   });
 }
@@ -96,14 +96,14 @@ function wordsBeside(
   const near = type.facts * 0.4;
   const far = type.facts * 1.6;
   const y = (line.top + line.bottom) / 2;
-  let free = line.left;
+  let nextLeft = line.left;
   return spans.map(({ left, right }, at): TextShape | null => {
     const text = texts[at] ?? '';
     const width = text ? near + measure(text, 'plain', type.facts) : 0;
     const next = spans[at + 1];
     const fitsAfter = right + width <= (next ? next.left - far : line.right);
-    const isBefore = left - width >= free && (next !== undefined || !fitsAfter);
-    free = right + (isBefore ? 0 : width) + far;
+    const isBefore = left - width >= nextLeft && (next !== undefined || !fitsAfter);
+    nextLeft = right + (isBefore ? 0 : width) + far;
     if (text && !isBefore && !fitsAfter) return null;
     const words = note(`pin ${at}`, text, { x: isBefore ? left - near : right + near, y }, type);
     return { ...words, tone: 'ink', anchor: isBefore ? 'end' : 'start' };
@@ -140,18 +140,18 @@ function withRoomForWords(
   request: ShardsRequest,
 ): Span[] | null {
   const { type, measure, input } = request;
-  const close = input.key?.names && spread(sizes, line, type.facts * 0.8);
-  if (!close || wordsOf(groups, close, line, request).length > 0) return null;
-  const before = groups.map(
+  const tightSpans = input.key?.names && spread(sizes, line, type.facts * 0.8);
+  if (!tightSpans || wordsOf(groups, tightSpans, line, request).length > 0) return null;
+  const textWidths = groups.map(
     ({ wordings }) => measure(wordings[3] ?? '', 'plain', type.facts) + type.facts * 0.5,
   );
   const wider = sizes.map(({ middle, width }, at) => ({
-    middle: middle - (before[at] ?? 0) / 2,
-    width: width + (before[at] ?? 0),
+    middle: middle - (textWidths[at] ?? 0) / 2,
+    width: width + (textWidths[at] ?? 0),
   }));
   return (
     spread(wider, line, type.facts * 1.6)?.map(({ left, right }, at) => ({
-      left: left + (before[at] ?? 0),
+      left: left + (textWidths[at] ?? 0),
       right,
     })) ?? null
   );

@@ -44,8 +44,8 @@ export function queueOf(
   const width = room.right - room.left;
   const height = room.bottom - room.top;
   const isWide = card.box.right - card.box.left >= WIDE * em;
-  const wordsAbove = !isWide && height >= 2.4 * em ? 1.25 * em : 0;
-  const lines = Math.max(1, Math.min(10, Math.floor((height - wordsAbove) / pitch)));
+  const textHeightAbove = !isWide && height >= 2.4 * em ? 1.25 * em : 0;
+  const lines = Math.max(1, Math.min(10, Math.floor((height - textHeightAbove) / pitch)));
   const columns = Math.min(Math.floor(((isWide ? 0.4 : 0.9) * width) / pitch), Math.ceil(MOST_DOTS / lines));
   const count = Math.min(waiting, columns * lines);
   const middle = isWide && card.row > 0 ? room.left + (columns * pitch) / 2 : (room.left + room.right) / 2;
@@ -64,16 +64,16 @@ export function queueOf(
     bottom: room.bottom,
   };
   const queue = { server, shard, dots, box };
-  if (!isOverloaded(node) || height < 1.1 * em || !(isWide || wordsAbove)) return { queue, texts: [] };
+  if (!isOverloaded(node) || height < 1.1 * em || !(isWide || textHeightAbove)) return { queue, texts: [] };
   const left = isWide ? room.right - box.right - em * 0.4 : width;
-  const said = [
+  const lineTexts = [
     input.texts.shards.waiting(waiting),
     ...(isWide && failed >= 1 && height >= 2.4 * em ? [input.texts.failing(Math.round(failed))] : []),
   ].flatMap((wordings) => wordings.find((text) => measure(text, 'strong', em) <= left) ?? []);
-  const texts = said.map((text, at): TextShape => {
+  const texts = lineTexts.map((text, at): TextShape => {
     const place = isWide
-      ? { x: box.right + em * 0.4, y: room.bottom - (said.length - at - 0.5) * em * 1.2 }
-      : { x: middle, y: box.top - wordsAbove / 2 };
+      ? { x: box.right + em * 0.4, y: room.bottom - (lineTexts.length - at - 0.5) * em * 1.2 }
+      : { x: middle, y: box.top - textHeightAbove / 2 };
     const shape = note(`queue ${server} ${at}`, text, place, type);
     return {
       ...shape,
@@ -83,6 +83,6 @@ export function queueOf(
       isOutlined: true,
     };
   });
-  const top = box.top - wordsAbove;
+  const top = box.top - textHeightAbove;
   return { queue: { ...queue, box: { ...box, top } }, texts };
 }

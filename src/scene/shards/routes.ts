@@ -40,8 +40,8 @@ export const cardOf = (name: string, { cards }: ShardsLayout): Card | undefined 
  * Whether no other card in this card's column lies between it and row `targetRow`. Row -1 is the top of the
  * grid.
  */
-export const isClearTo = ({ column, row }: Card, goal: number, { cards }: ShardsLayout): boolean =>
-  !cards.some((other) => other.column === column && (other.row - row) * (other.row - goal) < 0);
+export const isClearTo = ({ column, row }: Card, targetRow: number, { cards }: ShardsLayout): boolean =>
+  !cards.some((other) => other.column === column && (other.row - row) * (other.row - targetRow) < 0);
 
 type End = Card & Seat;
 
@@ -109,8 +109,8 @@ export function route(from: Seat, to: Seat, layout: ShardsLayout): Path {
   const b = cardOf(to.name, layout);
   if (!a || !b) return measured([from, to]);
   const isWatched = Math.min(from.shard, to.shard) < 0 && Math.abs(a.column - b.column) === 1;
-  const way = a.column === b.column ? withinColumn : isWatched ? sideways : betweenColumns;
-  return measured(smooth(way({ ...from, ...a }, { ...to, ...b }, layout)));
+  const routeOf = a.column === b.column ? withinColumn : isWatched ? sideways : betweenColumns;
+  return measured(smooth(routeOf({ ...from, ...a }, { ...to, ...b }, layout)));
 }
 
 /** Returns the SVG paths of an arrow along these points, with a head of `size` px, or none if that is 0. */

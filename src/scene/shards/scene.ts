@@ -66,24 +66,30 @@ const loadShapes = (request: ShardsRequest) =>
 
 export function shardsScene(request: ShardsRequest): ShardsScene {
   const { input, layout } = request;
-  const world = statusContextOf(input, input.deployment);
+  const statusContext = statusContextOf(input, input.deployment);
   const pinned = pinnedKeys(request);
   const { pins, texts: pinTexts } = layout.bar
     ? pinShapes(pinned, layout.bar, request)
     : { pins: [], texts: [] };
   const owners = pinned.length > 0 ? pins.map(({ slot }) => segmentAt(input.ring, slot)?.owner) : [];
-  const filled = withSpokenChips(labelledNodes(request, world), input.key).flatMap((node) => {
+  const filledCards = withSpokenChips(labelledNodes(request, statusContext), input.key).flatMap((node) => {
     const card = cardOf(node.name, layout);
     return card ? { node, card, ...contentsOf(card, node, pinned, request) } : [];
   });
   const loads = loadShapes(request);
-  const cards = filled.map(
+  const cards = filledCards.map(
     ({ node: { name, shard, process }, card: { box, isApart }, count, keys }): CardShape => {
       const isStrained = loads.some(({ gauges }) =>
         gauges.some(({ gauge }) => gauge.server === name && gauge.isAtLimit),
       );
-      const usual = isApart ? 'apart' : isStrained ? 'strained' : owners.includes(name) ? 'owner' : 'plain';
-      return { name, shard, box, look: process === 'dead' ? 'dead' : usual, count, keys };
+      const lookIfAlive = isApart
+        ? 'apart'
+        : isStrained
+          ? 'strained'
+          : owners.includes(name)
+            ? 'owner'
+            : 'plain';
+      return { name, shard, box, look: process === 'dead' ? 'dead' : lookIfAlive, count, keys };
     },
   );
   const gauges = loads.flatMap((load) => load.gauges);
@@ -93,8 +99,8 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
   const links = linkShapes(input, layout);
   const zones = zoneShapes(request);
   const client = clientShapes(request, pins.length > 0);
-  const squares = squareShapes(filled, request);
-  const notes = [...[...zones, ...filled].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
+  const squares = squareShapes(filledCards, request);
+  const notes = [...[...zones, ...filledCards].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
   return {
     ...client,
     layout,
@@ -106,8 +112,8 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     queues,
     gauges: gauges.map(({ gauge }) => gauge),
     evicted: evictedShapes(request),
-    nodes: filled.map((each) => withSpokenContents(each, gauges, input)),
-    chips: filled.flatMap(({ chips }) => chips),
+    nodes: filledCards.map((each) => withSpokenContents(each, gauges, input)),
+    chips: filledCards.flatMap(({ chips }) => chips),
     thread: threadOf(input, layout),
     walls: wallsOf(request, links, client.clients),
     areas: [

@@ -47,10 +47,10 @@ function besideLabel({ card, node }: FilledCard, request: ShardsRequest): Box[] 
 }
 
 /** Rounds up to the next of 1, 2, 5, 10, 20, 50 … */
-function roundedUp(least: number): number {
+function roundedUp(value: number): number {
   let power = 1;
-  while (5 * power < least) power *= 10;
-  return power * ([1, 2].find((step) => step * power >= least) ?? 5);
+  while (5 * power < value) power *= 10;
+  return power * ([1, 2].find((step) => step * power >= value) ?? 5);
 }
 
 /**
@@ -71,20 +71,20 @@ export function squareShapes(filled: readonly FilledCard[], request: ShardsReque
     layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
   const pitches = PITCHES.map((pitch) => pitch * request.type.facts);
   const smallest = Math.min(...pitches);
-  const rooms = filled.flatMap((each) => {
+  const areas = filled.flatMap((each) => {
     const [box] = [...each.free, ...besideLabel(each, request)].toSorted(
       (a, b) => placesIn(b, smallest) - placesIn(a, smallest),
     );
     const { count: keys, node } = each;
     return keys !== null && box && placesIn(box, smallest) >= LEAST_PLACES ? { keys, node, box } : [];
   });
-  const most = Math.max(1, ...rooms.map(({ keys }) => keys));
+  const maxKeys = Math.max(1, ...areas.map(({ keys }) => keys));
   const expected = HEADROOM * placement.expectedKeys;
-  const planned = expected <= MOST_GROWTH * most ? Math.max(most, expected) : most;
-  const placesWith = (pitch: number): number => Math.min(...rooms.map(({ box }) => placesIn(box, pitch)));
-  const keysEach = roundedUp(planned / placesWith(smallest));
-  const pitch = pitches.find((each) => planned <= keysEach * placesWith(each)) ?? smallest;
-  return rooms.map(({ keys, node: { name, shard }, box }) => ({
+  const planned = expected <= MOST_GROWTH * maxKeys ? Math.max(maxKeys, expected) : maxKeys;
+  const capacityWith = (pitch: number): number => Math.min(...areas.map(({ box }) => placesIn(box, pitch)));
+  const keysEach = roundedUp(planned / capacityWith(smallest));
+  const pitch = pitches.find((each) => planned <= keysEach * capacityWith(each)) ?? smallest;
+  return areas.map(({ keys, node: { name, shard }, box }) => ({
     server: name,
     shard,
     source: sourceOf(name, request),

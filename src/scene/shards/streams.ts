@@ -25,19 +25,21 @@ export function streamTo(
 ): StreamCourse | null {
   const { bar, client, grid, seats, isHeavy, gap } = layout;
   const card = cardOf(server, layout);
-  const way = wayTo(server, layout);
-  const [entry] = way;
+  const path = wayTo(server, layout);
+  const [entry] = path;
   if (!card || !entry) return null;
   const em = type.facts;
-  const rest =
-    way.length > 1
+  const belowGridTop =
+    path.length > 1
       ? bandAlong(
-          measured(way),
-          Math.max(0.5, Math.min(em, gap.x / 2, ...way.map(({ x }) => 2 * (layout.width - x - 3.5)))),
+          measured(path),
+          Math.max(0.5, Math.min(em, gap.x / 2, ...path.map(({ x }) => 2 * (layout.width - x - 3.5)))),
         )
       : null;
-  const queue = rest ? undefined : queues.find((each) => each.server === server && each.dots.length > 8)?.box;
-  const width = rest ? em : Math.min(5 * em, (card.box.right - card.box.left) / 2);
+  const queue = belowGridTop
+    ? undefined
+    : queues.find((each) => each.server === server && each.dots.length > 8)?.box;
+  const width = belowGridTop ? em : Math.min(5 * em, (card.box.right - card.box.left) / 2);
   const { first = 0, last = SLOTS } = pieces.find(({ shard }) => shard === seats.get(server)?.shard) ?? {};
   const source = clients.find(({ names }) => names.some(isTrafficName))?.box ?? grid;
   const middle = (source.left + source.right) / 2;
@@ -59,10 +61,10 @@ export function streamTo(
   const x = queue ? Math.max(left + spread, queue.left - spread - em / 2) : (left + right) / 2;
   return {
     at: (share, lane, slot) =>
-      rest && share > TO_GRID
-        ? rest((share - TO_GRID) / (1 - TO_GRID), lane)
-        : toGrid(rest ? share / TO_GRID : share, lane, slot),
-    stop: rest ? 0.95 : client && bar ? 0.76 : 0.5,
+      belowGridTop && share > TO_GRID
+        ? belowGridTop((share - TO_GRID) / (1 - TO_GRID), lane)
+        : toGrid(belowGridTop ? share / TO_GRID : share, lane, slot),
+    stop: belowGridTop ? 0.95 : client && bar ? 0.76 : 0.5,
     failures: (share, lane) => ({ x: x + lane * spread, y: top - em * (1.75 - 1.5 * share) }),
     mostRate: isHeavy ? Infinity : 150,
   };

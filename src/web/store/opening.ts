@@ -36,10 +36,22 @@ export interface Start {
 
 /** Connects the page to an engine and opens the first run. main.tsx calls it once. */
 export function start(options: Start): void {
-  const { remote, opening, beside: other, playing, speed: chosenSpeed, director: isDirectorOn, clock } = options;
+  const {
+    remote,
+    opening,
+    beside: other,
+    playing,
+    speed: chosenSpeed,
+    director: isDirectorOn,
+    clock,
+  } = options;
   connect(remote, clock);
   const { speed: defaultSpeed, director: defaultDirector } = useStore.getState();
-  const playback = { playing: playing ?? true, speed: chosenSpeed ?? defaultSpeed, director: isDirectorOn ?? defaultDirector };
+  const playback = {
+    playing: playing ?? true,
+    speed: chosenSpeed ?? defaultSpeed,
+    director: isDirectorOn ?? defaultDirector,
+  };
   if (typeof opening !== 'string') {
     openAt(playback, opening, other);
   } else {

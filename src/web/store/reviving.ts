@@ -45,7 +45,15 @@ const watched: { engine: Reviving | null } = { engine: null };
  */
 export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>): void {
   if (watched.engine?.first === first) return;
-  watched.engine = { first, startEngine, stopWorker() {}, startedAt: 0, run: 0, crashCount: 0, pendingOpens: [] };
+  watched.engine = {
+    first,
+    startEngine,
+    stopWorker() {},
+    startedAt: 0,
+    run: 0,
+    crashCount: 0,
+    pendingOpens: [],
+  };
   watch(watched.engine, first);
 }
 

@@ -32,16 +32,20 @@ export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
   const { input, type, measure } = request;
   const { storage } = input.texts.flow;
   const lines = Math.max(1, Math.floor((room.bottom - room.top) / type.line));
-  const safe = aof.commands - aof.unsynced;
+  const syncedCount = aof.commands - aof.unsynced;
   const base = aof.baseKeys > 0 ? [storage.base(aof.baseKeys)] : [];
   const unsafeTail = lastOf(
     aof.unsafeTail,
-    lines - 1 - Math.min(safe + base.length, Math.floor((lines - 1) / 2)),
+    lines - 1 - Math.min(syncedCount + base.length, Math.floor((lines - 1) / 2)),
   );
-  const free = lines - unsafeTail.length - (aof.unsynced > 0 ? 1 : 0);
-  const hasSummary = free > 0 && (base.length > 0 || safe > Math.min(free, aof.safeTail.length));
-  const safeTail = lastOf(aof.safeTail, free - Number(hasSummary));
-  const summary = [...base, ...(safe > safeTail.length ? [storage.earlier(safe - safeTail.length)] : [])];
+  const freeLines = lines - unsafeTail.length - (aof.unsynced > 0 ? 1 : 0);
+  const hasSummary =
+    freeLines > 0 && (base.length > 0 || syncedCount > Math.min(freeLines, aof.safeTail.length));
+  const safeTail = lastOf(aof.safeTail, freeLines - Number(hasSummary));
+  const summary = [
+    ...base,
+    ...(syncedCount > safeTail.length ? [storage.earlier(syncedCount - safeTail.length)] : []),
+  ];
   const note = (tone: Tone, wordings: readonly string[]) => ({ tone, wordings, face: 'plain' as const });
   const command = (tone: Tone) => (argv: readonly string[]) => ({
     tone,
@@ -52,25 +56,27 @@ export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
     ],
     face: 'mono' as const,
   });
-  const kept = [
+  const syncedLines = [
     ...(hasSummary ? [note('quiet', [summary.join(', '), '…'])] : []),
     ...safeTail.map(command('ink')),
   ];
-  const unsafe =
+  const unsyncedLines =
     aof.unsynced > 0
       ? [note('suspected', storage.unsynced(aof.unsynced)), ...unsafeTail.map(command('suspected'))]
       : [];
   const all =
-    kept.length + unsafe.length > 0 ? [...kept, ...unsafe] : [note('quiet', [input.texts.data.empty])];
+    syncedLines.length + unsyncedLines.length > 0
+      ? [...syncedLines, ...unsyncedLines]
+      : [note('quiet', [input.texts.data.empty])];
   const yOf = (line: number): number => room.top + line * type.line;
   const box = {
     left: room.left - 3,
     right: room.right + 3,
-    top: yOf(kept.length),
+    top: yOf(syncedLines.length),
     bottom: yOf(all.length) + 1,
   };
   return {
-    boxes: unsafe.length > 0 ? [{ kind: 'unsynced', box }] : [],
+    boxes: unsyncedLines.length > 0 ? [{ kind: 'unsynced', box }] : [],
     texts: all.flatMap(({ tone, wordings, face }, at) =>
       lineAt(`aof ${at}`, wordings, tone, { ...room, y: yOf(at + 0.5), face }, request),
     ),

@@ -37,8 +37,10 @@ function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): st
  * Returns the box that fills the memory from the left by the share that is used. There is none without a
  * memory limit.
  */
-function usedPart(on: string, box: Box, { input: { nodes, metrics } }: FlowRequest): Parts['boxes'] {
-  const server = nodes.filter(isServer).find(({ name, process }) => name === on && process !== 'dead');
+function usedPart(serverName: string, box: Box, { input: { nodes, metrics } }: FlowRequest): Parts['boxes'] {
+  const server = nodes
+    .filter(isServer)
+    .find(({ name, process }) => name === serverName && process !== 'dead');
   const share = server && memoryOf(server, metrics);
   return share ? [{ kind: 'used', box: { ...box, right: box.left + share * (box.right - box.left) } }] : [];
 }
@@ -46,7 +48,7 @@ function usedPart(on: string, box: Box, { input: { nodes, metrics } }: FlowReque
 /**
  * Returns the shapes of the memory: its box, its keys, and above it the title with what is lost or not saved.
  */
-function memoryParts(view: StorageView, on: string, strip: Box, box: Box, request: FlowRequest): Parts {
+function memoryParts(view: StorageView, server: string, strip: Box, box: Box, request: FlowRequest): Parts {
   const { input, layout, type, measure } = request;
   const { data, texts } = input;
   const half = Math.min(type.mono * 0.85, (strip.bottom - strip.top) / 2);
@@ -60,7 +62,7 @@ function memoryParts(view: StorageView, on: string, strip: Box, box: Box, reques
   const named = view.memory.keys.map((entry) => ({
     kind: 'key' as const,
     text: entryText(entry),
-    held: { key: entry.key, on },
+    held: { key: entry.key, on: server },
   }));
   const lost = lostKeys(view, request).map((key) => ({
     kind: 'lost' as const,
@@ -100,7 +102,7 @@ function memoryParts(view: StorageView, on: string, strip: Box, box: Box, reques
       ? lineAt('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
       : [];
   return {
-    boxes: [{ kind: 'memory', box }, ...usedPart(on, box, request), ...chips],
+    boxes: [{ kind: 'memory', box }, ...usedPart(server, box, request), ...chips],
     texts: [...lineAt('memory', [title], 'quiet', line, request), ...state, ...empty],
   };
 }
@@ -181,13 +183,13 @@ export function storageShapes(request: FlowRequest): StorageShapes {
   };
   const height = disk.bottom - disk.top;
   const pad = Math.min(type.facts * 0.7, height / 30);
-  const ground = { ...disk, top: disk.top + Math.max(type.line + 1, height / 6) };
+  const diskBox = { ...disk, top: disk.top + Math.max(type.line + 1, height / 6) };
   const word = input.texts.data.disk;
   const left = disk.left + measure(word, 'strong', type.facts) + 2 * pad + 1;
   const middle = (left + disk.right) / 2;
   const files = (['rdb', 'aof'] as const).map((file) => {
     const span = file === 'rdb' ? { left, right: middle - pad } : { left: middle, right: disk.right - pad };
-    const box = { ...span, top: ground.top + pad, bottom: ground.bottom - pad };
+    const box = { ...span, top: diskBox.top + pad, bottom: diskBox.bottom - pad };
     const above = {
       ...span,
       left: Math.max(span.left, memory.left - type.facts / 2),
@@ -200,11 +202,11 @@ export function storageShapes(request: FlowRequest): StorageShapes {
   const title = {
     left: disk.left + pad,
     right: left,
-    y: (ground.top + ground.bottom) / 2,
+    y: (diskBox.top + diskBox.bottom) / 2,
     face: 'strong',
   } as const;
   return {
-    boxes: [{ kind: 'disk', box: ground }, ...parts.flatMap(({ boxes }) => boxes)],
+    boxes: [{ kind: 'disk', box: diskBox }, ...parts.flatMap(({ boxes }) => boxes)],
     texts: [
       ...[...parts, ...files.map(({ arrow }) => arrow)].flatMap(({ texts }) => texts),
       ...lineAt('disk', [word], 'ink', title, request),
