@@ -14,11 +14,9 @@ import { isLost, writesOf } from './stretches';
 /** The duration of a tile's animation, in real milliseconds. */
 const TRAVEL = 320;
 const RESYNC = 1200;
-/**
- * A tile's scale on its way from the clients. The next constant is the share of the animation after which it
- * reaches the node.
- */
+/** A tile's scale on its way from the clients. */
 const SMALL = 0.34;
+/** The share of the animation after which a tile from the clients reaches its node. */
 const AT_NODE = 0.7;
 
 type Placed = SVGGElement & { hsAt?: TileShape; hsIsDescending?: boolean };

@@ -22,10 +22,9 @@ interface Column extends WatchColumn, Box {
   readonly radii: readonly [number, number];
 }
 
-/**
- * The height of a sentinel's hexagon with padding, in radii. The next constant includes the ballots below it.
- */
+/** The height of a sentinel's hexagon with padding, in radii. */
 const PACKED = 2.35;
+/** The height of a sentinel's hexagon with the ballots below it, in radii. */
 const WITH_BALLOTS = 3.3;
 
 /**

@@ -27,11 +27,9 @@ const MOST_INITIAL = { few: 0.45, surge: 0.45, many: 0.2 };
 const CELLS = 12;
 /** The number of tiles with short keys that should fit in a strip. */
 const NAMED = 8;
-/**
- * The padding around a tile's text, in px. The next constant is the gap between the tiles and the backlog's
- * outline.
- */
+/** The padding around a tile's text, in px. */
 const PAD = 6;
+/** The gap between the tiles and the backlog's outline, in px. */
 const FRAME = 5;
 
 const sizeOf = ({ writes, initialKeys }: Tile): number => writes + initialKeys;

@@ -49,11 +49,9 @@ export const ZONE_MARGIN = 1.3;
 const leastEdge = 0.07;
 /** The radius of the smallest master that has room for its name, in px. */
 const leastMaster = 12.5;
-/**
- * The ring's largest radius as a share of the stage's height, which is what six nodes get. The next constant
- * is the limit in px.
- */
+/** The ring's largest radius as a share of the stage's height, which is what six nodes get. */
 const mostOfHeight = 1 / 2.9;
+/** The ring's largest radius, in px. */
 const largest = 380;
 
 /**

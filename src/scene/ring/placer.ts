@@ -51,8 +51,9 @@ const widestOn = ({ width }: RingLayout): number => Math.max(width / 3, Math.min
 
 /** Directions from a node in 24ths of a turn: to its side first, then more and more above and below it. */
 const STEPS = [6, 5, 7, 4, 8, 12, 0, 3, 9, 2, 10, 1, 11];
-/** The distance of a label from the stage's edge, in px. The next constant is that between two labels. */
+/** The distance of a label from the stage's edge, in px. */
 const MARGIN = 4.5;
+/** The minimum distance between two labels, in px. */
 const APART = 3;
 /** The distances to try, in px beyond the usual gap. Further away, a label seems to belong to no node. */
 const NEAR = [-5, 3, 12];

@@ -17,7 +17,7 @@ import { captionOf, zoneShapes } from './notes';
 import { pinShapes, pinnedKeys } from './pins';
 import { queueOf } from './queues';
 import { cardOf } from './routes';
-import type { CardShape, ShardsRequest, ShardsScene } from './shapes';
+import type { Card, CardShape, ShardsRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
 import { squareShapes } from './squares';
 import { evictedShapes } from './evictions';
@@ -64,20 +64,13 @@ const loadShapes = (request: ShardsRequest) =>
     };
   });
 
-export function shardsScene(request: ShardsRequest): ShardsScene {
-  const { input, layout } = request;
-  const statusContext = statusContextOf(input, input.deployment);
-  const pinned = pinnedKeys(request);
-  const { pins, texts: pinTexts } = layout.bar
-    ? pinShapes(pinned, layout.bar, request)
-    : { pins: [], texts: [] };
-  const owners = pinned.length > 0 ? pins.map(({ slot }) => segmentAt(input.ring, slot)?.owner) : [];
-  const filledCards = withSpokenChips(labelledNodes(request, statusContext), input.key).flatMap((node) => {
-    const card = cardOf(node.name, layout);
-    return card ? { node, card, ...contentsOf(card, node, pinned, request) } : [];
-  });
-  const loads = loadShapes(request);
-  const cards = filledCards.map(
+/** Returns the card of each node. `owners` are the servers that own the slots of the pinned keys. */
+function cardShapes(
+  contents: readonly (Contents & { readonly node: NodeShape; readonly card: Card })[],
+  loads: ReturnType<typeof loadShapes>,
+  owners: readonly (string | null | undefined)[],
+): CardShape[] {
+  return contents.map(
     ({ node: { name, shard, process }, card: { box, isApart }, count, keys }): CardShape => {
       const isStrained = loads.some(({ gauges }) =>
         gauges.some(({ gauge }) => gauge.server === name && gauge.isAtLimit),
@@ -92,6 +85,22 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
       return { name, shard, box, look: process === 'dead' ? 'dead' : lookIfAlive, count, keys };
     },
   );
+}
+
+export function shardsScene(request: ShardsRequest): ShardsScene {
+  const { input, layout } = request;
+  const statusContext = statusContextOf(input, input.deployment);
+  const pinned = pinnedKeys(request);
+  const { pins, texts: pinTexts } = layout.bar
+    ? pinShapes(pinned, layout.bar, request)
+    : { pins: [], texts: [] };
+  const owners = pinned.length > 0 ? pins.map(({ slot }) => segmentAt(input.ring, slot)?.owner) : [];
+  const contents = withSpokenChips(labelledNodes(request, statusContext), input.key).flatMap((node) => {
+    const card = cardOf(node.name, layout);
+    return card ? { node, card, ...contentsOf(card, node, pinned, request) } : [];
+  });
+  const loads = loadShapes(request);
+  const cards = cardShapes(contents, loads, owners);
   const gauges = loads.flatMap((load) => load.gauges);
   const piles = loads.flatMap(({ queue }) => queue ?? []);
   const queues = piles.map(({ queue }) => queue);
@@ -99,8 +108,8 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
   const links = linkShapes(input, layout);
   const zones = zoneShapes(request);
   const client = clientShapes(request, pins.length > 0);
-  const squares = squareShapes(filledCards, request);
-  const notes = [...[...zones, ...filledCards].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
+  const squares = squareShapes(contents, request);
+  const notes = [...[...zones, ...contents].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
   return {
     ...client,
     layout,
@@ -112,8 +121,8 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     queues,
     gauges: gauges.map(({ gauge }) => gauge),
     evicted: evictedShapes(request),
-    nodes: filledCards.map((each) => withSpokenContents(each, gauges, input)),
-    chips: filledCards.flatMap(({ chips }) => chips),
+    nodes: contents.map((each) => withSpokenContents(each, gauges, input)),
+    chips: contents.flatMap(({ chips }) => chips),
     thread: threadOf(input, layout),
     walls: wallsOf(request, links, client.clients),
     areas: [

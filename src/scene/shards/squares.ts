@@ -17,9 +17,10 @@ const LEAST_PLACES = 10;
 const MOST_SQUARES = 250;
 /**
  * The scale leaves this much room for the expected keys, so that it stays the same while keys arrive and
- * move. It does not if they exceed the current keys by more than the next constant.
+ * move.
  */
 const HEADROOM = 1.1;
+/** The expected keys are ignored if they exceed the current ones by more than this factor. */
 const MOST_GROWTH = 5;
 /** The width (em) reserved for a label, so that the squares beside it stay in place when its text changes. */
 const LABEL_WIDTH = 7.6;

@@ -11,11 +11,9 @@ import { cardOf } from './routes';
 import type { ShardsScene } from './shapes';
 import { slotX } from './slots';
 
-/**
- * The share of the trip to the grid after which a request reaches the bar. The next constant is the share
- * after which a request for a lower row reaches the grid.
- */
+/** The share of the trip to the grid after which a request reaches the bar. */
 const TO_BAR = 0.55;
+/** The share of the whole trip after which a request for a lower row reaches the grid. */
 const TO_GRID = 0.6;
 
 export function streamTo(

@@ -110,7 +110,7 @@ const isReload = (): boolean =>
   performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
 
 /**
- * Opens a run like `openRun`. If one of `toolsToClose` is open, it is closed, because it was about the
+ * Opens a run like `openNewRun`. If one of `toolsToClose` is open, it is closed, because it was about the
  * previous run.
  */
 function openClosing(opening: Opening, toolsToClose: readonly Tool[]): ConfigError | null {
