@@ -99,7 +99,7 @@ test('a figure can be for watching only', async ({ page, site }) => {
   await page.goto(`${site}embed.html?seed=7&t=2s&autoplay=no&controls=none&actions=`);
   await firstFrame(page);
   await node(page, 'n1').click();
-  await expect(page.getByRole('menuitem', { name: /Kill/ })).toHaveCount(0);
+  await expect(page.locator('button', { hasText: /Kill/ })).toHaveCount(0);
   await expect(page.locator('.transport, .run-version')).toHaveCount(0);
   await page.goto(`${site}embed.html?autoplay=no&controls=none&version=valkey`);
   await expect(page.locator('.run-version')).toHaveText('Valkey 9.1');

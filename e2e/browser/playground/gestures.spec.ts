@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
   test('in an embed, "+" leads on, and a finger drags slots to the empty master', async ({ page }) => {
     await openPage(page, `embed.html${world}&field=yes`);
     await page.getByRole('button', { name: 'Add a server' }).tap();
-    await page.getByRole('menuitem', { name: 'Add n7 to the cluster' }).tap();
+    await page.getByRole('button', { name: 'Add n7 to the cluster' }).tap();
     await expect(page.locator('.prompt')).toContainText('Give n7 a share');
     await page.getByRole('button', { name: 'Pause', exact: true }).tap();
     const screen = await page.context().newCDPSession(page);

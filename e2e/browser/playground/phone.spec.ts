@@ -216,7 +216,7 @@ test('the low drawer cuts no button of a served run, and a tool gets room', asyn
 test('a link that is chosen shows its button', async ({ page }) => {
   await openPage(page, '?autoplay=no&t=3s');
   await page.locator('svg [data-link]').first().press('Enter');
-  await expect(page.getByRole('button', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('menuitem', { name: 'Cut it' })).toBeInViewport({ ratio: 1 });
 });
 
 test('a command in a hint goes into the terminal with one tap, and is not sent', async ({ page }) => {
