@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Version } from '../../src/engine/versions';
 import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
-import { nextOffers } from '../../src/story/offers/next';
+import { rankOffers } from '../../src/story/offers/ranking';
 import { MOVE_SLOTS } from '../../src/story/offers/typed';
 import { bySentinels } from '../../src/story/chapters/slotlessAhead';
 import { differenceOf, isSameFailover } from '../../src/story/headline/difference';
@@ -115,7 +115,7 @@ test('a sentence on the time of a failover has no figure that the table could co
 
 test('when the replicas are too far behind, the story says so, and each suggestion ends the outage', () => {
   const waited: Steps = [[1, kill('s1'), kill('s2'), kill('n1')], [70]];
-  const offersOn = ({ run }: Screen) => nextOffers(contextOf(run.simulation), 'sentinel');
+  const offersOn = ({ run }: Screen) => rankOffers(contextOf(run.simulation), 'sentinel');
   const neverOn = ({ look }: Screen) =>
     bySentinels({ ...look, nodes: [...look.nodes, ...look.sentinels] }).never?.why;
   const before = scenarioAfter('sentinel', 'valkey-9.1', waited);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { nextOffers } from '../../../src/story/offers/next';
+import { rankOffers } from '../../../src/story/offers/ranking';
 import { offerText } from '../../../src/story/offers/offerText';
 import type { Screen } from '../screens';
 import { clusterJudge } from './cluster';
@@ -59,7 +59,7 @@ describe('FAILOVER with FORCE to a replica that is away', () => {
       new RegExp(`^n1 waits for n2 to take over / n2 ${away}.*FAILOVER ABORT.*\n.*승격.*FAILOVER ABORT`),
     );
     const context = contextOf(screen.run.simulation);
-    const next = nextOffers(context, null);
+    const next = rankOffers(context, null);
     expect(next.map((offer) => offerText(offer, context, en.offers))).toEqual([
       abort,
       expect.stringMatching(repair),

@@ -4,7 +4,7 @@ import { offer } from '../../../src/story/offers/offer';
 import { isSafe } from '../../../src/story/offers/safety';
 import { cluster, screenAfter, watched } from './labels/screenAfter';
 import { allOffers, contextOf } from './offers/press';
-import { nextOffers } from '../../../src/story/offers/next';
+import { rankOffers } from '../../../src/story/offers/ranking';
 import { fasterOffers } from '../../../src/story/offers/loadOffers';
 
 const contextAfter = (lines: string) => contextOf(screenAfter(lines).run.simulation);
@@ -49,7 +49,7 @@ test.each([
 test('no kill is suggested for a master whose only replica has not synced', () => {
   const victimAfter = (wait: string) => {
     const back = 'sentinel replicas=1 rate=10 repl-diskless-sync-delay=5; kill n2; restart n2 disk=no';
-    return nextOffers(contextAfter(`${back}; run for=${wait}`), null).find(({ kind }) => kind === 'kill')
+    return rankOffers(contextAfter(`${back}; run for=${wait}`), null).find(({ kind }) => kind === 'kill')
       ?.who;
   };
   expect(victimAfter('2s')).toBeUndefined();

@@ -4,7 +4,7 @@ import { START_CLUSTER } from '../../../src/engine/testdata/importSteps';
 import { openShell } from '../../../src/engine/testdata/openShell';
 import { catalogue as en } from '../../../src/i18n/en';
 import { offerContextOf } from '../../../src/story/offers/context';
-import { nextOffers } from '../../../src/story/offers/next';
+import { rankOffers } from '../../../src/story/offers/ranking';
 import { twoMasters } from '../../../src/story/headline/cluster/calm';
 import { eyes } from '../../../src/story/headline/eyes';
 import { headlineOf } from '../../../src/story/headline/headline';
@@ -73,7 +73,7 @@ describe('a server that starts as a node on its old keys', () => {
   test('is outside the cluster, and is not offered a MEET that would delete its keys', () => {
     expect(after(...started)).toMatch(/^6379 is not part of the cluster .* slots of its own\.$/);
     const { look } = screenOf(started);
-    expect(nextOffers(offerContextOf(look), null).map(({ kind }) => kind)).not.toContain('meet');
+    expect(rankOffers(offerContextOf(look), null).map(({ kind }) => kind)).not.toContain('meet');
   });
 
   test('takes its keys with it when it stops', () => {
@@ -140,7 +140,7 @@ describe.each([7000, 7005])('a copy of the folder of %i', (port) => {
 
   test('is not offered slots', () => {
     const { look } = screenOf([...inFolders, copy, 5]);
-    expect(nextOffers(offerContextOf(look), null).map(({ kind }) => kind)).not.toContain('fill');
+    expect(rankOffers(offerContextOf(look), null).map(({ kind }) => kind)).not.toContain('fill');
   });
 
   test('has the node id of the original that has stopped', () => {

@@ -1,7 +1,7 @@
 // During an outage the page suggests what ends it, and the story tells how long it lasts.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
-import { nextOffers } from '../../../src/story/offers/next';
+import { rankOffers } from '../../../src/story/offers/ranking';
 import { judged } from './judged';
 import { screenAfter } from './labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './offers/press';
@@ -13,7 +13,7 @@ const takeovers = `${cluster}; at 3s kill n1; at 3s kill n2; run until=19s; node
 
 test.each([10, 100])('a thaw comes before a link that has no part in the outage, at rate %i', (rate) => {
   const lines = `${cluster.replace('rate=10', `rate=${rate}`)}; at 1s kill n1; run until=fail; run for=100ms; freeze n2; cut n3 -> n6; run for=10s`;
-  expect(nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf)[0]).toBe('Thaw n2');
+  expect(rankOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf)[0]).toBe('Thaw n2');
 });
 
 test('one offer heals one partition', () => {

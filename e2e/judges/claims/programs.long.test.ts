@@ -11,8 +11,8 @@ import { keyHeadlineOf, keyNewsOf, newsText } from '../../../src/story/headline/
 import { keyKill } from '../../../src/story/offers/keyOffers';
 import { showIn } from '../../../src/story/key/text';
 import { offerContextOf } from '../../../src/story/offers/context';
-import { nextOffers } from '../../../src/story/offers/next';
-import { promptIn } from '../../../src/story/offers/prompt';
+import { rankOffers } from '../../../src/story/offers/ranking';
+import { openingKill } from '../../../src/story/offers/guideProgress';
 import { chaptersOf } from '../../../src/story/chapters';
 import { gather } from '../../../src/story/chapters/gather';
 import { chapterText } from '../../../src/story/chapters/text';
@@ -33,8 +33,8 @@ test("the kill that is suggested is that of a master with the program's keys", (
   const { simulation } = screenAfter(`${cluster}; socket 1 open n3; socket 1 say SET foo 1; run for=1s`).run;
   const run = { config: simulation.config, processes: simulation.state.processes.map(({ name }) => name) };
   const context = offerContextOf({ ...simulation.survey(), run });
-  expect(promptIn(context, { notes: [], preset: null })).toMatchObject({ kind: 'kill', who: 'n3' });
-  expect(nextOffers(context, null)).toContainEqual(expect.objectContaining({ kind: 'kill', who: 'n3' }));
+  expect(openingKill(context, { notes: [], preset: null })).toMatchObject({ kind: 'kill', who: 'n3' });
+  expect(rankOffers(context, null)).toContainEqual(expect.objectContaining({ kind: 'kill', who: 'n3' }));
 });
 
 describe('the line below the headline', () => {

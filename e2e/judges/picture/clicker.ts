@@ -4,7 +4,8 @@ import type { Config } from '../../../src/engine';
 import { catalogue as en } from '../../../src/i18n/en';
 import type { Preset } from '../../../src/runs/share/presets';
 import { isSentinel, isServer } from '../../../src/story/state/servers';
-import { goesOn, nextPress } from '../../../src/story/offers/clicker';
+import { isRunGoingOn } from '../../../src/story/offers/guideProgress';
+import { nextActions } from '../../../src/story/offers/nextActions';
 import { offerContextOf } from '../../../src/story/offers/context';
 import { figuresOf, justFrom, recentFrom } from '../../../src/story/state/facts';
 import { sentenceOf } from '../../../src/story/headline/sentence';
@@ -42,9 +43,19 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
   const forwards = [sentence()];
   while (forwards.length <= MOST_PRESSES) {
     const seen = look();
-    const isResting = !goesOn(seen.at, page.timeline(), state.getState().isWaiting);
-    const actions = isResting ? nextPress(offerContextOf(seen), { preset, notes: seen.notes })?.actions : [];
-    if (!actions) break;
+    const { isWaiting } = state.getState();
+    const { notes, keyView } = seen;
+    const press = nextActions(
+      { context: offerContextOf(seen), preset, notes, keyView, isWaiting, isServed: false, isOver: false },
+      {
+        place: 'clicker',
+        isRunGoingOn: isRunGoingOn(seen.at, page.timeline(), isWaiting),
+        mayAct: true,
+        mayEnd: true,
+      },
+    );
+    if (press === 'end') break;
+    const actions = press === 'continue' ? [] : press.actions;
     page.press(...actions.map((action) => ({ type: 'act', action }) as const), { type: 'skip' });
     while (state.getState().playing) page.press();
     forwards.push(sentence());

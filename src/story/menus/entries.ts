@@ -11,7 +11,7 @@ import { canReshard } from '../offers/clusterOffers';
 import { reshardOf, whyNoMove } from '../offers/gestures';
 import { recruit } from '../offers/loadOffers';
 import { healLink } from '../offers/networkOffers';
-import { nextOffers } from '../offers/next';
+import { rankOffers } from '../offers/ranking';
 import { isMaster, micros, obeys, offer, operate, replicasOf, say, serverNamed } from '../offers/offer';
 import type { Offer, OfferContext } from '../offers/offer';
 import { lifeOffers, offersFor, offersForAll, zoneOffers } from '../offers/offers';
@@ -174,7 +174,7 @@ function worldOffers(context: MenuContext): Offer[] {
     process === 'dead' ? [] : [{ type: 'unplug', id }],
   );
   return [
-    ...(blockers.length > 0 ? nextOffers(context, preset).filter(({ kind }) => kind !== 'healAll') : []),
+    ...(blockers.length > 0 ? rankOffers(context, preset).filter(({ kind }) => kind !== 'healAll') : []),
     ...ofKind(offersForAll(context), 'healAll', 'rebalance'),
     ...(master && clients.length > 0
       ? [offer('cutShard', { who: master }, cut([master.name, ...clients], ['*']))]

@@ -2,7 +2,7 @@
 // offers, then the offers to remove it. Pure.
 import type { NodeView } from '../state/run';
 import { scaleInOffers } from './growth';
-import { nextOffers } from './next';
+import { rankOffers } from './ranking';
 import { isAboutLoad, isIn } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { mostWanted, offersFor } from './offers';
@@ -17,7 +17,7 @@ export function nodeMenuOffers(
 ): readonly Offer[] {
   const concerns = ({ who }: Offer): boolean =>
     who === node.name || (node.role === 'replica' && who === node.master);
-  const repairs = (context.blockers.length > 0 ? nextOffers(context, preset) : []).filter(
+  const repairs = (context.blockers.length > 0 ? rankOffers(context, preset) : []).filter(
     (offer) => concerns(offer) && !isAboutLoad(offer) && !isIn('members', offer),
   );
   const distinct = (offers: readonly Offer[]) =>

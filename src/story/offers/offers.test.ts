@@ -7,7 +7,7 @@ import { create } from '../../engine';
 import { offerContextOf } from './context';
 import type { Offer, OfferContext } from './offer';
 import { mostWanted, offersFor, offersForAll } from './offers';
-import { promptIn } from './prompt';
+import { openingKill } from './guideProgress';
 
 type Change = Partial<ServerView>;
 
@@ -170,9 +170,9 @@ test('an address with colons of its own is sent as host and port', () => {
 test('the first prompt is an offer as well: to kill a master that can be replaced, while nothing was done', () => {
   const here = context('cluster', cluster({ n4: { master: 'n2' } }));
   const seen = { notes: [], preset: null };
-  expect(said([promptIn(here, seen)].flatMap((offer) => offer ?? []))).toEqual(['Kill n2']);
+  expect(said([openingKill(here, seen)].flatMap((offer) => offer ?? []))).toEqual(['Kill n2']);
   const killed = { type: 'killed', process: 'n2' } as Note;
-  expect(promptIn(here, { ...seen, notes: [killed] })).toBeNull();
+  expect(openingKill(here, { ...seen, notes: [killed] })).toBeNull();
 });
 
 test('Korean buttons are nouns, with the particles that the names ask for', () => {

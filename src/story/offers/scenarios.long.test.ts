@@ -7,12 +7,10 @@ import { scenarios } from '../../runs/share/scenarios';
 import type { PresetName } from '../../runs/share/scenarios';
 import { storyOf } from '../chapters';
 import { comingOf, hasBegun, isAtRest } from '../chapters/ahead';
-import { scriptEndOf } from '../state/guide';
-import { hasPool } from '../state/run';
 import { begin } from '../testdata/played';
 import { offerContextOf } from './context';
-import { nextOffers } from './next';
-import { promptIn } from './prompt';
+import { isScriptAhead } from './guideProgress';
+import { nextActions } from './nextActions';
 
 interface Outcome {
   /** The chapter to which the suggestions lead, or the reason why something does not happen. */
@@ -85,6 +83,8 @@ const outcomes: Readonly<Record<PresetName, Outcome>> = {
 
 const MAX_VIRTUAL_SECONDS = 90;
 
+const plainRun = { keyView: null, isServed: false, isOver: false };
+
 describe.each(presets)('$name', (preset) => {
   const { name } = preset;
   const { chapter, headlines } = outcomes[name];
@@ -100,12 +100,19 @@ describe.each(presets)('$name', (preset) => {
       const chapters = storyOf(now, 0);
       const coming = comingOf(chapters, now);
       if (chapters.some(({ summary }) => summary.type === chapter) || coming.never?.why === chapter) return;
-      const context = offerContextOf(now);
-      const prompted = promptIn(context, { notes: now.notes, preset: name });
-      const isResting =
-        (hasBegun(chapters) || (hasPool(context.config) && scriptEndOf(name) === 0)) && isAtRest(coming);
-      const offer =
-        prompted ?? (isResting ? nextOffers(context, name, second * 1e6 < scriptEndOf(name))[0] : undefined);
+      // There is no worker here to say so: the visitor waits until the script has had an effect on the story.
+      const isWaiting = preset.timeline.length > 0 && !hasBegun(chapters);
+      const state = { ...plainRun, context: offerContextOf(now), preset: name, notes: now.notes, isWaiting };
+      const onStage = nextActions(state, { place: 'stage', hasStory: true, hasOtherGuide: false });
+      const belowStory = nextActions(state, {
+        place: 'story',
+        hasBegun: hasBegun(chapters),
+        isAtRest: isAtRest(coming),
+        hasPersonActed: taken > 0,
+        isScriptAhead: isScriptAhead(second * 1e6, preset.timeline, name),
+        isPlaying: true,
+      });
+      const offer = (onStage ?? belowStory?.find((button) => button.type === 'offer'))?.offer;
       if (!offer || second < opened + 2) continue;
       expect(offer).toMatchObject(steps[taken] ?? {});
       for (const action of offer.actions) played.act(action);

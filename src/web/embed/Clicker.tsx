@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { NEWS_US, restAfter } from '../../runs/timeline/results';
 import { usePress } from '../panels/present/usePress';
-import { useNextPress } from '../panels/present/useNextPress';
+import { useClickerPress } from '../panels/present/useClickerPress';
 import { isReduced } from '../panels/scene/Stage';
 import { controls, useLive, useStore } from '../store';
 import { beats, noBeats } from '../store/beats';
@@ -36,8 +36,7 @@ function betweenMarks(stops: readonly number[], now: number): Beats {
 export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
   const now = useLive(({ at }) => at);
   const playing = useStore((state) => state.playing);
-  const suggested = useNextPress();
-  const next = isScripted() && suggested !== 'continue' ? 'end' : suggested;
+  const next = useClickerPress({ mayAct: !isScripted(), mayEnd: true });
   const press = usePress();
   useEffect(() => {
     const { from = 0, marks = [], timeline = [] } = controls.opened() ?? {};

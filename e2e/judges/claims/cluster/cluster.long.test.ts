@@ -6,7 +6,7 @@ import { english, loadCatalogue } from '../../../../src/i18n';
 import type { Situation } from '../../../../src/i18n';
 import { wrongIn } from '../../../../src/i18n/testdata/wrong';
 import { deploymentOf, presets } from '../../../../src/runs/share/presets';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { checkClaims } from '../../checkClaims';
 import { planOf, replay } from '../../replay';
 import type { Plan } from '../../replay';
@@ -177,7 +177,7 @@ test.each(small)('the preset $name, pressed as offered', ({ name, config, seed, 
   }
   for (const seconds of [1, 10, 10]) {
     simulation.runUntil((simulation.now + seconds * 1_000_000) as Instant);
-    for (const action of nextOffers(contextOf(simulation), name)[0]?.actions ?? [])
+    for (const action of rankOffers(contextOf(simulation), name)[0]?.actions ?? [])
       if (simulation.act(action) === null) timeline.push({ at: simulation.now, action });
   }
   expect(judged({ config: simulation.config, seed, timeline, end: simulation.now }).length).toBeGreaterThan(

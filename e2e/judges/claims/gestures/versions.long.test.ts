@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { operate } from '../../../../src/story/offers/offer';
 import {
   pausedText,
@@ -166,11 +166,11 @@ test('a move to a server of 7.0 names the versions and both ends, and the sugges
   const { simulation, context, said, judged } = boxAfter(
     `${mixed}; ${move.replaceAll('n1', 'n4')}; run for=3s`,
   );
-  expect(nextOffers(context, null).map(({ kind }) => kind)).not.toContain('repair');
+  expect(rankOffers(context, null).map(({ kind }) => kind)).not.toContain('repair');
   expect(said()).toMatch(/n2 runs Redis 7.0 and cannot read .* Valkey 9.1.* is still open on n2 and n4\./);
   expect(judged).toEqual(['progress', 'error', 'cannotRead', 'leftOpen']);
   const pressed = [1, 2].map(() => {
-    const offer = nextOffers(contextOf(simulation), null).find(({ kind }) => kind !== 'upgrade');
+    const offer = rankOffers(contextOf(simulation), null).find(({ kind }) => kind !== 'upgrade');
     for (const action of offer?.actions ?? []) simulation.act(action);
     wait(simulation, 3);
     return offer && textOf(offer);

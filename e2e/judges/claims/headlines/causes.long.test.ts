@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { screensOf } from '../../screens';
 import { clusterJudge } from '../cluster';
 import { runOf } from '../judged';
@@ -16,7 +16,7 @@ const password = (replica: string): string =>
 const onDisk =
   'replication replicas=2 appendonly=yes rate=10 reads=50% seed=7; run until=2s; cut n1 | n2 n3; run for=3s; kill n1; run for=1s; node n2 REPLICAOF NO ONE; run for=1s; repoint n2; run for=2s';
 const suggested = (lines: string): string[] =>
-  nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf);
+  rankOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf);
 
 test.each<[english: string, korean: string, lines: string]>([
   [

@@ -7,7 +7,7 @@ import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import { scriptEndOf } from '../../../../src/story/state/guide';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { storyOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
@@ -49,7 +49,7 @@ function visit(name: string, settings: Partial<Config> = {}) {
   }
   function offers() {
     const context = offerContextOf(look());
-    return nextOffers(context, name).map((offer) => ({
+    return rankOffers(context, name).map((offer) => ({
       ...offer,
       text: offerText(offer, context, en.offers),
     }));
@@ -180,7 +180,7 @@ test('beside a world like it, a remedy does not warn of lost data', () => {
   page.wait(8);
   const own = offerContextOf(page.look());
   const context = { ...own, compared: { own: 'A', other: 'B', context: own } };
-  expect(nextOffers(context, 'too-busy').map((offer) => offerText(offer, context, en.offers))).toEqual([
+  expect(rankOffers(context, 'too-busy').map((offer) => offerText(offer, context, en.offers))).toEqual([
     'Scale up: make n1 twice as fast',
     'Split it into three masters',
     'Read from a new replica of n1',

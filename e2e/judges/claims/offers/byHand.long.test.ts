@@ -1,6 +1,6 @@
 // A failover by hand is suggested step by step, however the master went away.
 import { expect, test } from 'vitest';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { replicas, screenAfter } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';
 import { contextOf, press, textOf } from './press';
@@ -15,7 +15,7 @@ test.each(['kill n1', 'freeze n1', 'cut n1 | *'])('after %s', (fault) => {
   let lines = `${replicas}; ${fault}; run for=3s`;
   for (const [wanted, line] of steps) {
     const screen = screenAfter(lines);
-    const next = nextOffers(contextOf(screen.run.simulation), 'replicas');
+    const next = rankOffers(contextOf(screen.run.simulation), 'replicas');
     expect(next.map(textOf)).toContain(wanted);
     expect(
       next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),

@@ -71,5 +71,5 @@ test.each<[what: string, lines: string, warnings: string[]]>([
 test.each(['act/NodeMenu', 'act/NodeActions', 'act/OfferList', 'story/NextActions'])(
   '%s takes the text of its buttons from offerText',
   (file) =>
-    expect(readFileSync(`src/web/panels/${file}.tsx`, 'utf8')).toMatch(/[{ ]offerText\(\w+, context, /),
+    expect(readFileSync(`src/web/panels/${file}.tsx`, 'utf8')).toMatch(/[{ ]offerText\([\w.]+, context, /),
 );

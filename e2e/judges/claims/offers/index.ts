@@ -6,11 +6,11 @@ import { offers as english } from '../../../../src/i18n/en/offers';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import { offerText } from '../../../../src/story/offers/offerText';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { isAboutLoad, isIn } from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { offersFor } from '../../../../src/story/offers/offers';
-import { promptIn } from '../../../../src/story/offers/prompt';
+import { openingKill } from '../../../../src/story/offers/guideProgress';
 import { isAtRest } from '../../../../src/story/chapters/ahead';
 import { oneOf } from '../../randomWorld';
 import type { Screen } from '../../screens';
@@ -112,8 +112,8 @@ export const offers: ClaimJudge = {
   statements(screen) {
     const { look } = screen;
     const context = offerContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] });
-    const next = nextOffers(context, look.run.preset);
-    const suggested = [...next, promptIn(context, { notes: look.notes, preset: look.run.preset })];
+    const next = rankOffers(context, look.run.preset);
+    const suggested = [...next, openingKill(context, { notes: look.notes, preset: look.run.preset })];
     const harms = suggested.some((offer) => offer?.actions.at(-1)?.type === 'kill');
     return [
       {

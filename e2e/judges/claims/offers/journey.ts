@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { mostWanted } from '../../../../src/story/offers/offers';
 import { screenAfter } from '../labels/screenAfter';
@@ -16,7 +16,7 @@ export function journey(lines: string, second = '') {
   const masters: number[] = [];
   for (let idle = 0, look = 0; idle < 6 && look < 200; look++) {
     const context = contextOf(simulation);
-    const next = nextOffers(context, 'three-masters');
+    const next = rankOffers(context, 'three-masters');
     const offer =
       next.find(({ kind }) => kind === second) ??
       next.find(({ kind }) => kind !== 'kill' && kind !== 'addReplica') ??

@@ -1,6 +1,6 @@
 // The next acts keep the last copy of acknowledged writes, and end with one master whose replicas copy it.
 import { expect, test } from 'vitest';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offer as made } from '../../../../src/story/offers/offer';
 import { actionOf } from '../../randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
@@ -17,7 +17,7 @@ function followed(lines: string) {
   const { simulation } = screen.run;
   const pressed: string[] = [];
   for (let look = 0; look < 8; look++) {
-    const next = nextOffers(contextOf(simulation), null).filter(({ kind }) => kind !== 'kill');
+    const next = rankOffers(contextOf(simulation), null).filter(({ kind }) => kind !== 'kill');
     expect(next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? [])).toEqual([]);
     const [first] = next;
     if (!first) break;

@@ -1,6 +1,6 @@
 // The master has died while no sentinel ran. They return too late to choose a replica, so a person must.
 import { expect, test } from 'vitest';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, press, textOf } from './press';
 
@@ -12,7 +12,7 @@ const late = (version: string, gap: number) =>
 
 test.each(['redis-7.0', 'valkey-9.1'])('%s: a promotion by hand brings the service back', (version) => {
   const screen = late(version, 30);
-  const first = nextOffers(contextOf(screen.run.simulation), null)[0] ?? expect.fail();
+  const first = rankOffers(contextOf(screen.run.simulation), null)[0] ?? expect.fail();
   expect(textOf(first)).toMatch(/^Make n[23] the master and point the sentinels at it$/);
   expect(press(screen, first)).toBeNull();
   expect(followNextActs(screen)).toEqual({ pressed: [textOf(first)], blocker: null });
@@ -21,7 +21,7 @@ test.each(['redis-7.0', 'valkey-9.1'])('%s: a promotion by hand brings the servi
 test('the old master, which the sentinels no longer know, is attached by hand', () => {
   const { simulation } = late('redis-7.0', 30).run;
   const take = (): string => {
-    const first = nextOffers(contextOf(simulation), null)[0] ?? expect.fail();
+    const first = rankOffers(contextOf(simulation), null)[0] ?? expect.fail();
     for (const action of first.actions) simulation.act(action);
     simulation.runUntil((simulation.now + 3_000_000) as typeof simulation.now);
     return textOf(first);
@@ -30,7 +30,7 @@ test('the old master, which the sentinels no longer know, is attached by hand', 
 });
 
 test('sentinels that return in time need no help', () => {
-  const offers = nextOffers(contextOf(late('redis-7.0', 5).run.simulation), null);
+  const offers = rankOffers(contextOf(late('redis-7.0', 5).run.simulation), null);
   expect(offers.map(({ kind }) => kind)).not.toContain('rewatch');
 });
 

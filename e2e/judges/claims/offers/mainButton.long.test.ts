@@ -4,7 +4,7 @@ import { answer } from '../../../../src/engine';
 import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { reshardOf } from '../../../../src/story/offers/gestures';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { restOfMove, restOfRebalance } from '../../../../src/story/offers/restOfMove';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { screenAfter } from '../labels/screenAfter';
@@ -19,7 +19,7 @@ test.each([
 ])('after %s, the first button is %s, and nothing is lost', (faults, text) => {
   const { simulation } = screenAfter(`${world}; ${faults}; run for=10s`).run;
   const context = contextOf(simulation);
-  const first = nextOffers(context, 'three-masters')[0] ?? expect.fail();
+  const first = rankOffers(context, 'three-masters')[0] ?? expect.fail();
   expect(textOf(first)).toBe(text);
   for (const action of first.actions) simulation.act(action);
   simulation.runUntil((simulation.now + 15_000_000) as Instant);
@@ -44,7 +44,7 @@ test.each([
     const context = contextOf(simulation);
     const seen = simulation.read((read) => answer(question, { ...read, notes }));
     const rest = seen?.kind === 'reshard' ? restOfMove(seen, context) : null;
-    const [next] = nextOffers(context, null).filter(({ kind }) => kind !== 'kill');
+    const [next] = rankOffers(context, null).filter(({ kind }) => kind !== 'kill');
     for (const action of rest ? [reshardOf(rest, context)] : (next?.actions ?? [])) simulation.act(action);
     simulation.runUntil((simulation.now + 10_000_000) as Instant);
   }
@@ -53,7 +53,7 @@ test.each([
 
 test('one button brings back a cluster of which no node runs', () => {
   const { simulation } = screenAfter(`${world}; kill n1; kill n2; kill n3; kill n4; kill n5; kill n6`).run;
-  const first = nextOffers(contextOf(simulation), null)[0] ?? expect.fail();
+  const first = rankOffers(contextOf(simulation), null)[0] ?? expect.fail();
   expect(textOf(first)).toBe('Bring all back');
   for (const action of first.actions) simulation.act(action);
   simulation.runUntil((simulation.now + 3_000_000) as Instant);
@@ -70,7 +70,7 @@ test('the buttons finish a rebalance that was stopped', () => {
     const context = contextOf(simulation);
     const seen = ask();
     const rest = seen?.kind === 'reshard' && restOfRebalance(seen, context);
-    const repair = nextOffers(context, null).find(({ kind }) => kind === 'repair');
+    const repair = rankOffers(context, null).find(({ kind }) => kind === 'repair');
     for (const action of rest ? [rest] : (repair?.actions ?? [])) simulation.act(action);
     simulation.runUntil((simulation.now + 2_000_000) as Instant);
   }

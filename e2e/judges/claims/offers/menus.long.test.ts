@@ -9,7 +9,7 @@ import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { after } from '../../../../src/scene/flow/testdata/drawn';
 import { menuOffers } from '../../../../src/story/menus/entries';
 import { choicesOf, settingActions, settingsIn, withSetting } from '../../../../src/story/menus/settings';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { nodeMenuOffers } from '../../../../src/story/offers/nodeMenu';
 import type { Offer } from '../../../../src/story/offers/offer';
 import { offersFor } from '../../../../src/story/offers/offers';
@@ -115,7 +115,7 @@ test("with two masters dead, a replica's menu begins as the story does, and its 
   const said = (offer: Offer) => offerText(offer, context, words);
   const replica = context.nodes.filter(({ name }) => name === 'n4');
   expect(replica.flatMap((node) => nodeMenuOffers(node, context, null).map(said))[0]).toBe(
-    nextOffers(context, null).map(said)[0],
+    rankOffers(context, null).map(said)[0],
   );
   expect(replica.flatMap((node) => offersFor(node, context).map(said))).toContain(
     'Make n4 a replica of n3 (may lose data)',
@@ -131,7 +131,7 @@ function endsOutage(original: Simulation, offer: Offer | undefined): boolean {
 
 test('the first repair of a dead shard ends the outage', () => {
   const simulation = after(...firstScreen, 'kill n1', 'run for=6s', 'kill n4', 'run for=5s');
-  expect(endsOutage(simulation, nextOffers(contextOf(simulation), 'three-masters')[0])).toBe(true);
+  expect(endsOutage(simulation, rankOffers(contextOf(simulation), 'three-masters')[0])).toBe(true);
 });
 
 test.each(sweep(60, 6))(
@@ -146,7 +146,7 @@ test.each(sweep(60, 6))(
     }
     wait(simulation, 8);
     const context = contextOf(simulation);
-    const [first] = nextOffers(
+    const [first] = rankOffers(
       context,
       seed % 2 ? null : (['three-masters', 'sentinel', 'replicas'][seed % 3] ?? null),
     );

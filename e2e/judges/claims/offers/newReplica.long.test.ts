@@ -1,7 +1,7 @@
 // The steps of a new replica, in each deployment.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { journey } from './journey';
@@ -29,7 +29,7 @@ test.each([
 
 test('what undoes a finished step is never the first suggestion', () => {
   const next = (lines: string) =>
-    nextOffers(contextOf(screenAfter(lines).run.simulation), 'three-masters').map(({ kind }) => kind);
+    rankOffers(contextOf(screenAfter(lines).run.simulation), 'three-masters').map(({ kind }) => kind);
   const grown = `${cluster}; add; operator add-node n7 n1; run for=3s; operator move-slots n1 0 --cluster-from n1 --cluster-to n7; run for=2s`;
   expect(next(grown)).toEqual(['addReplica', 'empty']);
   expect(next(`${grown}; add`)).toEqual(['joinAsReplica', 'join']);
@@ -41,7 +41,7 @@ test('what undoes a finished step is never the first suggestion', () => {
 
 test('a repair comes before a new server', () => {
   const context = contextOf(screenAfter(`${cluster}; add; kill n5; run for=5s`).run.simulation);
-  expect(nextOffers(context, 'three-masters').map(textOf)[0]).toBe('Bring n5 back');
+  expect(rankOffers(context, 'three-masters').map(textOf)[0]).toBe('Bring n5 back');
 });
 
 test('no step of growing a healthy cluster warns of lost data', () => {
@@ -49,7 +49,7 @@ test('no step of growing a healthy cluster warns of lost data', () => {
   const grown = `${joined}; operator move-slots n1 0 --cluster-from n1 --cluster-to n7; run for=2s`;
   for (const lines of [`${cluster}; add`, joined, grown, `${grown}; add`]) {
     const context = contextOf(screenAfter(lines).run.simulation);
-    const texts = nextOffers(context, 'three-masters').map((one) => offerText(one, context, en.offers));
+    const texts = rankOffers(context, 'three-masters').map((one) => offerText(one, context, en.offers));
     expect(texts.join()).not.toMatch(/^$|may lose/);
   }
 });

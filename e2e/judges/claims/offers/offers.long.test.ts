@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { hasSlots } from '../../../../src/story/state/servers';
 import { possible, readAllowed } from '../../../../src/story/offers/allowed';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { mostWanted } from '../../../../src/story/offers/offers';
@@ -98,7 +98,7 @@ describe('the next acts', () => {
 
   test('keep to the guide, whatever else was done', () => {
     const context = after(`${replicas}; freeze n2; thaw n2; freeze n2; thaw n2; kill n1`);
-    expect(nextOffers(context, 'stale-reads').map(textOf)).toEqual(['Make n2 the master', 'Bring n1 back']);
+    expect(rankOffers(context, 'stale-reads').map(textOf)).toEqual(['Make n2 the master', 'Bring n1 back']);
   });
 
   test('keep to the replica that was ahead when the late one has caught up', () => {
@@ -106,7 +106,7 @@ describe('the next acts', () => {
     const [early, late] = ['0.1s', '2.8s'].map((time) => after(`${killed}; run for=${time}`));
     expect(late?.servers[2]?.offset).toBe(late?.servers[1]?.offset);
     for (const context of [early, late])
-      expect(context && nextOffers(context, 'stale-reads').map(textOf)[0]).toBe('Make n2 the master');
+      expect(context && rankOffers(context, 'stale-reads').map(textOf)[0]).toBe('Make n2 the master');
   });
 });
 
@@ -233,7 +233,7 @@ test('every offer is accepted, and does what it says', () => {
     const context = contextOf(screen.run.simulation);
     const offers = moments.includes(lines)
       ? [...distinct(context), ...urgentRescues(context)]
-      : [...nextOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
+      : [...rankOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
     return offers.flatMap((offer) => {
       // The effect of a setting does not depend on the state of the world.
       const setting = `${context.deployment} ${offer.kind} ${offer.amount}`;

@@ -3,7 +3,7 @@ import { overLiveConnection, refusalText } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { offerContextOf } from '../../../../src/story/offers/context';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { offersFor, offersForAll } from '../../../../src/story/offers/offers';
 import { trafficOf } from '../../../../src/story/state/facts';
@@ -79,7 +79,7 @@ export function followNextActs(screen: Screen, preset: string | null = null) {
   const { simulation } = fork(screen);
   const pressed: string[] = [];
   for (let look = 0; look < LOOKS; look++) {
-    const [offer] = nextOffers(contextOf(simulation), preset);
+    const [offer] = rankOffers(contextOf(simulation), preset);
     for (const action of offer?.actions ?? []) simulation.act(action);
     if (offer) pressed.push(textOf(offer));
     wait(simulation, READING);

@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { clusterPromotionOffers } from '../../../../src/story/offers/clusterOffers';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { contextOf, followNextActs, textOf } from './press';
 
 const password = (replica: string): string =>
   `node n1 CONFIG SET requirepass x; kill ${replica}; run for=1s; restart ${replica}; run for=5s`;
 const suggested = (lines: string): string[] =>
-  nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf);
+  rankOffers(contextOf(screenAfter(lines).run.simulation), null).map(textOf);
 const three =
   'sentinel replicas=2 sentinels=3 quorum=2 down-after-milliseconds=5000 rate=10 seed=7; run until=2s';
 
@@ -32,7 +32,7 @@ describe('the death of a master with an open slot', () => {
 
   test('after the failover, the act that ends the outage is suggested', () => {
     const { simulation } = screenAfter(`${opened(12_182)}; kill n3; run for=10s`).run;
-    const offer = nextOffers(contextOf(simulation), null).find((one) => textOf(one) === cancel);
+    const offer = rankOffers(contextOf(simulation), null).find((one) => textOf(one) === cancel);
     for (const action of offer?.actions ?? []) simulation.act(action);
     simulation.runUntil((simulation.now + 8_000_000) as Instant);
     expect(simulation.survey().ring.filter(({ served }) => !served)).toEqual([]);
@@ -66,7 +66,7 @@ describe('after a master has returned without its disk', () => {
     const { simulation } = screenAfter(emptied).run;
     expect(simulation.survey().totals.writesAtRisk).toBeGreaterThan(0);
     for (const wanted of ['Make n4 the master', 'Add n1 to the cluster']) {
-      const next = nextOffers(contextOf(simulation), null);
+      const next = rankOffers(contextOf(simulation), null);
       expect(next.map(textOf)[0]).toBe(wanted);
       expect(next.map(({ kind }) => kind)).not.toContain('assign');
       for (const action of next[0]?.actions ?? []) simulation.act(action);

@@ -1,7 +1,7 @@
 // Suggestions are safe or warn, wherever the acknowledged writes are.
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offer as made } from '../../../../src/story/offers/offer';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { isSafe } from '../../../../src/story/offers/safety';
@@ -106,7 +106,7 @@ test.each<[what: string, lines: string, suggested: string[]]>([
 ])('%s', (_, lines, suggested) => {
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
-  const next = nextOffers(context, null);
+  const next = rankOffers(context, null);
   expect(next.map((offer) => offerText(offer, context, words))).toEqual(suggested);
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
@@ -115,7 +115,7 @@ test.each<[what: string, lines: string, suggested: string[]]>([
 
 test('redis-cli --cluster fix is not suggested for a key that only a replica of the old owner has', () => {
   const kindsAfter = (lines: string) =>
-    nextOffers(contextOf(screenAfter(lines).run.simulation), null).map(({ kind }) => kind);
+    rankOffers(contextOf(screenAfter(lines).run.simulation), null).map(({ kind }) => kind);
   const fixed = screenAfter(`${takenEarly}; operator fix n1; run for=5s`);
   expect(fixed.run.simulation.survey().totals.writesAtRisk).toBe(1);
   expect(kindsAfter(takenEarly)).not.toContain('repair');

@@ -2,7 +2,7 @@
 // Boundary: only presses offers in forks of the run, and reads the writes that are lost or at risk.
 import type { Instant, Simulation } from '../../../../src/engine';
 import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { isIn } from '../../../../src/story/offers/offer';
 import type { Offer } from '../../../../src/story/offers/offer';
 import { isSafe } from '../../../../src/story/offers/safety';
@@ -35,7 +35,7 @@ function endOf(
   acts.forEach(take);
   for (let look = 0; look < FOLLOWED; look++) {
     const context = contextOf(simulation);
-    const [first] = look < followed ? nextOffers(context, null) : [];
+    const [first] = look < followed ? rankOffers(context, null) : [];
     take(first && first.kind !== 'kill' && isSafe(first, context) ? first : null);
   }
   wait(simulation, REST);

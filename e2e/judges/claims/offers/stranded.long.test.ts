@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { countKeysInSlot } from '../../../../src/engine/server';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { cluster, screenAfter } from '../labels/screenAfter';
@@ -16,7 +16,7 @@ const SLOT = 15_997;
 function follow(lines: string) {
   const { simulation } = screenAfter(lines).run;
   const context = contextOf(simulation);
-  const first = nextOffers(context, null)[0] ?? expect.fail();
+  const first = rankOffers(context, null)[0] ?? expect.fail();
   for (const action of first.actions) simulation.act(action);
   simulation.runUntil((simulation.now + 3_000_000) as Instant);
   const { server } = truthOf(simulation);
@@ -48,7 +48,7 @@ describe.each(['redis-7.0', 'redis-8.8'])('%s', (version) => {
 
   test('it warns if a key is on both', () => {
     const context = contextOf(screenAfter(`${cancelled}; node n6 SET {cart}:1 new`).run.simulation);
-    expect(nextOffers(context, null).map((offer) => offerText(offer, context, en.offers))).toContain(
+    expect(rankOffers(context, null).map((offer) => offerText(offer, context, en.offers))).toContain(
       `${text} (may lose data)`,
     );
   });
@@ -87,7 +87,7 @@ test('a key that is deleted with its slot is lost, although an old file of that 
 
 test('the heir of the target has the moved keys', () => {
   const { simulation } = screenAfter(halfMoved('redis-7.0', 'n2')).run;
-  expect(nextOffers(contextOf(simulation), null)).toContainEqual(
+  expect(rankOffers(contextOf(simulation), null)).toContainEqual(
     expect.objectContaining({ kind: 'finishMove', who: 'n5', whom: 'n3' }),
   );
 });

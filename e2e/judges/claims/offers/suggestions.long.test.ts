@@ -4,7 +4,7 @@ import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { noMetrics, statusContextOf, statusOf } from '../../../../src/scene/diagram/status';
 import { offerText } from '../../../../src/story/offers/offerText';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offer as made } from '../../../../src/story/offers/offer';
 import { changesIn, nothingSent } from '../../../../src/worker/frames/changes';
 import { actionOf } from '../../randomRun';
@@ -94,7 +94,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
 ])('after %s', (_, lines, suggested, preset) => {
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
-  const next = nextOffers(context, preset ?? null);
+  const next = rankOffers(context, preset ?? null);
   expect(next.map((offer) => offerText(offer, context, words))).toEqual(suggested);
   expect(
     next.flatMap((offer, at) => whyDestructive(screen, offer, at === 0) ?? press(screen, offer) ?? []),
@@ -105,7 +105,7 @@ test.each<[what: string, lines: string, suggested: string[], preset?: string]>([
 function afterFirstSuggestion(lines: string) {
   const screen = screenAfter(lines);
   const { simulation } = screen.run;
-  const [first] = nextOffers(contextOf(simulation), null);
+  const [first] = rankOffers(contextOf(simulation), null);
   expect(first && whyDestructive(screen, first, true)).toBeNull();
   for (const action of first?.actions ?? []) simulation.act(action);
   simulation.runUntil((simulation.now + 3_000_000) as Instant);
@@ -125,7 +125,7 @@ const writable = `${replicas}; node n2 CONFIG SET replica-read-only no; repoint 
 test('a replica that takes the writes becomes a master, and then gets the old one as its replica', () => {
   const { first, context } = afterFirstSuggestion(writable);
   expect(first).toMatchObject({ kind: 'detach', who: 'n2' });
-  expect(nextOffers(context, null)[0]).toMatchObject({ kind: 'follow', who: 'n1', whom: 'n2' });
+  expect(rankOffers(context, null)[0]).toMatchObject({ kind: 'follow', who: 'n1', whom: 'n2' });
 });
 
 test('pointing the clients away from a replica that takes the writes has a warning', () => {

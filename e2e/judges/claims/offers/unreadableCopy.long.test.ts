@@ -1,7 +1,7 @@
 // In the scenario `upgrade`, the master dies whose old replica cannot read its copy. That copy is on the replica's disk.
 import { describe, expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { nextOffers } from '../../../../src/story/offers/next';
+import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { checkClaims } from '../../checkClaims';
 import { claimJudges } from '..';
@@ -15,7 +15,7 @@ const world =
 function after(lines: readonly string[]) {
   const { simulation } = screenAfter(lines.join('; ')).run;
   const context = contextOf(simulation);
-  const next = nextOffers(context, 'upgrade').map((offer) => offerText(offer, context, words));
+  const next = rankOffers(context, 'upgrade').map((offer) => offerText(offer, context, words));
   return { next, totals: simulation.survey().totals, ledger: simulation.ledger() };
 }
 

@@ -4,8 +4,8 @@ import { create } from '../../../../src/engine';
 import type { Instant, Simulation } from '../../../../src/engine';
 import type { Version } from '../../../../src/engine/versions';
 import { presetNamed, versioned } from '../../../../src/runs/share/presets';
-import { nextOffers } from '../../../../src/story/offers/next';
-import { promptIn } from '../../../../src/story/offers/prompt';
+import { rankOffers } from '../../../../src/story/offers/ranking';
+import { openingKill } from '../../../../src/story/offers/guideProgress';
 import { contextOf } from '../offers/press';
 
 const wait = (run: Simulation, seconds: number): void => run.runUntil((run.now + seconds * 1e6) as Instant);
@@ -21,7 +21,7 @@ function rolled(version: Version, seed: number): Simulation {
   return run;
 }
 
-const suggested = (run: Simulation) => nextOffers(contextOf(run), 'upgrade')[0];
+const suggested = (run: Simulation) => rankOffers(contextOf(run), 'upgrade')[0];
 
 describe.each(['redis-8.8', 'valkey-9.1'] as const)('to %s', (version) => {
   test('no write is lost, and only the old replica that needs a copy is in trouble', () => {
@@ -40,7 +40,7 @@ describe.each(['redis-8.8', 'valkey-9.1'] as const)('to %s', (version) => {
 
   test('the suggestions upgrade the rest', () => {
     const run = rolled(version, 7);
-    expect(promptIn(contextOf(run), { notes: [], preset: 'upgrade' })).toBeNull();
+    expect(openingKill(contextOf(run), { notes: [], preset: 'upgrade' })).toBeNull();
     for (const who of ['n1', 'n2', 'n3']) {
       const offer = suggested(run);
       expect(offer).toMatchObject({ kind: 'upgrade', who });

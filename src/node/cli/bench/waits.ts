@@ -9,8 +9,8 @@ import { scenarios } from '../../../runs/share/scenarios';
 import { isSentinel, isServer } from '../../../story/state/servers';
 import { offerContextOf } from '../../../story/offers/context';
 import { scriptEndOf } from '../../../story/state/guide';
-import { fits, nextOffers } from '../../../story/offers/next';
-import { promptIn } from '../../../story/offers/prompt';
+import { matchesStep, rankOffers } from '../../../story/offers/ranking';
+import { openingKill } from '../../../story/offers/guideProgress';
 import type { NodeView } from '../../../story/state/run';
 import { figuresOf, justFrom, recentFrom } from '../../../story/state/facts';
 import type { Known } from '../../../story/state/facts';
@@ -114,8 +114,9 @@ export function visit(preset: Preset): Visit {
     if (wall - Math.max(stepAt, eventAt) < PATIENCE && wall - stepAt < LONGEST_STEP) continue;
     const step = steps.shift();
     const context = offerContextOf({ ...known, nodes: [...known.nodes, ...known.sentinels] });
-    const prompt = promptIn(context, { notes: known.notes, preset: preset.name });
-    const offer = step && [...(prompt ? [prompt] : []), ...nextOffers(context, preset.name)].find(fits(step));
+    const prompt = openingKill(context, { notes: known.notes, preset: preset.name });
+    const offer =
+      step && [...(prompt ? [prompt] : []), ...rankOffers(context, preset.name)].find(matchesStep(step));
     if (!offer) return { waits, untilLoss };
     for (const action of offer.actions) host.receive({ type: 'act', run: RUN, action });
     [since, stepAt, elapsed] = [wall, wall, TICK_MS];

@@ -2,7 +2,6 @@
 // button.
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
-import { growthIn } from '../../../story/offers/growth';
 import { homeOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
 import { offLabels, promptSpot } from '../../../scene/diagram/promptSpot';
@@ -13,18 +12,12 @@ import { firstSpot } from '../../firstScreen/take';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useWords } from '../../ui/words';
 import { Beside } from './Beside';
-import { useIsOver } from '../../ui/served';
 import { carryOut } from './carryOut';
 import { NodeMenu } from './NodeMenu';
-import { nextOffers } from '../../../story/offers/next';
+import { nextActions } from '../../../story/offers/nextActions';
 import { isAboutLoad } from '../../../story/offers/offer';
-import type { Offer, OfferContext } from '../../../story/offers/offer';
-import { hasPool } from '../../../story/state/run';
 import { offerText } from '../../../story/offers/offerText';
-import { placeOf, promptIn } from '../../../story/offers/prompt';
-import { useOfferContext } from './useOfferContext';
-import { isUndoing, nextSteps } from '../../../story/offers/scaling';
-import { keyPrompt } from '../../../story/offers/keyOffers';
+import { useNextActionState } from './useNextActionState';
 
 interface AtNodeProps {
   readonly layout: Layout;
@@ -58,42 +51,25 @@ const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Pl
   ],
 });
 
-/** Returns the next step to suggest in an embedded figure, which has no story to suggest it. */
-function stepInFigure(context: OfferContext, isSettling: boolean): Offer | undefined {
-  if (growthIn(context)?.step) return nextOffers(context, null)[0];
-  if (isSettling && hasPool(context.config)) return undefined;
-  const remedy = hasPool(context.config) && nextOffers(context, null).find(isAboutLoad);
-  if (remedy) return remedy.kind === 'moreTraffic' || remedy.kind === 'moreData' ? undefined : remedy;
-  return nextSteps(context).find((each) => !isUndoing(each, context));
-}
-
-/**
- * The button for the suggested action, beside its node. Sequence has no layout, so there the button is in a
- * corner.
- */
+/** Shows the suggested button on the stage. The sequence diagram has no layout, so there the button is in a corner. */
 export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
   const { offers: texts } = useWords();
-  const context = useOfferContext();
-  const notes = useStore((state) => state.notes);
-  const preset = useStore(({ run }) => run?.preset ?? null);
-  const isInLesson = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // a lesson gives its own instructions
-  const showsVerdict = useStore(({ verdict }) => verdict !== null); // an audit of pasted servers, before the user plays with them
-  const view = useStore((state) => state.keyView);
-  const isPresenting = useStore((state) => state.presenting); // a slide has a button of its own
-  const isOver = useIsOver();
-  const isSettling = useStore((state) => state.isWaiting);
-  const step = hasStory ? undefined : stepInFigure(context, isSettling);
-  const offer = step ?? keyPrompt(view, context, notes) ?? promptIn(context, { notes, preset });
-  const isResharding = context.servers.some(({ movesSlotsTo }) => movesSlotsTo !== null); // its progress needs the room
-  if (!offer || isResharding || isInLesson || showsVerdict || isOver || isPresenting) return null;
+  const state = useNextActionState();
+  const hasOtherGuide = useStore(
+    ({ opened, verdict, presenting }) => homeOf(opened?.world) === 'lesson' || verdict !== null || presenting,
+  );
+  const suggestion = nextActions(state, { place: 'stage', hasStory, hasOtherGuide });
+  if (!suggestion) return null;
+  const { offer, node, isKill } = suggestion;
+  const { context } = state;
   const button = (
-    <button type="button" className={step ? 'primary' : 'primary danger'} onClick={() => carryOut(offer)}>
+    <button type="button" className={isKill ? 'primary danger' : 'primary'} onClick={() => carryOut(offer)}>
       {offerText(offer, context, texts)}
     </button>
   );
   if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
-    <AtNode layout={isAboutLoad(offer) ? withFullCards(layout) : layout} node={placeOf(offer, context)}>
+    <AtNode layout={isAboutLoad(offer) ? withFullCards(layout) : layout} node={node}>
       {button}
     </AtNode>
   );

@@ -8,7 +8,7 @@ import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { turnBack, turnTo } from './turning';
-import { useNextPress } from './useNextPress';
+import { useClickerPress } from './useClickerPress';
 import { usePress } from './usePress';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
@@ -31,9 +31,8 @@ function useClicker(forward: () => void, back: () => void): void {
 export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const { labels, offers, topics } = useWords();
   const context = useOfferContext();
-  const suggested = useNextPress();
   const isServed = useIsServed();
-  const next = !mayAct || (isServed && suggested === 'end') ? 'continue' : suggested;
+  const next = useClickerPress({ mayAct, mayEnd: mayAct && !isServed });
   const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
   const playBeat = usePress(isServed);
   const press = (): void => (next === 'end' ? turnTo(topic.scenario) : playBeat(next));

@@ -1,0 +1,112 @@
+// How far a person has come in a scenario's guide, and whether the run is still going on by itself. Pure.
+// Boundary: nextActions.ts decides what the page offers from this.
+import type { Note, TimedAction } from '../../engine';
+import { isAction } from '../../engine/actions/notes';
+import { isClientName } from '../../engine/names';
+import { isLabScenario } from '../../runs/share/scenarios';
+import { guideOf, isWatched, scriptOf } from '../state/guide';
+import { hasPool } from '../state/run';
+import { hasSlots } from '../state/servers';
+import { growthIn } from './growth';
+import { usedFirst } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { lifeOffers, offersFor, offersForAll } from './offers';
+import { matchesStep } from './ranking';
+
+export interface GuideProgress {
+  /** The name of the run's scenario, or null if it is none. */
+  readonly preset: string | null;
+  /** The notes of the run so far. They show what a person has done. */
+  readonly notes: readonly Note[];
+}
+
+/** Counts a person's presses so far. Actions at the same instant are one press, and reading or writing keys is none. */
+export function countPresses({ preset, notes }: GuideProgress): number {
+  const script = scriptOf(preset);
+  const isPress = (note: Note): boolean =>
+    isAction(note) &&
+    !script.has(note.at) &&
+    note.type !== 'typed' &&
+    (note.type !== 'command' || !isClientName(note.process));
+  return new Set(notes.filter(isPress).map(({ at }) => at)).size;
+}
+
+/**
+ * Counts the steps of the guide that are left, or returns a negative number if a person has gone beyond them.
+ * A guide with a goal has infinitely many until the goal is reached. A run that is no scenario has one step.
+ */
+export function countStepsLeft(context: OfferContext, progress: GuideProgress): number {
+  const guide = guideOf(progress.preset);
+  if (guide?.goal) return context.deployment === guide.goal && !growthIn(context) ? -1 : Infinity;
+  return (guide?.steps.length ?? 1) - countPresses(progress);
+}
+
+/** Whether the scenario has shown its point: all keys are served again after its first step. The lab never ends. */
+export function hasScenarioEnded(context: OfferContext, progress: GuideProgress): boolean {
+  const guide = guideOf(progress.preset);
+  if (!guide || isLabScenario(progress.preset) || context.blockers.length > 0) return false;
+  return countStepsLeft(context, progress) < Math.max(1, guide.steps.length);
+}
+
+/** Returns the name of a running master with slots, if possible one that has a replica. */
+function chooseMasterToKill(context: OfferContext): string | null {
+  const servers = usedFirst(context);
+  const masters = servers.filter(
+    ({ role, process, slots }) => role === 'master' && process === 'up' && slots.length > 0,
+  );
+  const withReplica = masters.find(({ name }) => servers.some(({ master }) => master === name));
+  return (withReplica ?? masters[0])?.name ?? null;
+}
+
+/** Whether the note records an action that ends the opening. Changing a link or using a terminal does not. */
+const endsOpening = (note: Note): boolean =>
+  isAction(note) && note.type !== 'linkChanged' && note.type !== 'typed' && note.type !== 'hungUp';
+
+/**
+ * Returns the kill with which a healthy run begins: the guide's first step, or else the kill of a master.
+ * Returns null once a person has acted, and in a scenario that is about its script or about load.
+ */
+export function openingKill(context: OfferContext, { notes, preset }: GuideProgress): Offer | null {
+  if (isWatched(preset) || hasPool(context.config) || context.blockers.length > 0) return null;
+  const script = scriptOf(preset);
+  if (notes.some((note) => endsOpening(note) && !script.has(note.at))) return null;
+  const step = guideOf(preset)?.steps[0] ?? { kind: 'kill', who: chooseMasterToKill(context) ?? '' };
+  const node = context.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
+  if (!node || step.kind !== 'kill') return null; // repairs are suggested only when something is broken
+  const offers = node.name === step.who ? offersFor(node, context) : offersForAll(context);
+  return offers.find(matchesStep(step)) ?? null;
+}
+
+/**
+ * Returns the kill that the scenario is about, until it or a failover has happened. Unlike `openingKill`, it outlasts
+ * other changes that a teacher makes first. A guide with a goal is not about one kill.
+ */
+export function pendingGuideKill(context: OfferContext, { preset, notes }: GuideProgress): Offer | null {
+  const guide = guideOf(preset);
+  const step = guide?.steps[0];
+  if (step?.kind !== 'kill' || guide?.goal || context.blockers.length > 0) return null;
+  const hasHappened = notes.some(
+    ({ type, process }) =>
+      type === 'promoted' || type === 'becameMaster' || (type === 'killed' && process === step.who),
+  );
+  if (hasHappened) return null;
+  return context.servers.filter(hasSlots).flatMap(lifeOffers).find(matchesStep(step)) ?? null;
+}
+
+/** Whether an action of the scenario's script comes after the instant `now` (µs) in this timeline. */
+export function isScriptAhead(now: number, timeline: readonly TimedAction[], preset: string | null): boolean {
+  const script = scriptOf(preset);
+  return now < (timeline.findLast(({ at }) => script.has(at))?.at ?? 0);
+}
+
+/** The longest time for which a clicker waits for the servers to react, since some waits never end. */
+const MAX_REACTION_US = 30_000_000;
+
+/** The time that a command needs to reach its server. Before that, the same action would be suggested again. */
+const COMMAND_ARRIVAL_US = 10_000;
+
+/** Whether the run goes on by itself at the instant `now` (µs): by its script, after a rewind, or because servers still react. */
+export function isRunGoingOn(now: number, timeline: readonly TimedAction[], isWaiting: boolean): boolean {
+  const lastActionAt = timeline.at(-1)?.at ?? -Infinity;
+  return now < lastActionAt + (isWaiting ? MAX_REACTION_US : COMMAND_ARRIVAL_US);
+}

@@ -1,0 +1,181 @@
+// Decides what the page offers next: the buttons below the story, the button on the stage, and the press of a clicker. Pure.
+// Boundary: ranking.ts puts the offers in order, and the components only render the result.
+import type { KeyView } from '../../worker/key/keyView';
+import { guideOf } from '../state/guide';
+import { hasPool } from '../state/run';
+import { growthIn, nextGrowth } from './growth';
+import {
+  countPresses,
+  countStepsLeft,
+  hasScenarioEnded,
+  openingKill,
+  pendingGuideKill,
+} from './guideProgress';
+import type { GuideProgress } from './guideProgress';
+import { keyMove, keyPrompt, maySet, replicaRead, withKeyKill } from './keyOffers';
+import type { KeyMove, ReplicaRead } from './keyOffers';
+import { isAboutLoad, isIn } from './offer';
+import type { Offer, OfferContext } from './offer';
+import { rankOffers } from './ranking';
+import { isUndoing, nextSteps } from './scaling';
+
+/** The state of the run on which every decision depends. */
+export interface NextActionState extends GuideProgress {
+  readonly context: OfferContext;
+  /** The followed key, if there is one. */
+  readonly keyView: KeyView | null;
+  /** The servers are still reacting to the last change. */
+  readonly isWaiting: boolean;
+  /** The run comes from `hashslot serve`. */
+  readonly isServed: boolean;
+  /** The served run has ended, and takes no more actions. */
+  readonly isOver: boolean;
+}
+
+/** Asks for the row of buttons below the story. */
+export interface StoryPlace {
+  readonly place: 'story';
+  /** The story has a chapter beyond the usual traffic. */
+  readonly hasBegun: boolean;
+  /** The story expects no step that the servers take by themselves. */
+  readonly isAtRest: boolean;
+  /** The story has a chapter about an action of the person, so there is something to replay. */
+  readonly hasPersonActed: boolean;
+  readonly isScriptAhead: boolean;
+  readonly isPlaying: boolean;
+}
+
+/** Asks for the one button beside a node on the stage. */
+export interface StagePlace {
+  readonly place: 'stage';
+  /** The page shows the story. A figure has none, so its stage also offers remedies and the steps of a new server. */
+  readonly hasStory: boolean;
+  /** A lesson, an audit's verdict or a slide leads the person with buttons of its own. */
+  readonly hasOtherGuide: boolean;
+}
+
+/** Asks what the next press of a presentation clicker does. */
+export interface ClickerPlace {
+  readonly place: 'clicker';
+  readonly isRunGoingOn: boolean;
+  /** A press may take an action. Otherwise it only plays the run. */
+  readonly mayAct: boolean;
+  /** The presentation ends when nothing is left to do. Otherwise a press plays on. */
+  readonly mayEnd: boolean;
+}
+
+export type StoryButton =
+  | { readonly type: 'offer'; readonly offer: Offer; readonly isPrimary: boolean }
+  | { readonly type: 'readKey'; readonly key: string; readonly read: ReplicaRead }
+  | { readonly type: 'setKey'; readonly key: string }
+  | { readonly type: 'moveKey'; readonly key: string; readonly move: KeyMove }
+  | { readonly type: 'nextTopic' }
+  | { readonly type: 'replay' };
+
+export interface StageButton {
+  readonly offer: Offer;
+  /** The name of the node beside which the button is shown. */
+  readonly node: string;
+  /** The offer is a kill, so the button is red. */
+  readonly isKill: boolean;
+}
+
+/** An offer to carry out, `continue` to play on to the next turning point, or `end` if the scenario is finished. */
+export type ClickerPress = Offer | 'continue' | 'end';
+
+/**
+ * Returns what one place of the page offers next, or null if it shows nothing now.
+ * Only that place is decided, because ranking the offers of a large cluster is slow.
+ */
+export function nextActions(state: NextActionState, at: StoryPlace): readonly StoryButton[] | null;
+export function nextActions(state: NextActionState, at: StagePlace): StageButton | null;
+export function nextActions(state: NextActionState, at: ClickerPlace): ClickerPress;
+export function nextActions(state: NextActionState, at: StoryPlace | StagePlace | ClickerPlace) {
+  if (at.place === 'story') return storyButtons(state, at);
+  return at.place === 'stage' ? stageButton(state, at) : clickerPress(state, at);
+}
+
+// ── Below the story ────────────────────────────────────────────────────────────────────────────────────────────
+
+function storyButtons(state: NextActionState, story: StoryPlace): readonly StoryButton[] | null {
+  const { context, keyView, notes } = state;
+  const hasSomethingToOffer = story.hasBegun || hasPool(context.config) || context.blockers.length > 0;
+  if (!hasSomethingToOffer || !story.isAtRest) return null;
+  const isPlayingOut = state.isWaiting && story.isPlaying;
+  const replay: StoryButton[] = story.hasPersonActed && !isPlayingOut ? [{ type: 'replay' }] : [];
+  if (state.isOver) return replay;
+
+  const buttons: StoryButton[] = [];
+  const read = keyView && replicaRead(keyView, context);
+  if (read) buttons.push({ type: 'readKey', key: keyView.key, read });
+  const isKeyMissing = keyView !== null && maySet(keyView, context, notes);
+  if (isKeyMissing) buttons.push({ type: 'setKey', key: keyView.key });
+  for (const [index, offer] of storyOffers(state, story).entries()) {
+    const isPrimary = index === 0 && !isKeyMissing && !isUndoing(offer, context);
+    buttons.push({ type: 'offer', offer, isPrimary });
+  }
+  const move = keyView && keyMove(keyView, context);
+  if (move) buttons.push({ type: 'moveKey', key: keyView.key, move });
+  if (!story.isScriptAhead && !isPlayingOut && hasScenarioEnded(context, state))
+    buttons.push({ type: 'nextTopic' });
+  return [...buttons, ...replay];
+}
+
+/** Returns the best offers. If nothing needs a repair, the step to the next larger deployment follows them. */
+function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): readonly Offer[] {
+  const { context, preset, keyView, notes } = state;
+  const ranked = rankOffers(context, preset, isScriptAhead);
+  const offers = guideOf(preset)?.ignoresFollowedKey ? ranked : withKeyKill(ranked, keyView, context, notes);
+  if (hasPool(context.config)) return state.isWaiting ? offers.filter(isAllowedWhileLoadSettles) : offers;
+  const mayGrow = !isScriptAhead && !state.isServed && offers.every(({ kind }) => kind === 'kill');
+  return mayGrow ? [...offers, ...nextGrowth(context)] : offers;
+}
+
+/** A change of load or members waits until the last one has shown its effect. An unfinished `make-cluster` may continue. */
+const isAllowedWhileLoadSettles = (offer: Offer): boolean =>
+  (offer.kind === 'makeCluster' && offer.amount > 0) || !(isAboutLoad(offer) || isIn('members', offer));
+
+// ── On the stage ───────────────────────────────────────────────────────────────────────────────────────────────
+
+function stageButton(state: NextActionState, { hasStory, hasOtherGuide }: StagePlace): StageButton | null {
+  const { context, keyView, notes } = state;
+  const isResharding = context.servers.some(({ movesSlotsTo }) => movesSlotsTo !== null); // its progress needs the room
+  if (hasOtherGuide || isResharding || state.isOver) return null;
+  const step = hasStory ? undefined : stepInFigure(state);
+  const offer = step ?? keyPrompt(keyView, context, notes) ?? openingKill(context, state);
+  if (!offer) return null;
+  // The button of a zone is shown beside the zone's first node.
+  const node = context.nodes.find(({ name, zone }) => name === offer.who || zone === offer.who);
+  return { offer, node: node?.name ?? offer.who, isKill: !step };
+}
+
+/** Returns the step that continues `make-cluster`, relieves an overloaded server, or brings a new server in. */
+function stepInFigure({ context, isWaiting }: NextActionState): Offer | undefined {
+  if (growthIn(context)?.step) return rankOffers(context, null)[0];
+  if (isWaiting && hasPool(context.config)) return undefined;
+  const remedy = hasPool(context.config) && rankOffers(context, null).find(isAboutLoad);
+  if (remedy) return remedy.kind === 'moreTraffic' || remedy.kind === 'moreData' ? undefined : remedy;
+  return nextSteps(context).find((step) => !isUndoing(step, context));
+}
+
+// ── With a clicker ─────────────────────────────────────────────────────────────────────────────────────────────
+
+function clickerPress(state: NextActionState, { isRunGoingOn, mayAct, mayEnd }: ClickerPlace): ClickerPress {
+  if (isRunGoingOn || state.context.nodes.length === 0) return 'continue';
+  return (mayAct ? clickerOffer(state) : null) ?? (mayEnd ? 'end' : 'continue');
+}
+
+/** Returns the offer of the next press, or null when the guide is finished. An outage is repaired even after that. */
+function clickerOffer(state: NextActionState): Offer | null {
+  const { context, preset, keyView, notes } = state;
+  const kill = keyPrompt(keyView, context, notes) ?? pendingGuideKill(context, state);
+  if (kill) return kill;
+  const stepsLeft = countStepsLeft(context, state);
+  const isFirstPress = stepsLeft > 0 && countPresses(state) === 0;
+  // A command on a key is no press, so it must not end the opening here.
+  const opening = isFirstPress ? openingKill(context, { preset, notes: [] }) : null;
+  const offer = opening ?? rankOffers(context, preset)[0] ?? null;
+  if (!offer || stepsLeft > 0 || context.blockers.length > 0) return offer;
+  // Beyond the guide's steps, a press only repairs what the person has broken.
+  return stepsLeft === 0 || offer.kind === 'kill' || isAboutLoad(offer) ? null : offer;
+}

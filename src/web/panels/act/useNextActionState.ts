@@ -1,0 +1,17 @@
+// Reads from the store the state of the run that `nextActions` needs.
+import type { NextActionState } from '../../../story/offers/nextActions';
+import { useRunState } from '../../ui/runStores';
+import { useIsOver, useIsServed } from '../../ui/served';
+import { useOfferContext } from './useOfferContext';
+
+export function useNextActionState(): NextActionState {
+  return {
+    context: useOfferContext(),
+    preset: useRunState(({ run }) => run?.preset ?? null),
+    notes: useRunState(({ notes }) => notes),
+    keyView: useRunState(({ keyView }) => keyView),
+    isWaiting: useRunState(({ isWaiting }) => isWaiting),
+    isServed: useIsServed(),
+    isOver: useIsOver(),
+  };
+}

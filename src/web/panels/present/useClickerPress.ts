@@ -1,0 +1,17 @@
+// Asks `nextActions` what the next press of a presentation clicker does: play on, take an action, or end the scenario.
+import { useStore as useZustand } from 'zustand';
+import { isRunGoingOn } from '../../../story/offers/guideProgress';
+import { nextActions } from '../../../story/offers/nextActions';
+import type { ClickerPlace, ClickerPress } from '../../../story/offers/nextActions';
+import { beside, useLive, useStore } from '../../store';
+import { useNextActionState } from '../act/useNextActionState';
+
+export function useClickerPress(allowed: Pick<ClickerPlace, 'mayAct' | 'mayEnd'>): ClickerPress {
+  const state = useNextActionState();
+  const timeline = useStore(({ strip }) => strip.actions);
+  const isComparing = useStore(({ comparing }) => comparing);
+  const isComparedRunWaiting = useZustand(beside.state, ({ isWaiting }) => isWaiting);
+  const isAnyRunWaiting = state.isWaiting || (isComparing && isComparedRunWaiting);
+  const isGoingOn = useLive(({ at }) => isRunGoingOn(at, timeline, isAnyRunWaiting));
+  return nextActions(state, { place: 'clicker', isRunGoingOn: isGoingOn, ...allowed });
+}
